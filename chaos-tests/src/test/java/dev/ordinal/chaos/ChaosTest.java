@@ -74,6 +74,7 @@ class ChaosTest {
         "kill-leader,kill-follower,kill-majority,kill-all",
         "pause-leader,cut-leader,deaf-leader,mute-leader,break-connections",
         "rot-lock,rot-log,rot-tables,rot-manifest,lose-disk,old-disk,failing-sync",
+        "die-saved,die-superseded,die-checkpointed,die-flushing",
       })
   void everyPromiseIsKeptUnder(String names) throws Exception {
     run(names, 8, 6);

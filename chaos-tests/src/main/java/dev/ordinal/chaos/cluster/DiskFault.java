@@ -12,7 +12,9 @@ public enum DiskFault {
   FAILED_SYNC,
   /** The process dies once, just before a write. */
   DEATH_BEFORE,
-  /** The process dies once, after a write and before any answer. */
+  /** The process dies once, at some moment in the first milliseconds of a write. */
+  DEATH_DURING,
+  /** The process dies once, after a write has reached the disk and before any answer. */
   DEATH_AFTER;
 
   boolean lasts() {

@@ -1,5 +1,11 @@
 package dev.ordinal.chaos.cluster;
 
+import dev.ordinal.journal.store.RowBatch;
+import dev.ordinal.journal.store.StateFamily;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
 /** The kinds of writes that a {@link DiskFault} can affect. */
 public enum DiskWrite {
   /** Entries and promises, into the log. */
@@ -9,8 +15,28 @@ public enum DiskWrite {
    * or all of it when a snapshot is installed.
    */
   LOG_CUT,
-  /** What was applied since the last one, into the database of the state, twice a second. */
+  /** A save: records, sessions and leases go into the database of the state, twice a second. */
   STATE,
-  /** The state is made durable, every 30 s or 64 MiB, and loses files of the past. */
-  STATE_FLUSH
+  /** The first step of a checkpoint: versions that were superseded. */
+  STATE_SUPERSEDED,
+  /** The second step of a checkpoint: the newest versions, and its order ID. */
+  STATE_NEWEST,
+  /** The state is made durable, every 30 s or 64 MiB. */
+  STATE_FLUSH,
+  /** Generations of the past are taken off the list, or their files are dropped. */
+  STATE_COLLECT;
+
+  private static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
+
+  /** Which kind of write to the state {@code rows} are, by the layout in docs/storage.md. */
+  public static DiskWrite of(RowBatch rows) {
+    List<RowBatch.Edit> edits = rows.edits();
+    if (edits.isEmpty() || edits.getLast().family() == StateFamily.SUPERSEDED) {
+      return STATE_SUPERSEDED;
+    }
+    if (Arrays.equals(edits.getLast().row(), HEAD_ROW)) {
+      return STATE;
+    }
+    return edits.getFirst().family() == StateFamily.NEWEST ? STATE_NEWEST : STATE_COLLECT;
+  }
 }

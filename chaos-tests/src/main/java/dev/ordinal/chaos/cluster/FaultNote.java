@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,26 +49,37 @@ record FaultNote(Path note, Path strikes) {
     }
   }
 
+  /** The kind of write that the fault waits for; null if there is no fault. */
+  @Nullable DiskWrite target() {
+    List<String> words = words();
+    return words.isEmpty() ? null : DiskWrite.valueOf(words.getLast());
+  }
+
   /** Returns and counts the fault for {@code write}; null if there is none. */
   @Nullable DiskFault strike(DiskWrite write) {
-    if (!Files.exists(note)) {
+    List<String> words = words();
+    if (words.isEmpty() || DiskWrite.valueOf(words.getLast()) != write) {
       return null;
     }
+    DiskFault fault = DiskFault.valueOf(words.getFirst());
     try {
-      String[] words = Files.readString(note).split(" ", -1);
-      DiskFault fault = DiskFault.valueOf(words[0]);
-      if (DiskWrite.valueOf(words[1]) != write) {
-        return null;
-      }
       if (!fault.lasts() && !Files.deleteIfExists(note)) {
         return null;
       }
       Files.write(strikes, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       return fault;
-    } catch (NoSuchFileException erased) {
-      return null;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot follow " + note, e);
+    }
+  }
+
+  private List<String> words() {
+    try {
+      return Files.exists(note) ? List.of(Files.readString(note).split(" ", -1)) : List.of();
+    } catch (NoSuchFileException erased) {
+      return List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + note, e);
     }
   }
 }

@@ -66,6 +66,27 @@ final class DiskFaults {
             RottenLock::strike));
   }
 
+  /** Kills at each step that takes applied slots to the disk. */
+  static List<Fault> ofCheckpoints() {
+    return List.of(
+        hurt("die-saved", "a follower dies after a save", DiskFault.DEATH_AFTER, DiskWrite.STATE),
+        hurt(
+            "die-superseded",
+            "a follower dies between the two steps of a checkpoint",
+            DiskFault.DEATH_AFTER,
+            DiskWrite.STATE_SUPERSEDED),
+        hurt(
+            "die-checkpointed",
+            "a follower dies after a checkpoint",
+            DiskFault.DEATH_AFTER,
+            DiskWrite.STATE_NEWEST),
+        hurt(
+            "die-flushing",
+            "a follower dies while it flushes a checkpoint",
+            DiskFault.DEATH_DURING,
+            DiskWrite.STATE_FLUSH));
+  }
+
   private static Fault rot(String name, String what, Path folder, String kind) {
     return new Fault(
         name,
@@ -93,12 +114,10 @@ final class DiskFaults {
           Machine victim = scene.follower();
           long before = victim.struck();
           victim.hurt(fault, write);
-          return new Harm(
+          scene.awaitStrike(victim, before);
+          return Harm.certain(
               "let the disk of node %d fail: %s".formatted(victim.node(), description),
-              () -> {
-                victim.mend();
-                return victim.struck() > before;
-              });
+              victim::mend);
         });
   }
 

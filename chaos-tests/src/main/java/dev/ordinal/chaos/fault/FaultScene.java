@@ -113,6 +113,12 @@ public record FaultScene(
         .until(() -> operator.status(address).current().value() >= goal);
   }
 
+  /** Waits until the disk fault of {@code machine} has struck more than {@code times}. */
+  void awaitStrike(Machine machine, long times) {
+    awaiting("the write of node %d that is to fail".formatted(machine.node()))
+        .until(() -> machine.struck() > times);
+  }
+
   /** Waits until {@code machine} answers clients, even if no other one does. */
   void awaitAnswer(Machine machine) {
     String address = cluster.addresses().get(machine.node() - 1);

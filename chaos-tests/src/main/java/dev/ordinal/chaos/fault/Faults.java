@@ -20,6 +20,7 @@ public final class Faults {
             ProcessFaults.all(),
             NetworkFaults.all(),
             DiskFaults.all(),
+            DiskFaults.ofCheckpoints(),
             DoubleFaults.all(),
             MemberFaults.all(),
             ClientFaults.all(),

@@ -22,6 +22,14 @@ public enum RareEvent {
   BEGUN_ANEW,
   /** A replica was restarted with a state behind its log. */
   REPLAYED,
+  /** A replica was killed between a save and its checkpoint. */
+  KILLED_AFTER_A_SAVE,
+  /** A replica was killed between the two steps of a checkpoint. */
+  KILLED_IN_A_CHECKPOINT,
+  /** A replica was killed between a checkpoint and its flush. */
+  KILLED_BEFORE_A_FLUSH,
+  /** A replica was killed before it removed the past. */
+  KILLED_WHILE_COLLECTING,
   /** Members came, went or changed their part. */
   MEMBERS_CHANGED,
   /** Keys were gone because their time was over, or their lease. */

@@ -11,9 +11,11 @@ import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.store.MemoryStateStore;
 import dev.ordinal.journal.store.PageLimit;
+import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.store.ScanPage;
+import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -26,12 +28,16 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The journal on one disk: the real one, over its state in memory, without threads. */
+/** The journal on one disk: the real one, over a simulated database, without threads. */
 final class StoreTwin implements Application.State {
   /** What another replica can take over. */
-  private record Copy(MemoryStateStore store) implements Application.Snapshot {}
+  private record Copy(SimulatedDatabase database) implements Application.Snapshot {}
 
   private static final int COLLECTED_MAX = 8;
+
+  /** A save, two steps of a checkpoint, a flush, and three drops of files. */
+  private static final int FLUSH_STEPS = 7;
+
   private static final long PAGE_BYTES = 1 << 20;
 
   private final Chance chance;
@@ -41,7 +47,8 @@ final class StoreTwin implements Application.State {
   private final Map<Long, Outcome> outcomes;
 
   private final Head initial;
-  private MemoryStateStore store;
+  private SimulatedDatabase database;
+  private StateStore store;
   private Journal journal;
   private int life;
   private long appliedThrough;
@@ -51,8 +58,22 @@ final class StoreTwin implements Application.State {
     this.recorder = recorder;
     this.outcomes = outcomes;
     this.initial = initial;
-    this.store = new MemoryStateStore(initial);
+    this.database = formatted();
+    this.store = open();
     this.journal = Journal.openStill(store);
+  }
+
+  private SimulatedDatabase formatted() {
+    SimulatedDatabase empty = new SimulatedDatabase();
+    RowStateStore.format(empty, 1, initial);
+    return empty;
+  }
+
+  /** With little memory, so that short runs reach what a real replica reaches after gigabytes. */
+  private StateStore open() {
+    StateMemory memory =
+        new StateMemory(2 << 20, 1 << 20, chance.pick(0, 2 << 10), chance.pick(0, 2 << 10));
+    return new RowStateStore(database, memory, chance.pick(1 << 9, 4 << 10, 1 << 20));
   }
 
   Journal journal() {
@@ -85,7 +106,9 @@ final class StoreTwin implements Application.State {
       recorder.saw(RareEvent.REPEAT_ANSWERED);
     }
     recorder.applied(store.recordsAfter(before, Integer.MAX_VALUE));
-    collect();
+    if (chance.oneIn(3)) {
+      collect();
+    }
     return journal.head().slot().digest().hashCode();
   }
 
@@ -103,7 +126,7 @@ final class StoreTwin implements Application.State {
     };
   }
 
-  /** As upkeep does, a part at a time; subscribers are waited for most of the time. */
+  /** Saves, and collects a part, as upkeep does; subscribers are waited for most of the time. */
   private void collect() {
     Head head = journal.head();
     long overdue = chance.oneIn(8) ? head.retention().floor() : 0;
@@ -119,36 +142,51 @@ final class StoreTwin implements Application.State {
     long _ = journal.flush();
   }
 
+  /** The crash comes before some step of a flush, or after the last. */
   @Override
-  public void crash() {
-    store.crash(0);
-    reopen(store);
+  public long crash(long flushedSlot) {
+    database.killAfter(chance.oneIn(3) ? 0 : chance.between(1, FLUSH_STEPS));
+    try {
+      flush();
+    } catch (SimulatedDatabase.Killed killed) {
+      switch (killed.step()) {
+        case STATE_SUPERSEDED -> recorder.saw(RareEvent.KILLED_AFTER_A_SAVE);
+        case STATE_NEWEST -> recorder.saw(RareEvent.KILLED_IN_A_CHECKPOINT);
+        case STATE_FLUSH -> recorder.saw(RareEvent.KILLED_BEFORE_A_FLUSH);
+        case STATE_COLLECT -> recorder.saw(RareEvent.KILLED_WHILE_COLLECTING);
+        case STATE, LOG, LOG_CUT -> {}
+      }
+    }
+    int writes = database.unflushedWrites();
+    reopen(database.afterCrash(chance.oneIn(2) ? writes : chance.between(0, writes)));
+    return journal.head().slot().slot();
   }
 
   @Override
   public Application.Snapshot checkpoint() {
     flush();
-    return new Copy(store.checkpoint());
+    return new Copy(database.afterCrash(0));
   }
 
   @Override
   public void install(Application.Snapshot snapshot) {
-    if (!(snapshot instanceof Copy(MemoryStateStore other))) {
+    if (!(snapshot instanceof Copy(SimulatedDatabase other))) {
       throw new IllegalArgumentException("a snapshot of something else: " + snapshot);
     }
     recorder.saw(RareEvent.INSTALLED);
-    reopen(other.checkpoint());
+    reopen(other.afterCrash(0));
   }
 
   @Override
   public void lose() {
-    reopen(new MemoryStateStore(initial));
+    reopen(formatted());
   }
 
-  private void reopen(MemoryStateStore found) {
+  private void reopen(SimulatedDatabase found) {
     life++;
-    store = found;
-    journal = Journal.openStill(found);
+    database = found;
+    store = open();
+    journal = Journal.openStill(store);
   }
 
   /** What there is of {@code reading}, ascending by key, read a page at a time. */

@@ -12,16 +12,29 @@ import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.consensus.log.MemoryLog;
 import dev.ordinal.consensus.log.Opened;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.store.MemoryStateStore;
+import dev.ordinal.journal.state.StateMachine;
+import dev.ordinal.journal.store.RocksStateStore;
+import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.store.StorageFailure;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.Horizon;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FaultyStoresTest {
   private final MemoryLog disk = new MemoryLog(Configuration.ofMajorities(1, List.of(1)));
@@ -34,7 +47,30 @@ class FaultyStoresTest {
     note = FaultNote.beside(folder.resolve("node-1"));
     FaultyStores stores = new FaultyStores(note);
     log = stores.log(disk);
-    state = stores.state(new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL)));
+    Path dir = folder.resolve("state");
+    RocksStateStore.format(dir, 1, Head.initial(1, Horizon.Limits.SMALL));
+    state =
+        stores.state(
+            RocksStateStore.open(dir, new StateOwner(1, 1), StateMemory.SMALL, stores::database));
+  }
+
+  @AfterEach
+  void close() {
+    state.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"STATE", "STATE_SUPERSEDED", "STATE_NEWEST", "STATE_FLUSH"})
+  void aFaultAtAStepOfACheckpointStrikesAtTheNextSave(DiskWrite step) {
+    Operation put = new Operation.Put(Key.of("k"), Value.of("v"), true, Tenure.FOREVER);
+    Command command = new Command.Submit(Transaction.blind(List.of(put)), 0);
+    state.write(
+        StateMachine.open(state).apply(1, Digest.START, List.of(command, command)).changes());
+
+    note.write(DiskFault.FAILED_WRITE, step);
+
+    assertThatThrownBy(state::save).isInstanceOf(StorageFailure.class);
+    assertThat(note.struck()).isOne();
   }
 
   @Test

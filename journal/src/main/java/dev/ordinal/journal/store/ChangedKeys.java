@@ -3,11 +3,10 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.KeyRange;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  * often a key was written, a checkpoint makes about two rows of it.
  */
 final class ChangedKeys {
-  /** With so much on the heap, a checkpoint is due. */
-  private static final long FULL_BYTES = 12L << 20;
-
-  /** Beyond this, versions of the checkpoint before are not kept in memory. */
-  private static final long ROOM_BYTES = 16L << 20;
+  /**
+   * Superseded versions are written in pieces of this size: one transaction can delete gigabytes.
+   */
+  private static final int PIECE_BYTES = 1 << 20;
 
   private final Map<Key, KeyHistory> histories = new ConcurrentHashMap<>();
+
+  /** The same, for scans and checkpoints. */
+  private final NavigableMap<Key, KeyHistory> sorted = new ConcurrentSkipListMap<>();
 
   /** About what it takes on the heap. */
   private long bytes;
@@ -36,12 +37,14 @@ final class ChangedKeys {
    *
    * @param newest finds the newest version of a key that is not here yet, a deletion included; of
    *     order ID 0: there is none
+   * @param bytesMax beyond this, that version is not kept in memory
    */
-  void add(Effect effect, long order, Function<Key, Version> newest) {
+  void add(Effect effect, long order, Function<Key, Version> newest, long bytesMax) {
     KeyHistory history = histories.get(effect.key());
     if (history == null) {
-      history = new KeyHistory(newest.apply(effect.key()), ROOM_BYTES - bytes);
+      history = new KeyHistory(newest.apply(effect.key()), bytesMax - bytes);
       histories.put(effect.key(), history);
+      sorted.put(effect.key(), history);
       bytes += effect.key().length();
     } else {
       bytes -= history.bytes();
@@ -56,13 +59,9 @@ final class ChangedKeys {
     return bytes;
   }
 
-  /** Not while another thread adds. */
-  boolean isFull() {
-    return bytes >= FULL_BYTES;
-  }
-
-  boolean hasKeyIn(KeyRange range) {
-    return histories.keySet().stream().anyMatch(range::contains);
+  /** The first key from {@code from} on; null: there is none. */
+  @Nullable Key first(Key from) {
+    return sorted.ceilingKey(from);
   }
 
   /** See {@link KeyHistory#at}; also null if {@code key} is not here. */
@@ -71,16 +70,30 @@ final class ChangedKeys {
     return history == null ? null : history.at(order, journal);
   }
 
+  long removable() {
+    return removable;
+  }
+
   /**
-   * Puts the checkpoint through {@code order} into {@code rows}, and answers the generations after
-   * it. The keys are sorted, because it costs a memtable less to take in neighbours.
+   * The first step of a checkpoint: writes the versions that were superseded. These rows are true
+   * whether or not the second step follows.
    */
-  Generations putInto(RowBatch rows, long order, Generations before, StateDatabase database) {
-    List<Map.Entry<Key, KeyHistory>> sorted = new ArrayList<>(histories.entrySet());
-    sorted.sort(Map.Entry.comparingByKey());
-    for (Map.Entry<Key, KeyHistory> each : sorted) {
-      each.getValue().putInto(rows, each.getKey(), before, database);
+  void writeSuperseded(Generations generations, StateDatabase database) {
+    RowBatch rows = new RowBatch();
+    for (Map.Entry<Key, KeyHistory> each : sorted.entrySet()) {
+      if (rows.bytes() >= PIECE_BYTES) {
+        database.write(rows);
+        rows = new RowBatch();
+      }
+      each.getValue().putSuperseded(rows, each.getKey(), generations, database);
     }
-    return before.writing(order, removable);
+    database.write(rows);
+  }
+
+  /** The rows of the second step. */
+  RowBatch newest() {
+    RowBatch rows = new RowBatch();
+    sorted.forEach((key, history) -> history.putNewest(rows, key));
+    return rows;
   }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * written again and again takes little more memory, and leaves no garbage.
  */
 final class KeyHistory {
-  /** Of this object, its arrays, its key and its place in a map, beside their content. */
-  private static final int OVERHEAD_BYTES = 176;
+  /** Of this object, its arrays, its key and its places in two maps, beside their content. */
+  private static final int OVERHEAD_BYTES = 208;
 
   /**
    * As {@link StateBytes#ofNewest} makes it; of order ID 0: the key had no version. Null: there was
@@ -92,35 +92,33 @@ final class KeyHistory {
     return journal.apply(between);
   }
 
-  /**
-   * Puts its rows into the last of {@code generations}. Nothing is added any more.
-   *
-   * <p>A version that there was no room for is copied within {@code database} at once: one
-   * transaction can delete gigabytes. That row is true with or without the rest of the checkpoint.
-   */
-  void putInto(RowBatch rows, Key key, Generations generations, StateDatabase database) {
+  /** Puts all versions but the newest into the last of {@code generations}. */
+  void putSuperseded(RowBatch rows, Key key, Generations generations, StateDatabase database) {
     long generation = generations.last().first();
     // In format 4 a deletion has a row, without which older versions would come back.
     boolean isFormerDeletion = orders[0] != 0 && orders[0] <= generations.formerThrough();
     int from = existed || isFormerDeletion ? 0 : 1;
-    if (before == null && orders[0] < generation) {
-      byte[] version = database.get(StateFamily.NEWEST, key.bytes());
-      if (version == null || StateBytes.orderOfNewest(version) != orders[0]) {
-        throw StorageFailure.unreadable(
-            "the state", "%s lacks its version of order ID %d".formatted(key, orders[0]));
-      }
-      byte[] row = SupersededRow.key(generation, key, orders[1]);
-      database.write(new RowBatch().put(StateFamily.SUPERSEDED, row, version));
-      from = 1;
-    }
     while (from < count - 1) {
       int until = Math.min(from + SupersededRow.VERSIONS_MAX, count - 1);
+      byte[] oldest = orders[from] < generation ? before(key, database) : null;
       rows.put(
           StateFamily.SUPERSEDED,
           SupersededRow.key(generation, key, orders[until]),
-          SupersededRow.encode(orders, from, until, orders[from] < generation ? before : null));
+          SupersededRow.encode(orders, from, until, oldest));
       from = until;
     }
+  }
+
+  private byte[] before(Key key, StateDatabase database) {
+    byte[] version = before != null ? before : database.get(StateFamily.NEWEST, key.bytes());
+    if (version == null || StateBytes.orderOfNewest(version) != orders[0]) {
+      throw StorageFailure.unreadable(
+          "the state", "%s lacks its version of order ID %d".formatted(key, orders[0]));
+    }
+    return version;
+  }
+
+  void putNewest(RowBatch rows, Key key) {
     if (existingOrder != 0) {
       rows.put(StateFamily.NEWEST, key.bytes(), newest);
     } else if (orders[0] != 0) {

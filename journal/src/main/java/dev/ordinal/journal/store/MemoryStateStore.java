@@ -40,13 +40,8 @@ public final class MemoryStateStore implements StateStore {
   private long removedBefore;
 
   public MemoryStateStore(Head initial) {
-    this(new MemoryTables(initial));
-  }
-
-  private MemoryStateStore(MemoryTables durable) {
-    this.durable = durable;
+    this.durable = new MemoryTables(initial);
     this.tables = durable.copy();
-    this.removedBefore = durable.removed;
   }
 
   /** How many writes a crash could take away. */
@@ -68,11 +63,6 @@ public final class MemoryStateStore implements StateStore {
     unflushed.clear();
     tables = durable.copy();
     removedBefore = tables.removed;
-  }
-
-  /** Another store, which holds what is durable in this one. */
-  public synchronized MemoryStateStore checkpoint() {
-    return new MemoryStateStore(durable.copy());
   }
 
   @Override
@@ -98,11 +88,6 @@ public final class MemoryStateStore implements StateStore {
     NavigableMap<Long, Version> history = tables.versions.get(key);
     Map.Entry<Long, Version> last = history == null ? null : history.floorEntry(order);
     return last != null && last.getValue().state().exists() ? last.getValue() : null;
-  }
-
-  @Override
-  public synchronized List<@Nullable Version> get(List<Key> keys, long order) {
-    return keys.stream().<@Nullable Version>map(key -> get(key, order)).toList();
   }
 
   @Override

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys of a range in ascending order, each with what it held at an order ID. Merges the newest
  * versions with those that ended later than that, one cursor for each generation; of a key the
- * oldest generation that knows it is right.
+ * oldest generation that knows it is right. Keys that changed since the last checkpoint come from
+ * memory, so a scan never waits for one.
  */
 final class SnapshotScan implements AutoCloseable {
   /** Rows that are stepped over before it is worth to seek. */
@@ -24,17 +25,26 @@ final class SnapshotScan implements AutoCloseable {
   private final Generations kept;
   private final long order;
   private final Newest newest;
+  private final Unsaved unsaved;
+  private final KeyRange range;
   private final List<Ended> ended = new ArrayList<>();
+
+  /** The next key of {@link #unsaved}; null: there is none. */
+  private @Nullable Key changed;
 
   SnapshotScan(
       StateDatabase database,
       VersionReader reader,
       Supplier<Generations> generations,
+      Unsaved unsaved,
       KeyRange range,
       long order) {
     this.reader = reader;
     this.journal = new JournalReader(database);
     this.order = order;
+    this.unsaved = unsaved;
+    this.range = range;
+    this.changed = unsaved.first(range.start(), range);
     // Whatever is too new here, a generation of later on has what it superseded.
     this.newest = new Newest(database, range);
     this.kept = generations.get();
@@ -79,11 +89,9 @@ final class SnapshotScan implements AutoCloseable {
   }
 
   private @Nullable Key least() {
-    Key least = newest.key;
+    Key least = Unsaved.lesser(changed, newest.key);
     for (Ended each : ended) {
-      if (each.key != null && (least == null || each.key.compareTo(least) < 0)) {
-        least = each.key;
-      }
+      least = Unsaved.lesser(least, each.key);
     }
     return least;
   }
@@ -91,7 +99,11 @@ final class SnapshotScan implements AutoCloseable {
   /** What {@code key} held; moves on all that stand at it. */
   private @Nullable Version take(Key key) {
     Version found = null;
-    boolean isKnown = false;
+    if (Objects.equals(key, changed)) {
+      found = reader.changed(unsaved, key, order);
+      changed = unsaved.first(key.successor(), range);
+    }
+    boolean isKnown = found != null;
     for (Ended each : ended) {
       if (Objects.equals(key, each.key)) {
         if (!isKnown) {

@@ -16,7 +16,7 @@ final class StateDirectory {
 
   private StateDirectory() {}
 
-  static void format(Path dir, StateOwner owner, Head initial) {
+  static void format(Path dir, long cluster, Head initial) {
     if (Files.exists(dir.resolve(POINTER))) {
       throw new StateRefused(
           Reason.NOT_EMPTY,
@@ -26,13 +26,8 @@ final class StateDirectory {
     }
     try {
       Files.createDirectories(dir);
-      try (StateDatabase database = StateDatabase.create(dir, StateMemory.SMALL)) {
-        database.write(
-            new RowBatch()
-                .put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner))
-                .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, Generations.initial().encode())
-                .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(initial)));
-        database.flush();
+      try (RocksDatabase database = RocksDatabase.create(dir, StateMemory.SMALL)) {
+        RowStateStore.format(database, cluster, initial);
       }
     } catch (RocksDBException e) {
       throw refused(dir, e);
@@ -41,16 +36,16 @@ final class StateDirectory {
     }
   }
 
-  static StateDatabase open(Path dir, StateOwner owner, StateMemory memory) {
+  static RocksDatabase open(Path dir, StateOwner owner, StateMemory memory) {
     if (!Files.exists(dir.resolve(POINTER))) {
       throw unformatted(dir, "holds no state");
     }
     try {
-      List<String> present = StateDatabase.familyNames(dir);
+      List<String> present = RocksDatabase.familyNames(dir);
       if (!present.contains(StateFamily.META.label())) {
         throw unformatted(dir, "holds a state whose making was cut off");
       }
-      return checked(dir, owner, StateDatabase.open(dir, memory), StateFamily.unknown(present));
+      return checked(dir, owner, RocksDatabase.open(dir, memory), StateFamily.unknown(present));
     } catch (RocksDBException e) {
       throw refused(dir, e);
     }
@@ -60,7 +55,7 @@ final class StateDirectory {
    * Makes it a state of the present format, before rows are written that a program of an older one
    * would take for something else.
    */
-  static void raiseFormat(StateDatabase database, StateOwner owner) {
+  static void raiseFormat(RocksDatabase database, StateOwner owner) {
     if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) == MetaBytes.FORMAT) {
       return;
     }
@@ -91,7 +86,7 @@ final class StateDirectory {
 
   static void enterHistory(Path dir, StateOwner owner) {
     StateOwner present = new StateOwner(owner.cluster(), historyIn(dir, owner));
-    try (StateDatabase database = open(dir, present, StateMemory.SMALL)) {
+    try (RocksDatabase database = open(dir, present, StateMemory.SMALL)) {
       raiseFormat(database, present);
       Head head = MetaBytes.head(formatted(dir, database, MetaBytes.HEAD_ROW)).in(owner.history());
       database.write(
@@ -104,7 +99,7 @@ final class StateDirectory {
 
   /** That of {@code owner} if nothing in {@code dir} tells: to open it says why. */
   private static long historyIn(Path dir, StateOwner owner) {
-    try (StateDatabase database = StateDatabase.view(dir, StateMemory.SMALL)) {
+    try (RocksDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
       byte[] row = database.get(StateFamily.META, MetaBytes.OWNER_ROW);
       if (row == null || MetaBytes.format(row) > MetaBytes.FORMAT) {
         return owner.history();
@@ -117,8 +112,8 @@ final class StateDirectory {
 
   /** The head of the state in {@code dir}; {@code verified}: after a look at all of it. */
   static byte[] head(Path dir, StateOwner owner, boolean verified) {
-    try (StateDatabase database =
-        checked(dir, owner, StateDatabase.view(dir, StateMemory.SMALL), List.of())) {
+    try (RocksDatabase database =
+        checked(dir, owner, RocksDatabase.view(dir, StateMemory.SMALL), List.of())) {
       if (verified) {
         verify(database);
       }
@@ -128,7 +123,7 @@ final class StateDirectory {
     }
   }
 
-  private static void verify(StateDatabase database) {
+  private static void verify(RocksDatabase database) {
     for (Path table : database.tables()) {
       String damage = Files.exists(table) ? TableFile.damage(table) : table + " is missing";
       if (damage != null) {
@@ -137,8 +132,8 @@ final class StateDirectory {
     }
   }
 
-  private static StateDatabase checked(
-      Path dir, StateOwner owner, StateDatabase database, List<String> unknown) {
+  private static RocksDatabase checked(
+      Path dir, StateOwner owner, RocksDatabase database, List<String> unknown) {
     try {
       check(dir, owner, database, unknown);
       return database;
@@ -149,7 +144,7 @@ final class StateDirectory {
   }
 
   private static void check(
-      Path dir, StateOwner owner, StateDatabase database, List<String> unknown) {
+      Path dir, StateOwner owner, RocksDatabase database, List<String> unknown) {
     byte[] row = formatted(dir, database, MetaBytes.OWNER_ROW);
     int format = MetaBytes.format(row);
     if (format > MetaBytes.FORMAT) {
@@ -172,7 +167,7 @@ final class StateDirectory {
   }
 
   /** A row that {@link #format} writes. */
-  private static byte[] formatted(Path dir, StateDatabase database, byte[] row) {
+  private static byte[] formatted(Path dir, RocksDatabase database, byte[] row) {
     byte[] value = database.get(StateFamily.META, row);
     if (value == null) {
       throw unformatted(dir, "holds a state whose making was cut off");

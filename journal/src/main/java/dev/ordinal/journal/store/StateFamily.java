@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The column families of the state; docs/storage.md has their rows. */
-enum StateFamily {
+public enum StateFamily {
   /**
    * Of every existing key its newest version. To judge a put is a point lookup here, of 1.5 µs, and
    * a Bloom filter answers for new keys. With all versions in one family it would be a seek of 10

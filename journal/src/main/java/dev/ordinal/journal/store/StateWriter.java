@@ -1,22 +1,24 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Key;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds applied slots in memory, and makes all changes to the database: it saves, writes
  * checkpoints, flushes, and drops the past. One thread calls {@link #write}, any the others.
  */
 final class StateWriter {
-  /** With more than this on the heap, whoever writes saves it first. */
-  private static final long WRITER_SAVES_BYTES = 36L << 20;
-
   private final StateDatabase database;
   private final FormerRows former;
+  private final long checkpointBytes;
 
   /** Held by who changes the database. Fair, since one after the other may want it for long. */
   private final ReentrantLock saving = new ReentrantLock(true);
@@ -29,22 +31,13 @@ final class StateWriter {
   /** That of the database. */
   private volatile Head saved;
 
-  /** The order ID of the last checkpoint that is in the database. */
-  private volatile long checkpointed;
-
-  /** A range was read after it. The next one then comes soon, so that scans wait for little. */
-  private volatile boolean scanned;
-
   private volatile Unsaved unsaved = new Unsaved(new Delta(), new ChangedKeys());
 
   /** What readers may name. */
   private volatile Head head;
 
-  /** A slot was taken in only in part: nothing is saved any more. Guarded by this. */
-  private boolean torn;
-
-  /** What was sealed is not in the database yet. Changed with {@link #saving} held. */
-  private boolean sealed;
+  /** Of the first change that failed half-way: nothing is changed after it. */
+  private volatile @Nullable Throwable failure;
 
   /** Through which order ID files were dropped. Used by the thread that flushes. */
   private long droppedThrough;
@@ -55,7 +48,8 @@ final class StateWriter {
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
-  StateWriter(StateDatabase database) {
+  StateWriter(StateDatabase database, long checkpointBytes) {
+    this.checkpointBytes = checkpointBytes;
     this.database = database;
     this.former = new FormerRows(database);
     this.head = MetaBytes.head(StateDirectory.required(database, MetaBytes.HEAD_ROW));
@@ -64,7 +58,6 @@ final class StateWriter {
     this.generations =
         Generations.decode(
             StateDirectory.required(database, MetaBytes.GENERATIONS_ROW), head.order().order());
-    this.checkpointed = generations.writtenThrough();
     requireDispensable(generations.collectedThrough());
   }
 
@@ -91,88 +84,99 @@ final class StateWriter {
     return generations;
   }
 
-  /**
-   * Takes in a slot; {@code addVersions} adds its effects to the changed keys of {@link #unsaved}.
-   */
+  /** Takes in a slot; {@code addVersions} calls {@link #add} for each of its effects. */
   void write(Changes changes, Runnable addVersions) {
     Successor.require(head, changes);
-    database.requireSound();
-    if (unsaved.bytes() > WRITER_SAVES_BYTES) {
+    // One checkpoint is being written, the next is full, and as much again waits to be saved.
+    if (unsaved.bytes() > 3 * checkpointBytes) {
       long began = System.nanoTime();
       saveWhatIsDue();
       longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
     }
     synchronized (this) {
-      torn = true;
-      unsaved.delta().add(changes);
-      addVersions.run();
-      torn = false;
-      head = changes.head();
+      change(() -> {
+        unsaved.delta().add(changes);
+        addVersions.run();
+        head = changes.head();
+      });
+    }
+  }
+
+  /** See {@link ChangedKeys#add}. */
+  void add(Effect effect, long order, Function<Key, Version> newest) {
+    unsaved.keys().add(effect, order, newest, checkpointBytes + checkpointBytes / 3);
+  }
+
+  /** Whether every change so far was made. */
+  boolean isSound() {
+    return failure == null;
+  }
+
+  private void change(Runnable step) {
+    requireSound();
+    try {
+      step.run();
+    } catch (RuntimeException | Error e) {
+      failure = e;
+      throw e;
+    }
+  }
+
+  private void requireSound() {
+    switch (failure) {
+      case null -> {}
+      case StorageFailure disk -> throw disk;
+      case Throwable other ->
+          throw new IllegalStateException("the state is not changed after a failure", other);
+    }
+  }
+
+  /** Changes the database. */
+  private void exclusively(Runnable step) {
+    saving.lock();
+    try {
+      change(step);
+    } finally {
+      saving.unlock();
     }
   }
 
   /** Returns when the database has records, sessions and leases of all slots. */
   void save() {
-    sealAndWrite(false);
+    exclusively(() -> sealAndWrite(false));
   }
 
   /** Returns when the database has everything. */
   void checkpoint() {
-    sealAndWrite(true);
-  }
-
-  /** Returns when the database has the records through {@code order}. */
-  void saveRecords(long order) {
-    if (saved.order().order() < Math.min(order, head.order().order())) {
-      save();
-    }
-  }
-
-  /** Returns when the database has what the keys of {@code range} held at {@code order}. */
-  void saveVersions(KeyRange range, long order) {
-    if (checkpointed < Math.min(order, head.order().order())) {
-      scanned = true;
-      if (unsaved.hasKeyIn(range)) {
-        checkpoint();
-      }
-    }
+    exclusively(() -> sealAndWrite(true));
   }
 
   /** Saves, with a checkpoint if it is time for one. */
   void saveWhatIsDue() {
-    boolean due;
-    synchronized (this) {
-      due = scanned || unsaved.keys().isFull() || generations.isLastFull(generationStart, head);
-    }
-    sealAndWrite(due);
+    exclusively(() -> sealAndWrite(isCheckpointDue()));
+  }
+
+  private synchronized boolean isCheckpointDue() {
+    return unsaved.keys().bytes() >= checkpointBytes
+        || generations.isLastFull(generationStart, head);
   }
 
   private void sealAndWrite(boolean withCheckpoint) {
-    saving.lock();
-    try {
-      database.requireSound();
-      Head through;
-      boolean checkpoint;
-      synchronized (this) {
-        if (torn || sealed) {
-          throw new IllegalStateException("the state is not saved after a write that failed");
-        }
-        through = head;
-        checkpoint =
-            withCheckpoint
-                && (checkpointed < through.order().order()
-                    || generations.isLastFull(generationStart, through));
-        if (!checkpoint && through.slot().slot() == saved.slot().slot()) {
-          return;
-        }
-        unsaved = unsaved.sealed(checkpoint);
-        sealed = true;
+    Head through;
+    boolean checkpoint;
+    synchronized (this) {
+      requireSound(); // a slot may have failed half-way meanwhile
+      through = head;
+      checkpoint =
+          withCheckpoint
+              && (generations.writtenThrough() < through.order().order()
+                  || generations.isLastFull(generationStart, through));
+      if (!checkpoint && through.slot().slot() == saved.slot().slot()) {
+        return;
       }
-      writeSealed(through, checkpoint);
-      sealed = false;
-    } finally {
-      saving.unlock();
+      unsaved = unsaved.sealed(checkpoint);
     }
+    writeSealed(through, checkpoint);
   }
 
   private void writeSealed(Head through, boolean checkpoint) {
@@ -188,17 +192,15 @@ final class StateWriter {
   }
 
   private void writeCheckpoint(ChangedKeys keys) {
-    scanned = false;
+    keys.writeSuperseded(generations, database);
     long order = saved.order().order();
-    RowBatch rows = new RowBatch();
-    Generations after = keys.putInto(rows, order, generations, database);
+    Generations after = generations.writing(order, keys.removable());
     if (after.isLastFull(generationStart, saved)) {
       after = after.beginning(order + 1);
       generationStart = saved;
     }
     generations = after;
-    database.write(rows.put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
-    checkpointed = order;
+    database.write(keys.newest().put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
   }
 
   /** See {@link StateStore#flush}. */
@@ -213,8 +215,10 @@ final class StateWriter {
     } finally {
       saving.unlock();
     }
-    database.flush();
-    dropFiles(written);
+    change(() -> {
+      database.flush();
+      dropFiles(written);
+    });
     return slot;
   }
 
@@ -254,7 +258,8 @@ final class StateWriter {
         return false;
       }
       generations = after;
-      database.write(rows.put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
+      rows.put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode());
+      change(() -> database.write(rows));
       removed.add(before.removedUntil(after));
       return true;
     } finally {

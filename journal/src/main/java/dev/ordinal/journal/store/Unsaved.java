@@ -4,6 +4,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,15 @@ record Unsaved(Delta delta, ChangedKeys keys, Delta sealedDelta, ChangedKeys sea
     return delta.bytes() + keys.bytes() + sealedDelta.bytes() + sealedKeys.bytes();
   }
 
-  boolean hasKeyIn(KeyRange range) {
-    return keys.hasKeyIn(range) || sealedKeys.hasKeyIn(range);
+  /** The first changed key of {@code range} from {@code from} on; null: there is none. */
+  @Nullable Key first(Key from, KeyRange range) {
+    Key first = lesser(keys.first(from), sealedKeys.first(from));
+    return first != null && range.contains(first) ? first : null;
+  }
+
+  /** Null stands for the end of all keys. */
+  static @Nullable Key lesser(@Nullable Key one, @Nullable Key other) {
+    return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
   }
 
   /** See {@link ChangedKeys#at}. */
@@ -42,6 +50,17 @@ record Unsaved(Delta delta, ChangedKeys keys, Delta sealedDelta, ChangedKeys sea
   @Nullable JournalRecord record(long order) {
     JournalRecord found = delta.record(order);
     return found != null ? found : sealedDelta.record(order);
+  }
+
+  /** Continues {@code records}, which follow {@code order}, up to {@code countMax}. */
+  void addRecords(long order, int countMax, List<JournalRecord> records) {
+    while (records.size() < countMax) {
+      JournalRecord next = record(order + records.size() + 1);
+      if (next == null) {
+        return;
+      }
+      records.add(next);
+    }
   }
 
   /** Null: the database tells. */

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.transaction.Key;
@@ -12,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * what was asked for, or none, then what the key held is the first version that ended after that,
  * in the first generation that has one.
  *
- * <p>A version goes from one place to the other in one write, and rows of superseded versions never
- * change; so looking first at the newest and then, later, at the others finds the same as one look
- * at both.
+ * <p>A version is written as superseded before it leaves the newest ones. So a reader that looks at
+ * the newest first cannot miss it.
  */
 final class VersionReader {
   private final StateDatabase database;
@@ -23,6 +23,19 @@ final class VersionReader {
   VersionReader(StateDatabase database, Supplier<Generations> generations) {
     this.database = database;
     this.generations = generations;
+  }
+
+  /** The version of {@code key} at {@code order}; null: the checkpoint before tells. */
+  @Nullable Version changed(Unsaved unsaved, Key key, long order) {
+    return unsaved.at(
+        key,
+        order,
+        at -> {
+          JournalRecord by = unsaved.record(at);
+          return by != null
+              ? JournalReader.written(key, by)
+              : written(key, at, order, new JournalReader(database));
+        });
   }
 
   /** The newest version of {@code key}; null: there is none. */
@@ -92,12 +105,13 @@ final class VersionReader {
     }
   }
 
-  ScanPage scan(KeyRange range, long order, PageLimit limit) {
+  /** With the keys of {@code unsaved} over those of the database. */
+  ScanPage scan(Unsaved unsaved, KeyRange range, long order, PageLimit limit) {
     Key end = range.end();
     if (end != null && end.compareTo(range.start()) <= 0) {
       return ScanPage.EMPTY;
     }
-    try (SnapshotScan scan = new SnapshotScan(database, this, generations, range, order)) {
+    try (SnapshotScan scan = new SnapshotScan(database, this, generations, unsaved, range, order)) {
       return scan.page(limit);
     }
   }

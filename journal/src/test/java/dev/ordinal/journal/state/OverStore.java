@@ -31,11 +31,6 @@ class OverStore implements StateStore {
   }
 
   @Override
-  public List<@Nullable Version> get(List<Key> keys, long order) {
-    return inner.get(keys, order);
-  }
-
-  @Override
   public ScanPage scan(KeyRange range, long order, PageLimit limit) {
     return inner.scan(range, order, limit);
   }

@@ -55,11 +55,12 @@ class CheckpointTest {
       switch (step) {
         case APPLIED -> {}
         case SAVED -> store.save();
-        case CHECKPOINT -> store.scan(KeyRange.EVERYTHING, SLOTS, PAGE);
+        case CHECKPOINT -> store.checkpoint();
         case SAVED_AND_FLUSHED, CHECKPOINT_AND_FLUSHED -> store.flushSaved();
       }
     }
     assertGets(store);
+    assertScans(store);
     store.abandon();
 
     try (RocksStateStore again = open()) {
@@ -77,10 +78,10 @@ class CheckpointTest {
     try (RocksStateStore store = formatted()) {
       for (int slot = 1; slot <= 20; slot++) {
         writeThrough(store, slot);
-        store.scan(KeyRange.EVERYTHING, slot, PAGE);
+        store.checkpoint();
       }
     }
-    try (StateDatabase database = StateDatabase.open(parent.resolve("state"), MEMORY)) {
+    try (StateDatabase database = RocksDatabase.open(parent.resolve("state"), MEMORY)) {
       byte[] owner = ByteBuffer.wrap(MetaBytes.encode(RandomSlots.OWNER)).putInt(0, 5).array();
       byte[] generations = ByteBuffer.allocate(24).putLong(0).putLong(1).putLong(19).array();
       database.write(

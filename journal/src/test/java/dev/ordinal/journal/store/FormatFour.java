@@ -22,7 +22,7 @@ final class FormatFour implements AutoCloseable {
   private final StateDatabase database;
 
   FormatFour(Path dir) throws RocksDBException {
-    database = StateDatabase.open(dir, StateMemory.SMALL);
+    database = RocksDatabase.open(dir, StateMemory.SMALL);
     byte[] owner = MetaBytes.encode(RandomSlots.OWNER);
     database.write(
         new RowBatch()

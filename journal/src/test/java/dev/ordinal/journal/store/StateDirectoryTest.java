@@ -88,13 +88,13 @@ class StateDirectoryTest {
     rewriteOwner(dir, ByteBuffer.wrap(present.clone()).putInt(0, MetaBytes.FORMAT - 1).array());
     open(dir, RandomSlots.OWNER).close();
 
-    try (StateDatabase database = StateDatabase.view(dir, StateMemory.SMALL)) {
+    try (StateDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
       assertThat(database.get(StateFamily.META, MetaBytes.OWNER_ROW)).isEqualTo(present);
     }
   }
 
   private static void rewriteOwner(Path dir, byte[] row) throws RocksDBException {
-    try (StateDatabase database = StateDatabase.open(dir, StateMemory.SMALL)) {
+    try (StateDatabase database = RocksDatabase.open(dir, StateMemory.SMALL)) {
       database.write(
           new RowBatch()
               .put(StateFamily.META, MetaBytes.OWNER_ROW, row)

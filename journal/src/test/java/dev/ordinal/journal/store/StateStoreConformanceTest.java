@@ -109,8 +109,13 @@ class StateStoreConformanceTest {
         collect();
       }
       compareKeys();
+      assertThat(disk.recordsAfter(memory.collectedThrough(), 1_000))
+          .isEqualTo(memory.recordsAfter(memory.collectedThrough(), 1_000));
+      if (slots.below(3) == 0) {
+        compare();
+      }
       if (slots.below(8) == 0) {
-        compare(); // seldom, because a scan writes a checkpoint
+        disk.checkpoint();
       }
     }
 
@@ -199,7 +204,7 @@ class StateStoreConformanceTest {
 
     private long rows(StateFamily family) {
       long[] count = {0};
-      try (StateDatabase database = StateDatabase.open(dir, StateMemory.SMALL)) {
+      try (StateDatabase database = RocksDatabase.open(dir, StateMemory.SMALL)) {
         database.scan(
             family,
             new byte[0],

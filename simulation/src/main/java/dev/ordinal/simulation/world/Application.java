@@ -38,8 +38,13 @@ public interface Application {
     /** What was applied so far survives a crash from now on. */
     default void flush() {}
 
-    /** The process ended: the state is again what it was at the last flush. */
-    default void crash() {}
+    /**
+     * The process ended. Answers the slot at which the state stands now: that of the last flush, or
+     * a later one that was applied.
+     */
+    default long crash(long flushedSlot) {
+      return flushedSlot;
+    }
 
     /** What was applied so far, all of which is flushed. */
     default Snapshot checkpoint() {

@@ -8,7 +8,9 @@ import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.invariant.Oracle;
+import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.trace.Fingerprint;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,6 +39,9 @@ final class StateTwin implements Applier {
   private State state = State.EMPTY;
   private State durable = state;
 
+  /** After each slot since {@link #durable}. */
+  private final List<State> unflushed = new ArrayList<>();
+
   /** {@code flush} is the chance, per million, that a slot is durable as soon as it is applied. */
   StateTwin(int member, Chance chance, int flush, Oracle oracle, Application.State application) {
     this.member = member;
@@ -47,8 +52,13 @@ final class StateTwin implements Applier {
   }
 
   void crash() {
-    state = durable;
-    application.crash();
+    long kept = application.crash(durableSlot()) - durableSlot();
+    if (kept < 0) {
+      throw new Violation(
+          "a crash keeps what was flushed", "member %d lost %d slots".formatted(member, -kept));
+    }
+    state = kept == 0 ? durable : unflushed.get(Math.toIntExact(kept - 1));
+    becomeDurable();
   }
 
   @Override
@@ -69,6 +79,7 @@ final class StateTwin implements Applier {
     state =
         new State(
             new LogPoint(logged.slot(), hash), digest, state.commands() + commands(logged.entry()));
+    unflushed.add(state);
     oracle.applyOrder().onApplied(member, logged.slot(), digest);
     oracle.stateBehindLog().onApplied(member, logged);
     if (chance.happens(flush)) {
@@ -103,8 +114,13 @@ final class StateTwin implements Applier {
   }
 
   private void flush() {
-    durable = state;
     application.flush();
+    becomeDurable();
+  }
+
+  private void becomeDurable() {
+    durable = state;
+    unflushed.clear();
     oracle.logBehindState().onStateDurable(member, durableSlot());
   }
 

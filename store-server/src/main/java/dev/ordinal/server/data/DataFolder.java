@@ -53,7 +53,8 @@ public final class DataFolder implements AutoCloseable {
     identity = identify(node);
     install(stores);
     try {
-      state = RocksStateStore.open(statePath(), Formatting.owner(identity), memory);
+      state =
+          RocksStateStore.open(statePath(), Formatting.owner(identity), memory, stores::database);
       journal = openJournal(stores, failed);
     } catch (StateRefused e) {
       throw e.isLoss() ? damaged(statePath(), e) : e;

@@ -1,6 +1,7 @@
 package dev.ordinal.server.data;
 
 import dev.ordinal.consensus.log.LogStore;
+import dev.ordinal.journal.store.StateDatabase;
 import dev.ordinal.journal.store.StateStore;
 
 /**
@@ -18,5 +19,10 @@ public interface Stores {
   /** What writes to {@code state}. */
   default StateStore state(StateStore state) {
     return state;
+  }
+
+  /** What the state writes its rows to. */
+  default StateDatabase database(StateDatabase database) {
+    return database;
   }
 }

@@ -1,0 +1,341 @@
+package dev.ordinal.journal.store;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * A RocksDB set up to be the state: no write-ahead log, since the consensus log is one, and all
+ * column families flushed together, so that after a crash they stand at one and the same slot.
+ */
+final class RocksDatabase implements StateDatabase {
+  static {
+    RocksDB.loadLibrary();
+  }
+
+  private enum Mode {
+    CREATE,
+    WRITE,
+    READ
+  }
+
+  private final StateOptions options;
+  private final RocksDB database;
+  private final List<ColumnFamilyHandle> handles = new ArrayList<>();
+  private final Map<StateFamily, ColumnFamilyHandle> families = new EnumMap<>(StateFamily.class);
+  private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
+  private final FlushOptions waiting = new FlushOptions().setWaitForFlush(true);
+  private final ReadOptions reading = new ReadOptions();
+  private final Lifetime lifetime = new Lifetime();
+
+  /** Fails with what RocksDB says; a failed open leaves nothing behind. */
+  private RocksDatabase(Path dir, StateMemory memory, Mode mode, List<String> present)
+      throws RocksDBException {
+    options = new StateOptions(memory);
+    boolean create = mode == Mode.CREATE;
+    options
+        .database()
+        .setCreateIfMissing(create)
+        .setCreateMissingColumnFamilies(mode != Mode.READ)
+        .setErrorIfExists(create);
+    List<StateFamily> known =
+        Arrays.stream(StateFamily.values())
+            .filter(family -> mode != Mode.READ || present.contains(family.label()))
+            .toList();
+    List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
+    descriptors.add(
+        new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.unknownFamily()));
+    for (StateFamily family : known) {
+      descriptors.add(
+          new ColumnFamilyDescriptor(StateFamily.encode(family.label()), options.family(family)));
+    }
+    for (String name : StateFamily.unknown(present)) {
+      descriptors.add(
+          new ColumnFamilyDescriptor(StateFamily.encode(name), options.unknownFamily()));
+    }
+    try {
+      database =
+          mode == Mode.READ
+              ? RocksDB.openReadOnly(options.database(), dir.toString(), descriptors, handles)
+              : RocksDB.open(options.database(), dir.toString(), descriptors, handles);
+    } catch (RocksDBException e) {
+      closeOptions();
+      throw e;
+    }
+    Iterator<ColumnFamilyHandle> opened = handles.iterator();
+    opened.next();
+    for (StateFamily family : known) {
+      families.put(family, opened.next());
+    }
+  }
+
+  static RocksDatabase create(Path dir, StateMemory memory) throws RocksDBException {
+    return new RocksDatabase(dir, memory, Mode.CREATE, List.of());
+  }
+
+  /** Opens what is there, and makes the families that an older program did not have. */
+  static RocksDatabase open(Path dir, StateMemory memory) throws RocksDBException {
+    return new RocksDatabase(dir, memory, Mode.WRITE, familyNames(dir));
+  }
+
+  /** Opens what is there, to look at it only: nothing in {@code dir} that counts is changed. */
+  static RocksDatabase view(Path dir, StateMemory memory) throws RocksDBException {
+    return new RocksDatabase(dir, memory, Mode.READ, familyNames(dir));
+  }
+
+  /** Makes {@code dir}, which must not exist, a copy of what is written so far, by hard links. */
+  void copyTo(Path dir) {
+    lifetime.enter();
+    try (Checkpoint checkpoint = Checkpoint.create(database)) {
+      checkpoint.createCheckpoint(dir.toString());
+    } catch (RocksDBException e) {
+      throw failed("copying", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  /** The files that never change of which it consists now. */
+  List<Path> tables() {
+    lifetime.enter();
+    try {
+      return database.getLiveFiles(false).files.stream()
+          .filter(TableFile::isNamed)
+          .map(name -> Path.of(database.getName(), name))
+          .toList();
+    } catch (RocksDBException e) {
+      throw failed("listing the files of", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  /** The column families on disk but for RocksDB's default one, which stays empty. */
+  static List<String> familyNames(Path dir) throws RocksDBException {
+    try (Options defaults = new Options()) {
+      List<String> names = new ArrayList<>();
+      for (byte[] name : RocksDB.listColumnFamilies(defaults, dir.toString())) {
+        if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY)) {
+          names.add(StateFamily.decode(name));
+        }
+      }
+      return names;
+    }
+  }
+
+  /**
+   * Rows are looked up one by one: RocksDB's lookup of several answers null also for what it could
+   * not read (facebook/rocksdb#12741), and takes as long.
+   */
+  @Override
+  public byte @Nullable [] get(StateFamily family, byte[] row) {
+    lifetime.enter();
+    try {
+      return database.get(handle(family), reading, row);
+    } catch (RocksDBException e) {
+      throw unread(e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  @Override
+  public Cursor cursor(StateFamily family, byte @Nullable [] end) {
+    lifetime.enter();
+    try {
+      return new RocksCursor(family, end);
+    } catch (RuntimeException e) {
+      lifetime.leave();
+      throw e;
+    }
+  }
+
+  private final class RocksCursor implements Cursor {
+    private final @Nullable Slice bound;
+    private final ReadOptions bounded = new ReadOptions();
+    private final RocksIterator rows;
+
+    private RocksCursor(StateFamily family, byte @Nullable [] end) {
+      bound = end == null ? null : new Slice(end);
+      if (bound != null) {
+        bounded.setIterateUpperBound(bound);
+      }
+      rows = database.newIterator(handle(family), bounded);
+    }
+
+    @Override
+    public boolean seek(byte[] row) {
+      rows.seek(row);
+      return here();
+    }
+
+    @Override
+    public boolean seekBack(byte[] row) {
+      rows.seekForPrev(row);
+      return here();
+    }
+
+    @Override
+    public boolean next() {
+      rows.next();
+      return here();
+    }
+
+    private boolean here() {
+      if (rows.isValid()) {
+        return true;
+      }
+      try {
+        rows.status();
+        return false;
+      } catch (RocksDBException e) {
+        throw unread(e);
+      }
+    }
+
+    @Override
+    public byte[] row() {
+      return rows.key();
+    }
+
+    @Override
+    public byte[] value() {
+      return rows.value();
+    }
+
+    @Override
+    public void close() {
+      rows.close();
+      bounded.close();
+      if (bound != null) {
+        bound.close();
+      }
+      lifetime.leave();
+    }
+  }
+
+  @Override
+  public void write(RowBatch rows) {
+    lifetime.enter();
+    try (WriteBatch batch = new WriteBatch(rows.bytes())) {
+      for (RowBatch.Edit edit : rows.edits()) {
+        ColumnFamilyHandle family = handle(edit.family());
+        switch (edit.kind()) {
+          case PUT -> batch.put(family, edit.row(), edit.value());
+          case DELETE -> batch.delete(family, edit.row());
+          case DELETE_ONCE -> batch.singleDelete(family, edit.row());
+          case DELETE_RANGE -> batch.deleteRange(family, edit.row(), edit.value());
+        }
+      }
+      database.write(unlogged, batch);
+    } catch (RocksDBException e) {
+      throw failed("writing", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  /** RocksDB drops no file of level 0. */
+  @Override
+  public void dropFiles(StateFamily family, byte[] first, byte[] last) {
+    lifetime.enter();
+    try {
+      database.deleteFilesInRanges(handle(family), List.of(first, last), true);
+    } catch (RocksDBException e) {
+      throw failed("dropping files of", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  @Override
+  public void flush() {
+    lifetime.enter();
+    try {
+      database.flush(waiting, List.copyOf(families.values()));
+    } catch (RocksDBException e) {
+      throw failed("flushing", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  /** The block cache, which all families share and the memtables are charged to, and readers. */
+  @Override
+  public long nativeBytes() {
+    lifetime.enter();
+    try {
+      long bytes = database.getLongProperty(handle(StateFamily.META), "rocksdb.block-cache-usage");
+      for (ColumnFamilyHandle family : families.values()) {
+        bytes += database.getLongProperty(family, "rocksdb.estimate-table-readers-mem");
+      }
+      return bytes;
+    } catch (RocksDBException e) {
+      throw failed("measuring", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  private ColumnFamilyHandle handle(StateFamily family) {
+    ColumnFamilyHandle handle = families.get(family);
+    if (handle == null) {
+      throw new IllegalStateException("no handle of " + family);
+    }
+    return handle;
+  }
+
+  private StorageFailure failed(String doing, RocksDBException cause) {
+    return failed(doing, cause, StorageFailure.Kind.STORAGE);
+  }
+
+  /** A file that is missing when it is read was written, and is lost. */
+  private StorageFailure unread(RocksDBException cause) {
+    return failed("reading", cause, StorageFailure.Kind.CORRUPT);
+  }
+
+  private StorageFailure failed(String doing, RocksDBException cause, StorageFailure.Kind missing) {
+    StorageFailure.Kind kind =
+        switch (Trouble.of(cause)) {
+          case DAMAGED -> StorageFailure.Kind.CORRUPT;
+          case MISSING -> missing;
+          case NEWER_FORMAT -> StorageFailure.Kind.NEWER_FORMAT;
+          case REFUSED -> StorageFailure.Kind.STORAGE;
+        };
+    String text = doing + " the state in " + database.getName() + " failed: " + cause.getMessage();
+    return new StorageFailure(kind, text, cause);
+  }
+
+  @Override
+  public void close() {
+    if (lifetime.end()) {
+      handles.forEach(ColumnFamilyHandle::close);
+      database.close();
+      closeOptions();
+    }
+  }
+
+  private void closeOptions() {
+    reading.close();
+    waiting.close();
+    unlogged.close();
+    options.close();
+  }
+}

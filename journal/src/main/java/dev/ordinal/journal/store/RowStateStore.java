@@ -1,0 +1,284 @@
+package dev.ordinal.journal.store;
+
+import dev.ordinal.journal.codec.OutcomeCodec;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.state.Changes;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.state.SessionImage;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state as rows of a database. A write changes memory only. Records, sessions and leases are
+ * <em>saved</em> soon: those of some slots in one atomic write, with the head after them. Versions
+ * of keys follow much later, as a <em>checkpoint</em>; a start finds those since the last one in
+ * the records. There is no write-ahead log, so a crash leaves the state as it was after some slot
+ * (docs/storage.md).
+ *
+ * <p>Throws {@link StorageFailure} from every method when the disk fails; the process must end
+ * then, and no later write is attempted.
+ */
+public sealed class RowStateStore implements StateStore permits RocksStateStore {
+  private static final int REPLAYED_RECORDS = 1024;
+
+  /** Of the rows that are read at a time where only their keys are asked for. */
+  private static final long KEYS_PAGE_BYTES = 1L << 20;
+
+  private final StateDatabase database;
+  private final HotVersions hot;
+  private final JournalReader journal;
+  private final VersionReader reader;
+  private final StateWriter writer;
+
+  /** Used by the thread that writes. */
+  private final RecentVersions recent;
+
+  /**
+   * Goes on from what {@code database} holds, which then belongs to this store.
+   *
+   * @param checkpointBytes with so much of changed keys on the heap, a checkpoint is due
+   */
+  public RowStateStore(StateDatabase database, StateMemory memory, long checkpointBytes) {
+    this.database = database;
+    this.hot = new HotVersions(memory.hotBytes());
+    this.recent = new RecentVersions(memory.recentBytes());
+    this.journal = new JournalReader(database);
+    this.writer = new StateWriter(database, checkpointBytes);
+    this.reader = new VersionReader(database, writer::generations);
+    replay();
+  }
+
+  /** Finds the keys that were changed since the last checkpoint. */
+  private void replay() {
+    long order = writer.generations().writtenThrough();
+    while (order < head().order().order()) {
+      List<JournalRecord> records = recordsAfter(order, REPLAYED_RECORDS);
+      if (records.isEmpty()) {
+        throw JournalReader.missing(order + 1);
+      }
+      addVersions(records);
+      order = records.getLast().order();
+    }
+  }
+
+  /** Makes {@code empty} hold the state before the first slot. */
+  public static void format(StateDatabase empty, long cluster, Head initial) {
+    empty.write(
+        new RowBatch()
+            .put(
+                StateFamily.META,
+                MetaBytes.OWNER_ROW,
+                MetaBytes.encode(new StateOwner(cluster, initial.history())))
+            .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, Generations.initial().encode())
+            .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(initial)));
+    empty.flush();
+  }
+
+  @Override
+  public void write(Changes changes) {
+    writer.write(changes, () -> addVersions(changes.records()));
+  }
+
+  private void addVersions(List<JournalRecord> records) {
+    for (JournalRecord each : records) {
+      for (Effect effect : each.effects()) {
+        writer.add(effect, each.order(), this::newest);
+        Version version = effect.version(each.order());
+        recent.put(effect.key(), version);
+        hot.written(effect.key(), version);
+      }
+    }
+  }
+
+  /** The newest version of {@code key}, a deletion included; of order ID 0: none. */
+  private Version newest(Key key) {
+    Version version = recent.find(key);
+    if (version != null) {
+      return version;
+    }
+    version = changed(key, Long.MAX_VALUE);
+    return recent.found(key, version != null ? version : reader.newest(key));
+  }
+
+  /** The version of {@code key} at {@code order}; null: the last checkpoint tells. */
+  private @Nullable Version changed(Key key, long order) {
+    return reader.changed(writer.unsaved(), key, order);
+  }
+
+  @Override
+  public void save() {
+    writer.saveWhatIsDue();
+  }
+
+  @Override
+  public long flush() {
+    return writer.flush();
+  }
+
+  @Override
+  public long nativeBytes() {
+    return database.nativeBytes();
+  }
+
+  @Override
+  public Head head() {
+    return writer.head();
+  }
+
+  @Override
+  public @Nullable Version get(Key key, long order) {
+    long seenOrder = head().order().order();
+    Version newest = hot.find(key);
+    if (newest != null && newest.order() <= order) {
+      return existing(newest);
+    }
+    newest = changed(key, Long.MAX_VALUE);
+    newest = newest != null ? newest : reader.newest(key);
+    if (newest != null) {
+      hot.found(key, newest, seenOrder);
+    }
+    if (newest == null || newest.order() <= order) {
+      return existing(reader.at(key, order, newest));
+    }
+    Version found = changed(key, order);
+    return existing(found != null ? found : reader.at(key, order, reader.newest(key)));
+  }
+
+  private static @Nullable Version existing(@Nullable Version version) {
+    return version != null && version.state().exists() ? version : null;
+  }
+
+  @Override
+  public ScanPage scan(KeyRange range, long order, PageLimit limit) {
+    return reader.scan(writer.unsaved(), range, order, limit);
+  }
+
+  @Override
+  public @Nullable Version latest(Key key) {
+    return existing(newest(key));
+  }
+
+  @Override
+  public List<Key> existingIn(KeyRange range, int max) {
+    List<Key> keys = new ArrayList<>();
+    Key start = range.start();
+    while (start != null && keys.size() < max) {
+      PageLimit limit = new PageLimit(max - keys.size(), KEYS_PAGE_BYTES);
+      ScanPage page = scan(new KeyRange(start, range.end()), Long.MAX_VALUE, limit);
+      page.rows().forEach(row -> keys.add(row.key()));
+      start = page.resumeAt();
+    }
+    return keys;
+  }
+
+  @Override
+  public @Nullable Outcome recordedOutcome(long session, long sequence) {
+    Delta.Recorded recorded = writer.unsaved().outcome(session, sequence);
+    if (recorded != null) {
+      return recorded.outcome();
+    }
+    byte[] value = database.get(StateFamily.SESSION, SessionBytes.outcomeRow(session, sequence));
+    try {
+      return value == null ? null : OutcomeCodec.decode(value);
+    } catch (IllegalArgumentException e) {
+      throw StorageFailure.unreadable("an outcome", String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public List<SessionImage> sessions() {
+    writer.save();
+    return SessionBytes.images(database);
+  }
+
+  @Override
+  public @Nullable LeaseImage lease(long lease) {
+    byte[] end = lease == -1 ? null : LeaseBytes.headerRow(lease + 1);
+    List<LeaseImage> found = leases(LeaseBytes.headerRow(lease), end);
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  @Override
+  public List<LeaseImage> leases() {
+    return leases(LeaseBytes.headerRow(0), null);
+  }
+
+  private List<LeaseImage> leases(byte[] start, byte @Nullable [] end) {
+    writer.save();
+    return LeaseBytes.images(database, start, end);
+  }
+
+  @Override
+  public List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
+    requireKept(afterOrder);
+    // First: what leaves the memory meanwhile is in the database then.
+    Unsaved unsaved = writer.unsaved();
+    List<JournalRecord> records =
+        unsaved.record(afterOrder + 1) == null
+            ? journal.after(afterOrder, countMax)
+            : new ArrayList<>();
+    unsaved.addRecords(afterOrder, countMax, records);
+    if (!records.isEmpty() && records.getFirst().order() != afterOrder + 1) {
+      requireKept(afterOrder); // it went meanwhile
+      throw JournalReader.missing(afterOrder + 1);
+    }
+    return records;
+  }
+
+  private void requireKept(long afterOrder) {
+    if (afterOrder < collectedThrough()) {
+      Head present = head();
+      throw new NotRetained(afterOrder, present.retention().floor(), present.order().order());
+    }
+  }
+
+  @Override
+  public long collectedThrough() {
+    return writer.generations().collectedThrough();
+  }
+
+  @Override
+  public boolean collect(long through) {
+    return writer.collect(through);
+  }
+
+  @Override
+  public CollectionFigures collection() {
+    return writer.collection();
+  }
+
+  /** Flushes and closes; after a failed write it only closes. */
+  @Override
+  public void close() {
+    try {
+      if (writer.isSound()) {
+        long _ = writer.flush();
+      }
+    } finally {
+      database.close();
+    }
+  }
+
+  /** Returns when the database has everything, though not durably. */
+  final void checkpoint() {
+    writer.checkpoint();
+  }
+
+  /** Flushes as RocksDB does by itself at any time: without a checkpoint. */
+  final void flushSaved() {
+    database.flush();
+  }
+
+  /** Closes as a crash would: what was not flushed is lost. */
+  final void abandon() {
+    database.close();
+  }
+}
