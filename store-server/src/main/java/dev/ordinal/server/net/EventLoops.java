@@ -64,7 +64,7 @@ public final class EventLoops implements AutoCloseable {
           @Override
           protected IoEventLoop newChild(
               Executor thread, IoHandlerFactory sockets, Object... more) {
-            return new LoggingEventLoop(this, thread, sockets);
+            return new TimerEventLoop(this, thread, sockets);
           }
         };
   }

@@ -9,17 +9,26 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs what a timer throws. It would stay in a future that nobody asks, and the timer would never
- * run again.
- */
-final class LoggingEventLoop extends SingleThreadIoEventLoop {
-  private static final Logger LOG = LoggerFactory.getLogger(LoggingEventLoop.class);
+/** An event loop whose timers neither spin nor fail in silence. */
+final class TimerEventLoop extends SingleThreadIoEventLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(TimerEventLoop.class);
+  private static final long HALF_A_MILLI_NANOS = 500_000;
 
-  LoggingEventLoop(IoEventLoopGroup group, Executor thread, IoHandlerFactory sockets) {
+  TimerEventLoop(IoEventLoopGroup group, Executor thread, IoHandlerFactory sockets) {
     super(group, thread, sockets);
   }
 
+  /**
+   * Netty rounds the wait for a timer to milliseconds, and spins if that makes it 0. Rounded up, a
+   * timer is up to a millisecond late, and an idle replica sleeps.
+   */
+  @Override
+  protected long delayNanos(long nowNanos) {
+    long nanos = super.delayNanos(nowNanos);
+    return nanos <= 0 || nanos == Long.MAX_VALUE ? nanos : nanos + HALF_A_MILLI_NANOS;
+  }
+
+  /** What a timer throws would stay in a future that nobody asks, and it would never run again. */
   private static Runnable telling(Runnable task) {
     return () -> {
       try {
