@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A {@link Message.Commit} waits, because mostly an {@link Message.Accept} follows and says
  *       the same.
- *   <li>Small entries that follow each other closely wait if the last slot was decided without this
+ *   <li>Small entries that follow each other closely wait if the last decision did not need this
  *       peer. It then wakes and syncs once for several. If a quicker peer falls silent, one commit
  *       takes {@link #ACCEPT_NANOS_MAX} longer, and the two change places.
  * </ul>
  */
 final class Coalescer {
   static final long COMMIT_NANOS_MAX = 1_000_000;
-  static final long ACCEPT_NANOS_MAX = 4_000_000;
+  static final long ACCEPT_NANOS_MAX = 8_000_000;
 
   /** A larger entry is worth a sync of its own. */
   static final int SMALL_BYTES_MAX = 4 << 10;
@@ -36,16 +36,28 @@ final class Coalescer {
   private long acknowledged;
   private long decided;
 
-  /** Whether {@link #decided} was decided before the peer acknowledged it. */
+  /** Enough others had acknowledged {@link #acknowledged} before. */
+  private boolean late;
+
+  /** Whether {@link #decided} would have been decided as soon without the peer. */
   private boolean spare;
 
   Coalescer(Consumer<Message> peer) {
     this.peer = peer;
   }
 
-  /** The peer has the log through {@code slot} on its disk. */
-  void acknowledged(long slot) {
-    acknowledged = slot;
+  /**
+   * The peer has the log through {@code slot} on its disk.
+   *
+   * @param late whether enough others said so before it
+   */
+  void acknowledged(long slot, boolean late) {
+    this.acknowledged = slot;
+    this.late = late;
+  }
+
+  long acknowledgedThrough() {
+    return acknowledged;
   }
 
   void send(Message message, long nowNanos) {
@@ -67,7 +79,7 @@ final class Coalescer {
   private void decided(long slot) {
     if (slot > decided) {
       decided = slot;
-      spare = acknowledged < slot;
+      spare = late || acknowledged < slot;
     }
   }
 
@@ -80,7 +92,7 @@ final class Coalescer {
       dueNanos = nowNanos + ACCEPT_NANOS_MAX;
     }
     accepts.add(accept);
-    boolean close = nowNanos - lastAcceptNanos < ACCEPT_NANOS_MAX / 2;
+    boolean close = nowNanos - lastAcceptNanos < ACCEPT_NANOS_MAX;
     lastAcceptNanos = nowNanos;
     boolean small = accept.logged().entry().payload().length() <= SMALL_BYTES_MAX;
     if (!spare || !close || !small) {

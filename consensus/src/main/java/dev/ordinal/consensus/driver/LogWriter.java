@@ -14,10 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogWriter {
   /** A slower disk must not hold up what else the thread of the driver does. */
-  private static final long QUICK_NANOS_MAX = 1_000_000;
+  private static final long QUICK_NANOS_MAX = 2_000_000;
+
+  /** The average forgets a write in about so many: one that lost its processor changes little. */
+  private static final int AVERAGED_WRITES = 8;
 
   private final LogStore log;
   private final Inbox inbox;
+  private final Outbox outbox;
   private final @Nullable Executor driver;
   private final Worker worker;
 
@@ -26,10 +30,16 @@ final class LogWriter {
 
   private long given;
   private volatile long done;
-  private volatile boolean quick = true;
+  private volatile long averageNanos;
 
   /** {@code driver} runs tasks on the thread of the driver; null: that must not write. */
-  LogWriter(LogStore log, Inbox inbox, @Nullable Executor driver, Consumer<Throwable> failed) {
+  LogWriter(
+      LogStore log,
+      Inbox inbox,
+      Outbox outbox,
+      @Nullable Executor driver,
+      Consumer<Throwable> failed) {
+    this.outbox = outbox;
     this.log = log;
     this.inbox = inbox;
     this.driver = driver;
@@ -42,11 +52,20 @@ final class LogWriter {
   }
 
   void give(Action.Persist persist) {
-    execute(() -> write(persist));
+    choosePlace();
+    boolean here = Objects.equals(place, driver);
+    execute(() -> {
+      write(persist);
+      if (here) {
+        outbox.release(persist.group()); // a turn earlier than the report would
+      }
+      inbox.persisted(persist.group());
+    });
   }
 
   /** To be called about once a second. */
   void second() {
+    choosePlace();
     execute(log::settle);
   }
 
@@ -55,10 +74,13 @@ final class LogWriter {
     return done != given && Objects.equals(place, driver);
   }
 
-  private void execute(Runnable work) {
+  private void choosePlace() {
     if (done == given) {
-      place = driver != null && quick ? driver : worker;
+      place = driver != null && averageNanos <= QUICK_NANOS_MAX ? driver : worker;
     }
+  }
+
+  private void execute(Runnable work) {
     long number = ++given;
     place.execute(() -> {
       work.run();
@@ -69,8 +91,8 @@ final class LogWriter {
   private void write(Action.Persist persist) {
     long began = System.nanoTime();
     log.write(persist.group(), persist.changes());
-    quick = System.nanoTime() - began <= QUICK_NANOS_MAX;
-    inbox.persisted(persist.group());
+    long before = averageNanos;
+    averageNanos = before + (System.nanoTime() - began - before) / AVERAGED_WRITES;
   }
 
   void close() throws InterruptedException {

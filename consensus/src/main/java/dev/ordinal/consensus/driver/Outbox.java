@@ -38,7 +38,7 @@ final class Outbox {
 
   /** {@code group} is durable, and all before it. */
   void release(long group) {
-    durable = group;
+    durable = Math.max(durable, group);
     while (!held.isEmpty() && held.firstKey() <= group) {
       held.pollFirstEntry().getValue().forEach(send -> leave(send.to(), send.message()));
     }
@@ -49,9 +49,22 @@ final class Outbox {
     peer(to).send(message, nanoClock.getAsLong());
   }
 
-  /** See {@link Coalescer#acknowledged}. */
-  void acknowledged(int from, long slot) {
-    peer(from).acknowledged(slot);
+  /**
+   * The peer {@code from} has the log through {@code slot} on its disk. The order of the answers
+   * tells which peers are spare, because all of them may come while the leader writes its own log.
+   *
+   * @param needed how many peers make a majority with this replica
+   */
+  void acknowledged(int from, long slot, int needed) {
+    Coalescer peer = peer(from);
+    if (peer.acknowledgedThrough() == slot) {
+      return;
+    }
+    int earlier = 0;
+    for (Coalescer other : peers.values()) {
+      earlier += other != peer && other.acknowledgedThrough() >= slot ? 1 : 0;
+    }
+    peer.acknowledged(slot, earlier >= needed);
   }
 
   private Coalescer peer(int node) {

@@ -48,6 +48,10 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private final Ticker ticker;
   private final Ticker seconds;
   private long droppable;
+
+  /** How many peers make a majority with this replica. */
+  private int peersNeeded;
+
   private final Turns turns;
   private final List<Event> taken = new ArrayList<>(TURN_EVENTS_MAX + 8);
   private final AtomicBoolean failed = new AtomicBoolean();
@@ -73,7 +77,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
             settings.messages(), settings.requests(), image.group(), image.decided(), turns::wake);
     outbox = new Outbox(surroundings.transport(), image.group(), System::nanoTime);
     TurnLoop loop = turns instanceof TurnLoop fused ? fused : null;
-    writer = new LogWriter(surroundings.log(), inbox, loop, this::fail);
+    writer = new LogWriter(surroundings.log(), inbox, outbox, loop, this::fail);
     applying = new ApplyRunner(surroundings.applier(), inbox, image, loop, this::fail);
     reader =
         new DecidedReader(
@@ -253,13 +257,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
         outbox.release(group);
         applying.release(group);
       } else if (event instanceof Event.Received(int from, Message.Accepted accepted)) {
-        outbox.acknowledged(from, accepted.verified());
+        outbox.acknowledged(from, accepted.verified(), peersNeeded);
       }
       ticked |= event instanceof Event.Tick;
     }
     List<Action> effects = replica.step(taken);
     if (ticked || hasObservation(effects)) {
       view = replica.view(); // before anybody is answered: what they are told shows in it
+      peersNeeded = view.configuration().voters().size() / 2;
     }
     effects.forEach(this::perform);
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);

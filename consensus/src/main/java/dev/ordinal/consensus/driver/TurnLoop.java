@@ -88,8 +88,8 @@ final class TurnLoop implements Turns, Executor {
   }
 
   /**
-   * Event loops spin in the last half of a millisecond before a timer. While there is work, turns
-   * come before that, notice what is due, and move the alarm on.
+   * The alarm is late on purpose: while there is work, turns come before it, notice what is due,
+   * and move it on. That saves a wake-up.
    */
   private void setAlarm(long nanosUntilDue) {
     long due = System.nanoTime() + nanosUntilDue;

@@ -28,7 +28,7 @@ class CoalescerTest {
 
   @Test
   void aPeerThatTookPartInTheLastDecisionGetsEachEntryAtOnce() {
-    peer.acknowledged(1);
+    peer.acknowledged(1, false);
     Message next = accept(2, 1, 0);
 
     assertThat(sent).containsExactly(next);
@@ -51,7 +51,7 @@ class CoalescerTest {
   void aSlowerPeerStopsWaitingOnceADecisionNeededIt() {
     Message first = accept(2, 1, 0);
     peer.flush();
-    peer.acknowledged(2);
+    peer.acknowledged(2, false);
     Message second = accept(3, 1, 10);
 
     assertThat(sent).containsExactly(first, second);

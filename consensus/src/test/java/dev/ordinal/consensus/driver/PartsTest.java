@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PartsTest {
   private static final Image EMPTY =
@@ -73,6 +75,23 @@ class PartsTest {
     now.incrementAndGet();
     outbox.sendOverdue();
     assertThat(sent).containsExactly(accept, commit, other, commit);
+  }
+
+  /** All answers come while the leader writes its own log, so each is there for the decision. */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2"})
+  void onlyTheFirstPeersThatMakeAMajorityGetTheNextEntryAtOnce(int peers, int needed) {
+    List<Message> sent = new ArrayList<>();
+    Outbox outbox = new Outbox(new Recorder(sent), 0, () -> 0);
+    for (int peer = 1; peer <= peers; peer++) {
+      outbox.acknowledged(peer, 1, needed);
+    }
+    outbox.acknowledged(1, 1, needed); // said twice
+
+    for (int peer = 1; peer <= peers; peer++) {
+      outbox.leave(peer, new Message.Accept(Ballot.NONE, logged(2), 1));
+      assertThat(sent).hasSize(Math.min(peer, needed));
+    }
   }
 
   @Test
