@@ -31,7 +31,10 @@ final class StateOptions implements AutoCloseable {
 
   private static final int BLOOM_BITS = 10;
   private static final double MEMTABLE_BLOOM_RATIO = 0.05;
-  private static final int OPEN_FILES_MAX = 512;
+
+  /** Flushes are small, and so are many files: 10 million keys lie in about 900. */
+  private static final int OPEN_FILES_MAX = 2_048;
+
   private static final int MEMTABLES_MAX = 5;
 
   /** More than RocksDB's 4: rows are copied less often, and readers look into more files. */
@@ -79,7 +82,7 @@ final class StateOptions implements AutoCloseable {
   ColumnFamilyOptions family(StateFamily family) {
     return switch (family) {
       case NEWEST ->
-          versions(table().setFilterPolicy(bloom).setPartitionFilters(true))
+          versions(table().setFilterPolicy(bloom).setPartitionFilters(true).setBlockSize(4 * KIB))
               .setCompressionPerLevel(
                   List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
               .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
