@@ -97,6 +97,9 @@ final class Comparison implements AutoCloseable {
     for (BenchRow row : options.rows()) {
       results.addAll(measure(row));
     }
+    for (Map.Entry<TestedSystem, RunningSystem> each : running.entrySet()) {
+      noteFindings(each.getKey().name(), each.getValue());
+    }
     Map<String, String> versions = new LinkedHashMap<>();
     running.forEach((system, started) -> versions.put(system.name(), started.version()));
     List<Ratio> ratios =
@@ -105,6 +108,21 @@ final class Comparison implements AutoCloseable {
             .flatMap(Optional::stream)
             .toList();
     return new ComparisonReport(versions, options.conditions(), results, ratios, notes);
+  }
+
+  private void noteFindings(String name, RunningSystem system) throws InterruptedException {
+    try {
+      long most =
+          system.pids().stream()
+              .mapToLong(pid -> ProcessUsage.of(pid).residentBytesMax())
+              .max()
+              .orElseThrow();
+      notes.add("%s: a replica had at most %,d MiB resident".formatted(name, most >> 20));
+      system.findings().forEach(finding -> notes.add(name + ": " + finding));
+    } catch (RuntimeException failure) {
+      notes.add(
+          "%s could not be examined after the run: %s".formatted(name, Lanes.reason(failure)));
+    }
   }
 
   /** Makes all keys, and puts until the system is warm and old enough. */

@@ -12,8 +12,9 @@ import java.util.List;
  * @param cpuMicros of all its threads, in the kernel too; counted in steps of 10 ms
  * @param writtenBytes handed to the disk
  * @param residentBytes in memory now
+ * @param residentBytesMax the most that was in memory at any time
  */
-record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes) {
+record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes, long residentBytesMax) {
   /** USER_HZ, which Linux shows to programs whatever the kernel's own clock is. */
   private static final long MICROS_A_TICK = 10_000;
 
@@ -35,7 +36,10 @@ record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes) {
     String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     long ticks = Long.parseLong(afterName[11]) + Long.parseLong(afterName[12]);
     return new ProcessUsage(
-        ticks * MICROS_A_TICK, number(io, "write_bytes:"), number(status, "VmRSS:") << 10);
+        ticks * MICROS_A_TICK,
+        number(io, "write_bytes:"),
+        number(status, "VmRSS:") << 10,
+        number(status, "VmHWM:") << 10);
   }
 
   /** The number behind {@code name}; 0 if the line is missing. */

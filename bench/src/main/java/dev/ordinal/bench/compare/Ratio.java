@@ -15,15 +15,15 @@ import java.util.Optional;
 record Ratio(BenchRow row, BenchRow.Figure figure, double ratio, String other) {
   /** Empty where nothing can be compared. */
   static Optional<Ratio> of(BenchRow row, List<RowResult> results) {
-    List<RowResult> measured =
-        results.stream().filter(each -> each.row() == row && each.compared() > 0).toList();
+    List<RowResult> measured = results.stream().filter(each -> each.compared() > 0).toList();
     Comparator<RowResult> byFigure = Comparator.comparingDouble(RowResult::compared);
     Optional<RowResult> better =
         measured.stream()
-            .filter(each -> !each.system().equals(OrdinalSystem.NAME))
+            .filter(
+                each -> each.row() == row.ofOthers() && !each.system().equals(OrdinalSystem.NAME))
             .min(row.figure() == BenchRow.Figure.RATE ? byFigure.reversed() : byFigure);
     return measured.stream()
-        .filter(each -> each.system().equals(OrdinalSystem.NAME))
+        .filter(each -> each.row() == row && each.system().equals(OrdinalSystem.NAME))
         .findFirst()
         .flatMap(own ->
             better.map(other ->

@@ -49,6 +49,11 @@ public enum BenchRow {
     return id;
   }
 
+  /** The row of the other systems that this one is compared with: their puts are a call each. */
+  public BenchRow ofOthers() {
+    return this == PUT_UNARY ? PUT : this;
+  }
+
   public int clients() {
     return clients;
   }

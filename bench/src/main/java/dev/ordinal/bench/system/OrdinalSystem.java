@@ -1,8 +1,12 @@
 package dev.ordinal.bench.system;
 
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,6 +15,9 @@ import java.util.Set;
 /** The store of this build, with its defaults. */
 public final class OrdinalSystem implements TestedSystem {
   public static final String NAME = "ordinal";
+
+  private static final Duration RESTART_MAX = Duration.ofMinutes(3);
+  private static final Duration LOOK = Duration.ofMillis(100);
 
   @Override
   public String name() {
@@ -55,6 +62,48 @@ public final class OrdinalSystem implements TestedSystem {
               .unary(workload == BenchRow.PUT_UNARY)
               .transactAttempts(Integer.MAX_VALUE)
               .connect());
+    }
+
+    @Override
+    public List<String> findings() throws InterruptedException {
+      long waitMillis = 0;
+      for (String address : cluster.addresses()) {
+        Duration wait = observer.retention().status(address).collection().longestWait();
+        waitMillis = Math.max(waitMillis, wait.toMillis());
+      }
+      return List.of(
+          "applying waited at most %,d ms for a save or checkpoint".formatted(waitMillis),
+          "after kill -9, a replica had all commits again in %.1f s".formatted(restartSeconds()));
+    }
+
+    /** Of a follower, if there is one. */
+    private double restartSeconds() throws InterruptedException {
+      ReplicaStatus before = observer.status(cluster.addresses().getFirst());
+      int node = before.leader() % cluster.replicas().size() + 1;
+      cluster.replica(node).kill();
+      long began = System.nanoTime();
+      cluster.replica(node).start();
+      while (!hasReached(cluster.addresses().get(node - 1), before.current())) {
+        if (System.nanoTime() - began > RESTART_MAX.toNanos()) {
+          throw new SystemFailure(
+              "replica %d did not come back within %d s".formatted(node, RESTART_MAX.toSeconds()));
+        }
+        Thread.sleep(LOOK);
+      }
+      return (System.nanoTime() - began) / 1e9;
+    }
+
+    /** With a new client: one that has failed waits longer and longer before it dials again. */
+    private static boolean hasReached(String address, OrderId order) {
+      try (OrdinalClient client =
+          OrdinalClient.builder(List.of(address))
+              .name("bench-restart")
+              .readTimeout(LOOK)
+              .connect()) {
+        return client.status(address).current().compareTo(order) >= 0;
+      } catch (OrdinalException away) {
+        return false;
+      }
     }
 
     @Override

@@ -13,6 +13,11 @@ public interface RunningSystem extends AutoCloseable {
   /** A new client for this workload. */
   Driver connect(BenchRow workload);
 
+  /** After all rows: what else the run shows of this system, as lines for people. */
+  default List<String> findings() throws InterruptedException {
+    return List.of();
+  }
+
   /** Ends the replicas and deletes their data. */
   @Override
   void close();

@@ -42,6 +42,18 @@ class RatioTest {
   }
 
   @Test
+  void unaryPutsAreComparedWithThePutsOfTheOthers() {
+    List<RowResult> results =
+        List.of(
+            result(BenchRow.PUT, "ordinal", 30_000, 8),
+            result(BenchRow.PUT, "etcd", 10_000, 16),
+            result(BenchRow.PUT_UNARY, "ordinal", 15_000, 12));
+
+    assertThat(Ratio.of(BenchRow.PUT_UNARY, results))
+        .contains(new Ratio(BenchRow.PUT_UNARY, BenchRow.Figure.RATE, 1.5, "etcd"));
+  }
+
+  @Test
   void otherRowsDoNotCount() {
     List<RowResult> results =
         List.of(
