@@ -1,6 +1,5 @@
 package dev.ordinal.journal;
 
-import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.feed.Feed;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
@@ -18,7 +17,6 @@ import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -77,17 +75,6 @@ public final class Journal implements AutoCloseable {
     return journal;
   }
 
-  /** As {@link #apply}, for commands as the log has them. */
-  public List<Outcome> applyEncoded(long slot, Digest entryHash, List<byte[]> commands) {
-    List<Command> decoded = new ArrayList<>(commands.size());
-    long bytes = 0;
-    for (byte[] command : commands) {
-      decoded.add(CommandCodec.decode(command));
-      bytes += command.length;
-    }
-    return apply(slot, entryHash, decoded, bytes);
-  }
-
   /**
    * Applies the commands of {@code slot}, which must be the one after the last, and answers what
    * became of each.
@@ -96,6 +83,7 @@ public final class Journal implements AutoCloseable {
    * @param bytes of the encoded commands, see {@link FlushPolicy}
    */
   public List<Outcome> apply(long slot, Digest entryHash, List<Command> commands, long bytes) {
+    long began = System.nanoTime();
     Applied applied;
     boolean ruled;
     turn.lock();
@@ -111,7 +99,7 @@ public final class Journal implements AutoCloseable {
     if (ruled) {
       reload.run();
     }
-    upkeep.applied(bytes);
+    upkeep.applied(bytes, System.nanoTime() - began);
     feed.published(applied.changes().records());
     return applied.outcomes();
   }

@@ -23,6 +23,12 @@ final class Upkeep implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofMillis(500);
 
+  /**
+   * A start applies again what was not flushed, which takes as long as the first time. Where keys
+   * are looked up on the disk, that is long for few bytes.
+   */
+  static final Duration REPLAY_MAX = Duration.ofSeconds(4);
+
   /** How long at least what is below the floor is kept for subscribers that still need it. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -45,6 +51,7 @@ final class Upkeep implements AutoCloseable {
   private long pendingBytes;
 
   private long pendingSlots;
+  private long pendingNanos;
   private long oldestNanos;
 
   private volatile long durableSlot;
@@ -88,14 +95,15 @@ final class Upkeep implements AutoCloseable {
     return durableSlot;
   }
 
-  /** One more slot was written, for commands of so many bytes. */
-  void applied(long bytes) {
+  /** One more slot was written, for commands of so many bytes, and that took so long. */
+  void applied(long bytes, long nanos) {
     synchronized (this) {
       if (pendingSlots == 0) {
         oldestNanos = System.nanoTime();
       }
       pendingSlots++;
       pendingBytes += bytes;
+      pendingNanos += nanos;
     }
     unsavedBytes += bytes;
     if (unsavedBytes >= SAVED_BYTES) {
@@ -116,6 +124,7 @@ final class Upkeep implements AutoCloseable {
   private synchronized boolean isFlushDue() {
     return pendingSlots > 0
         && (pendingBytes >= policy.bytesMax()
+            || pendingNanos >= REPLAY_MAX.toNanos()
             || System.nanoTime() - oldestNanos >= policy.ageMax().toNanos());
   }
 
@@ -124,6 +133,7 @@ final class Upkeep implements AutoCloseable {
     synchronized (this) {
       pendingSlots = 0;
       pendingBytes = 0;
+      pendingNanos = 0;
     }
     long slot = store.flush();
     synchronized (this) {

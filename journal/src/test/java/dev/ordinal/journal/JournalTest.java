@@ -7,18 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.codec.CommandCodec;
+import dev.ordinal.journal.feed.Feed;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.StateMachine;
+import dev.ordinal.journal.store.MemoryStateStore;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.RocksStateStore;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.store.StateOwner;
+import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.store.StorageFailure;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -114,13 +119,27 @@ class JournalTest {
   }
 
   @Test
-  void commandsOfTheLogAreDecodedAndWhatIsNoneIsMalformed() {
+  void whatIsNoCommandIsMalformed() {
     try (Journal journal = open(NEVER)) {
-      List<byte[]> commands = List.of(CommandEncoder.encode(put("a", "1")), new byte[] {-1});
-      assertThat(journal.applyEncoded(1, Commands.entryHash(1), commands))
+      List<Command> commands = List.of(put("a", "1"), CommandCodec.decode(new byte[] {-1}));
+      assertThat(journal.apply(1, Commands.entryHash(1), commands, 1))
           .satisfiesExactly(
               first -> assertThat(first).isInstanceOf(Outcome.Committed.class),
               second -> assertThat(second).isInstanceOf(Outcome.Malformed.class));
+    }
+  }
+
+  @Test
+  void slotsThatTookLongToApplyAreFlushedHoweverSmallTheyAre() {
+    StateStore store = new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
+    try (Upkeep upkeep = new Upkeep(store, new Feed(store), NEVER, _ -> {})) {
+      upkeep.start();
+      List<Command> commands = List.of(put("a", "1"));
+      store.write(StateMachine.open(store).apply(1, Commands.entryHash(1), commands).changes());
+
+      upkeep.applied(1, Upkeep.REPLAY_MAX.toNanos());
+
+      await().until(() -> upkeep.durableSlot() == 1);
     }
   }
 

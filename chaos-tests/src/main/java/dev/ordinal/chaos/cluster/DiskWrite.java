@@ -31,7 +31,7 @@ public enum DiskWrite {
   /** Which kind of write to the state {@code rows} are, by the layout in docs/storage.md. */
   public static DiskWrite of(RowBatch rows) {
     List<RowBatch.Edit> edits = rows.edits();
-    if (edits.isEmpty() || edits.getLast().family() == StateFamily.SUPERSEDED) {
+    if (edits.getLast().family() == StateFamily.SUPERSEDED) {
       return STATE_SUPERSEDED;
     }
     if (Arrays.equals(edits.getLast().row(), HEAD_ROW)) {

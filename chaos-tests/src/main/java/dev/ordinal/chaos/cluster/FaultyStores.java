@@ -31,7 +31,7 @@ record FaultyStores(FaultNote note) implements Stores {
 
   private static final long DYING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** These come every 30 s, and a fault lasts 5 s at most. */
+  /** These may come only every 30 s: too seldom for a run to wait. */
   private static final Set<DiskWrite> RARE =
       EnumSet.of(DiskWrite.STATE_SUPERSEDED, DiskWrite.STATE_NEWEST, DiskWrite.STATE_FLUSH);
 

@@ -1,17 +1,12 @@
 package dev.ordinal.chaos.system;
 
 import dev.ordinal.chaos.cluster.DiskWrite;
+import dev.ordinal.journal.store.MemoryDatabase;
 import dev.ordinal.journal.store.RowBatch;
 import dev.ordinal.journal.store.StateDatabase;
 import dev.ordinal.journal.store.StateFamily;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +30,15 @@ final class SimulatedDatabase implements StateDatabase {
     }
   }
 
-  private final Tables durable = new Tables();
-  private final Tables present = new Tables();
+  private final MemoryDatabase durable;
+  private final MemoryDatabase present;
   private final List<RowBatch> unflushed = new ArrayList<>();
   private long stepsLeft = Long.MAX_VALUE;
+
+  SimulatedDatabase(MemoryDatabase durable) {
+    this.durable = durable;
+    this.present = durable.copy();
+  }
 
   /** The process takes so many more writes, flushes and drops of files. */
   void killAfter(int steps) {
@@ -51,12 +51,9 @@ final class SimulatedDatabase implements StateDatabase {
 
   /** What a crash leaves that spares the first {@code spared} writes since the last flush. */
   SimulatedDatabase afterCrash(int spared) {
-    SimulatedDatabase left = new SimulatedDatabase();
-    for (Tables tables : List.of(left.durable, left.present)) {
-      durable.families.forEach((family, rows) -> tables.of(family).putAll(rows));
-      unflushed.subList(0, spared).forEach(tables::write);
-    }
-    return left;
+    MemoryDatabase left = durable.copy();
+    unflushed.subList(0, spared).forEach(left::write);
+    return new SimulatedDatabase(left);
   }
 
   private void take(DiskWrite step) {
@@ -82,19 +79,18 @@ final class SimulatedDatabase implements StateDatabase {
   @Override
   public void dropFiles(StateFamily family, byte[] first, byte[] last) {
     take(DiskWrite.STATE_COLLECT);
-    Map<byte[], byte[]> inFiles = durable.of(family).subMap(first, true, last, true);
-    inFiles.keySet().forEach(present.of(family)::remove);
-    inFiles.clear();
+    durable.dropFiles(family, first, last);
+    present.dropFiles(family, first, last);
   }
 
   @Override
   public byte @Nullable [] get(StateFamily family, byte[] row) {
-    return present.of(family).get(row);
+    return present.get(family, row);
   }
 
   @Override
   public Cursor cursor(StateFamily family, byte @Nullable [] end) {
-    return new Place(present.of(family), end);
+    return present.cursor(family, end);
   }
 
   @Override
@@ -104,66 +100,4 @@ final class SimulatedDatabase implements StateDatabase {
 
   @Override
   public void close() {}
-
-  private static final class Tables {
-    private final Map<StateFamily, NavigableMap<byte[], byte[]>> families =
-        new EnumMap<>(StateFamily.class);
-
-    NavigableMap<byte[], byte[]> of(StateFamily family) {
-      return families.computeIfAbsent(family, _ -> new TreeMap<>(Arrays::compareUnsigned));
-    }
-
-    void write(RowBatch batch) {
-      for (RowBatch.Edit edit : batch.edits()) {
-        NavigableMap<byte[], byte[]> rows = of(edit.family());
-        switch (edit.kind()) {
-          case PUT -> rows.put(edit.row(), edit.value());
-          case DELETE, DELETE_ONCE -> rows.remove(edit.row());
-          case DELETE_RANGE -> rows.subMap(edit.row(), edit.value()).clear();
-        }
-      }
-    }
-  }
-
-  private static final class Place implements Cursor {
-    private final NavigableMap<byte[], byte[]> rows;
-    private Map.@Nullable Entry<byte[], byte[]> here;
-
-    Place(NavigableMap<byte[], byte[]> all, byte @Nullable [] end) {
-      rows = end == null ? all : all.headMap(end, false);
-    }
-
-    private boolean moveTo(Map.@Nullable Entry<byte[], byte[]> entry) {
-      here = entry;
-      return entry != null;
-    }
-
-    @Override
-    public boolean seek(byte[] row) {
-      return moveTo(rows.ceilingEntry(row));
-    }
-
-    @Override
-    public boolean seekBack(byte[] row) {
-      return moveTo(rows.floorEntry(row));
-    }
-
-    @Override
-    public boolean next() {
-      return moveTo(rows.higherEntry(row()));
-    }
-
-    @Override
-    public byte[] row() {
-      return Objects.requireNonNull(here).getKey();
-    }
-
-    @Override
-    public byte[] value() {
-      return Objects.requireNonNull(here).getValue();
-    }
-
-    @Override
-    public void close() {}
-  }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.MemoryDatabase;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.store.ScanPage;
@@ -64,7 +65,7 @@ final class StoreTwin implements Application.State {
   }
 
   private SimulatedDatabase formatted() {
-    SimulatedDatabase empty = new SimulatedDatabase();
+    SimulatedDatabase empty = new SimulatedDatabase(new MemoryDatabase());
     RowStateStore.format(empty, 1, initial);
     return empty;
   }

@@ -11,7 +11,8 @@ import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.StateMachine;
-import dev.ordinal.journal.store.MemoryStateStore;
+import dev.ordinal.journal.store.RowStateStore;
+import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.validation.Horizon;
@@ -32,7 +33,7 @@ public final class SoleStore {
    */
   private static final Horizon.Limits LIMITS = new Horizon.Limits(1 << 15, 64L << 20);
 
-  private final MemoryStateStore state = new MemoryStateStore(Head.initial(HISTORY, LIMITS));
+  private final StateStore state = RowStateStore.inMemory(Head.initial(HISTORY, LIMITS));
   private final StateMachine machine = StateMachine.open(state);
 
   /** Evaluates {@code transaction} now. */
@@ -71,7 +72,7 @@ public final class SoleStore {
    * @throws IllegalArgumentException if there is none under {@code key}
    */
   public long counter(String key) {
-    Version version = state.get(Key.of(key), lastOrder());
+    Version version = state.latest(Key.of(key));
     if (version != null && version.state() instanceof KeyState.Counter counter) {
       return counter.value();
     }

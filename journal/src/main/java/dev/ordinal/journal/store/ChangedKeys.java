@@ -16,10 +16,8 @@ import org.jspecify.annotations.Nullable;
  * often a key was written, a checkpoint makes about two rows of it.
  */
 final class ChangedKeys {
-  /**
-   * Superseded versions are written in pieces of this size: one transaction can delete gigabytes.
-   */
-  private static final int PIECE_BYTES = 1 << 20;
+  /** Scans step over each deleted key that is here, as the scans of a queue do again and again. */
+  private static final int DELETIONS_MAX = 2_000;
 
   private final Map<Key, KeyHistory> histories = new ConcurrentHashMap<>();
 
@@ -31,6 +29,8 @@ final class ChangedKeys {
 
   /** Versions that were replaced, and deletions: no reader of a later order ID needs them. */
   private long removable;
+
+  private long deletions;
 
   /**
    * Adds what the transaction at {@code order} did to a key.
@@ -51,12 +51,19 @@ final class ChangedKeys {
     }
     history.add(effect, order);
     bytes += history.bytes();
-    removable += (effect.priorOrder() == 0 ? 0 : 1) + (effect.state().exists() ? 0 : 1);
+    int deleted = effect.state().exists() ? 0 : 1;
+    deletions += deleted;
+    removable += (effect.priorOrder() == 0 ? 0 : 1) + deleted;
   }
 
   /** Not while another thread adds. */
   long bytes() {
     return bytes;
+  }
+
+  /** Whether a checkpoint is due. Not while another thread adds. */
+  boolean isFull(long bytesMax) {
+    return bytes >= bytesMax || deletions >= DELETIONS_MAX;
   }
 
   /** The first key from {@code from} on; null: there is none. */
@@ -77,17 +84,21 @@ final class ChangedKeys {
   /**
    * The first step of a checkpoint: writes the versions that were superseded. These rows are true
    * whether or not the second step follows.
+   *
+   * @param pieceBytes of one write, about: one transaction can delete gigabytes
    */
-  void writeSuperseded(Generations generations, StateDatabase database) {
+  void writeSuperseded(Generations generations, StateDatabase database, long pieceBytes) {
     RowBatch rows = new RowBatch();
     for (Map.Entry<Key, KeyHistory> each : sorted.entrySet()) {
-      if (rows.bytes() >= PIECE_BYTES) {
+      each.getValue().putSuperseded(rows, each.getKey(), generations, database);
+      if (rows.bytes() >= pieceBytes) {
         database.write(rows);
         rows = new RowBatch();
       }
-      each.getValue().putSuperseded(rows, each.getKey(), generations, database);
     }
-    database.write(rows);
+    if (!rows.edits().isEmpty()) {
+      database.write(rows);
+    }
   }
 
   /** The rows of the second step. */

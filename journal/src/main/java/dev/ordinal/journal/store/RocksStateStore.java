@@ -7,9 +7,6 @@ import java.util.function.UnaryOperator;
 
 /** The state in a directory of RocksDB. */
 public final class RocksStateStore extends RowStateStore {
-  /** With so much of changed keys on the heap, a checkpoint is due. */
-  private static final long CHECKPOINT_BYTES = 12L << 20;
-
   private final RocksDatabase files;
 
   private RocksStateStore(RocksDatabase files, StateDatabase database, StateMemory memory) {

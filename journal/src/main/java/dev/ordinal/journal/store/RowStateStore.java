@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * then, and no later write is attempted.
  */
 public sealed class RowStateStore implements StateStore permits RocksStateStore {
+  /** With so much of changed keys on the heap, a checkpoint is due. */
+  static final long CHECKPOINT_BYTES = 12L << 20;
+
   private static final int REPLAYED_RECORDS = 1024;
 
   /** Of the rows that are read at a time where only their keys are asked for. */
@@ -67,6 +70,13 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
       addVersions(records);
       order = records.getLast().order();
     }
+  }
+
+  /** The state before the first slot, in a {@link MemoryDatabase}. */
+  public static RowStateStore inMemory(Head initial) {
+    StateDatabase database = new MemoryDatabase();
+    format(database, 0, initial);
+    return new RowStateStore(database, StateMemory.SMALL, CHECKPOINT_BYTES);
   }
 
   /** Makes {@code empty} hold the state before the first slot. */
@@ -110,7 +120,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /** The version of {@code key} at {@code order}; null: the last checkpoint tells. */
   private @Nullable Version changed(Key key, long order) {
-    return reader.changed(writer.unsaved(), key, order);
+    return reader.changed(writer.unsaved(), key, order, new JournalReader(database));
   }
 
   @Override

@@ -100,7 +100,7 @@ final class SnapshotScan implements AutoCloseable {
   private @Nullable Version take(Key key) {
     Version found = null;
     if (Objects.equals(key, changed)) {
-      found = reader.changed(unsaved, key, order);
+      found = reader.changed(unsaved, key, order, journal);
       changed = unsaved.first(key.successor(), range);
     }
     boolean isKnown = found != null;
@@ -114,9 +114,9 @@ final class SnapshotScan implements AutoCloseable {
       }
     }
     if (Objects.equals(key, newest.key)) {
-      byte[] row = newest.rows.value();
-      if (!isKnown && StateBytes.orderOfNewest(row) <= order) {
-        found = StateBytes.newest(row);
+      if (!isKnown) {
+        byte[] row = newest.rows.value();
+        found = StateBytes.orderOfNewest(row) <= order ? StateBytes.newest(row) : null;
       }
       newest.moveOn();
     }

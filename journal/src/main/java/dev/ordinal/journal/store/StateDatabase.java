@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sorted rows of bytes, in families. Writes are atomic, and a crash keeps them up to some point: at
- * least up to the last {@link #flush}. Any thread may call any method, and each throws {@link
- * StorageFailure} when the disk fails.
+ * least up to the last {@link #flush}. Each method throws {@link StorageFailure} when the disk
+ * fails.
  */
 public interface StateDatabase extends AutoCloseable {
   /** The value of {@code row}; null if there is none. */

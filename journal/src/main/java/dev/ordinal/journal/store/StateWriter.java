@@ -7,7 +7,6 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Key;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * checkpoints, flushes, and drops the past. One thread calls {@link #write}, any the others.
  */
 final class StateWriter {
-  private static final long BRAKE_NANOS = 20_000_000;
+  /** Of the superseded versions of a full checkpoint. */
+  private static final int PIECES = 12;
 
   private final StateDatabase database;
   private final FormerRows former;
@@ -90,30 +90,18 @@ final class StateWriter {
   /** Takes in a slot; {@code addVersions} calls {@link #add} for each of its effects. */
   void write(Changes changes, Runnable addVersions) {
     Successor.require(head, changes);
-    awaitRoom();
+    // One checkpoint is being written, the next is full, and as much again waits to be saved.
+    if (unsaved.bytes() > 3 * checkpointBytes) {
+      long began = System.nanoTime();
+      saveWhatIsDue();
+      longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
+    }
     synchronized (this) {
       change(() -> {
         unsaved.delta().add(changes);
         addVersions.run();
         head = changes.head();
       });
-    }
-  }
-
-  /**
-   * Keeps the heap bounded. When one checkpoint is being written and the next is full, each slot
-   * waits a little, so that seldom one has to wait for a whole checkpoint.
-   */
-  private void awaitRoom() {
-    long bytes = unsaved.bytes();
-    if (bytes > 2 * checkpointBytes) {
-      long began = System.nanoTime();
-      if (bytes > 3 * checkpointBytes) {
-        saveWhatIsDue();
-      } else if (saving.isLocked()) {
-        LockSupport.parkNanos(BRAKE_NANOS);
-      }
-      longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
     }
   }
 
@@ -172,8 +160,7 @@ final class StateWriter {
   }
 
   private synchronized boolean isCheckpointDue() {
-    return unsaved.keys().bytes() >= checkpointBytes
-        || generations.isLastFull(generationStart, head);
+    return unsaved.keys().isFull(checkpointBytes) || generations.isLastFull(generationStart, head);
   }
 
   private void sealAndWrite(boolean withCheckpoint) {
@@ -207,7 +194,7 @@ final class StateWriter {
   }
 
   private void writeCheckpoint(ChangedKeys keys) {
-    keys.writeSuperseded(generations, database);
+    keys.writeSuperseded(generations, database, checkpointBytes / PIECES);
     long order = saved.order().order();
     Generations after = generations.writing(order, keys.removable());
     if (after.isLastFull(generationStart, saved)) {

@@ -26,15 +26,13 @@ final class VersionReader {
   }
 
   /** The version of {@code key} at {@code order}; null: the checkpoint before tells. */
-  @Nullable Version changed(Unsaved unsaved, Key key, long order) {
+  @Nullable Version changed(Unsaved unsaved, Key key, long order, JournalReader journal) {
     return unsaved.at(
         key,
         order,
         at -> {
           JournalRecord by = unsaved.record(at);
-          return by != null
-              ? JournalReader.written(key, by)
-              : written(key, at, order, new JournalReader(database));
+          return by != null ? JournalReader.written(key, by) : written(key, at, order, journal);
         });
   }
 

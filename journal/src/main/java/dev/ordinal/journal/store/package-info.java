@@ -1,6 +1,6 @@
 /**
- * Where the state is kept: the contract, its twin in memory for tests and simulation, and the one
- * on disk. Nothing here decides anything about transactions.
+ * Where the state is kept: as rows of a database, which is RocksDB or, for runs in one thread, the
+ * heap. Nothing here decides anything about transactions.
  */
 @NullMarked
 package dev.ordinal.journal.store;

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
@@ -14,16 +15,20 @@ import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
 /** Every version of a key can be read, at whichever step of its way to the disk a crash comes. */
@@ -70,6 +75,79 @@ class CheckpointTest {
       assertGets(again);
       assertScans(again);
     }
+  }
+
+  /** The next checkpoint has more versions of the key, and so cuts its rows elsewhere. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 50, SupersededRow.VERSIONS_MAX + 20})
+  void rowsOfACheckpointThatWasCutOffDoNoHarm(int slots) {
+    formatted().close();
+    RocksStateStore store =
+        RocksStateStore.open(
+            parent.resolve("state"), RandomSlots.OWNER, MEMORY, CheckpointTest::withoutSecondStep);
+    writeThrough(store, slots);
+    assertThatThrownBy(store::checkpoint).isInstanceOf(StorageFailure.class);
+    store.flushSaved();
+    store.abandon();
+
+    try (RocksStateStore again = open()) {
+      assertThat(again.head().slot().slot()).isEqualTo(slots);
+      assertGets(again);
+      writeThrough(again, SLOTS);
+      again.checkpoint();
+      assertGets(again);
+      assertScans(again);
+    }
+  }
+
+  private static StateDatabase withoutSecondStep(StateDatabase database) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          if (arguments != null
+              && arguments[0] instanceof RowBatch rows
+              && rows.edits().getFirst().family() == StateFamily.NEWEST) {
+            throw StorageFailure.unreadable("the disk", "it is gone");
+          }
+          return method.invoke(database, arguments);
+        };
+    Class<?>[] type = {StateDatabase.class};
+    return (StateDatabase) Proxy.newProxyInstance(type[0].getClassLoader(), type, handler);
+  }
+
+  @Test
+  void scansAndRangeDeletionsWriteNothingAndManyDeletionsEndInACheckpoint() {
+    MemoryDatabase database = new MemoryDatabase();
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    StateStore store = new RowStateStore(database, MEMORY, RowStateStore.CHECKPOINT_BYTES);
+    StateMachine machine = StateMachine.open(store);
+    List<Operation> puts =
+        IntStream.range(0, 2_000)
+            .<Operation>mapToObj(
+                key -> new Operation.Put(Key.of("k" + key), Value.of("v"), true, Tenure.FOREVER))
+            .toList();
+    List<Operation> deletion =
+        List.of(new Operation.DeleteRange(KeyRange.under(Key.of("k")), true));
+
+    apply(puts, machine, store);
+    assertThat(store.scan(KeyRange.EVERYTHING, 1, PAGE).rows()).hasSize(PAGE.rowsMax());
+    store.save();
+    apply(deletion, machine, store);
+    assertThat(store.scan(KeyRange.EVERYTHING, 2, PAGE).rows()).isEmpty();
+    assertThat(checkpointed(database)).isZero();
+
+    store.save();
+    assertThat(checkpointed(database)).isEqualTo(2);
+  }
+
+  private static long checkpointed(StateDatabase database) {
+    byte[] row = StateDirectory.required(database, MetaBytes.GENERATIONS_ROW);
+    return Generations.decode(row, -1).writtenThrough();
+  }
+
+  private static void apply(List<Operation> writes, StateMachine machine, StateStore store) {
+    Command command = new Command.Submit(Transaction.blind(writes), 0);
+    long slot = store.head().slot().slot() + 1;
+    store.write(machine.apply(slot, Digest.START, List.of(command)).changes());
   }
 
   /** Format 5 has a row for each version, and all of them through its head. */
@@ -120,8 +198,7 @@ class CheckpointTest {
           expected(slot) == null
               ? new Operation.Delete(KEY, true)
               : new Operation.Put(KEY, Value.of("v" + slot), true, Tenure.FOREVER);
-      Command command = new Command.Submit(Transaction.blind(List.of(write)), 0);
-      store.write(machine.apply(slot, Digest.START, List.of(command)).changes());
+      apply(List.of(write), machine, store);
     }
   }
 

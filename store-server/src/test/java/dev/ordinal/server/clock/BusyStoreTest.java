@@ -7,7 +7,7 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.store.MemoryStateStore;
+import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.validation.Horizon;
@@ -105,8 +105,8 @@ final class BusyStoreTest {
     }
   }
 
-  private static MemoryStateStore emptyStore() {
-    return new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
+  private static RowStateStore emptyStore() {
+    return RowStateStore.inMemory(Head.initial(1, Horizon.Limits.SMALL));
   }
 
   /** {@code store}, whose writes take their time. */

@@ -192,10 +192,10 @@ class FlippedBytesTest {
           .extracting(Version::state)
           .isEqualTo(expected);
     });
-    List<byte[]> thefts = CONTENT.keySet().stream().map(FlippedBytesTest::theft).toList();
+    var thefts = CONTENT.keySet().stream().map(key -> CommandCodec.decode(theft(key))).toList();
     Head present = journal.head();
     List<Outcome> outcomes =
-        journal.applyEncoded(present.slot().slot() + 1, present.slot().digest(), thefts);
+        journal.apply(present.slot().slot() + 1, present.slot().digest(), thefts, 0);
     assertThat(outcomes).hasSize(LOCKS).allMatch(Outcome.Refused.class::isInstance);
   }
 

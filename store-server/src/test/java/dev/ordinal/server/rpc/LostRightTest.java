@@ -14,10 +14,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
 import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.journal.FlushPolicy;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.store.MemoryStateStore;
+import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.Right;
@@ -229,10 +228,10 @@ class LostRightTest {
     add(as("admin"), List.of(membership));
     StoreServer server = cluster.server(1);
     Leaders leaders = new Leaders(cluster.members()::member);
-    MemoryStateStore noRules = new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
+    RowStateStore noRules = RowStateStore.inMemory(Head.initial(1, Horizon.Limits.SMALL));
     try (EventLoops loops = new EventLoops("test", 1);
         Outbound outbound = new Outbound(loops.timer(), Outbound.PATIENCE);
-        Journal unruled = Journal.open(noRules, FlushPolicy.STANDARD, _ -> {})) {
+        Journal unruled = Journal.openStill(noRules)) {
       Exchange.Backend backend =
           new Exchange.Backend(
               server.replica(),
