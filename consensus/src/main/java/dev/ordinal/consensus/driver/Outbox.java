@@ -53,7 +53,7 @@ final class Outbox {
    * The peer {@code from} has the log through {@code slot} on its disk. The order of the answers
    * tells which peers are spare, because all of them may come while the leader writes its own log.
    *
-   * @param needed how many peers make a majority with this replica
+   * @param needed how many peers decide a slot together with this replica
    */
   void acknowledged(int from, long slot, int needed) {
     Coalescer peer = peer(from);

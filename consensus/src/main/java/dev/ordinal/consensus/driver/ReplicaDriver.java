@@ -49,7 +49,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private final Ticker seconds;
   private long droppable;
 
-  /** How many peers make a majority with this replica. */
+  /** How many peers decide a slot together with this replica. */
   private int peersNeeded;
 
   private final Turns turns;
@@ -264,7 +264,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     List<Action> effects = replica.step(taken);
     if (ticked || hasObservation(effects)) {
       view = replica.view(); // before anybody is answered: what they are told shows in it
-      peersNeeded = view.configuration().voters().size() / 2;
+      peersNeeded = view.configuration().quorums().deciding() - 1;
     }
     effects.forEach(this::perform);
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);
