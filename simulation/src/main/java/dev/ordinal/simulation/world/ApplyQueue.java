@@ -38,7 +38,7 @@ final class ApplyQueue {
 
   /** The process knows that {@code group} is durable: entries that waited for it may be applied. */
   void release(long group) {
-    reported = group;
+    reported = Math.max(reported, group); // reports can overtake each other
     while (!held.isEmpty() && held.element().after() <= group) {
       waiting.add(held.remove());
       schedule();

@@ -56,7 +56,7 @@ final class Outbox {
 
   /** The process knows that {@code group} is durable: messages that waited for it leave. */
   void release(long group) {
-    reported = group;
+    reported = Math.max(reported, group); // reports can overtake each other
     int size = waiting.size();
     for (int i = 0; i < size; i++) {
       Action.Send send = waiting.remove();
