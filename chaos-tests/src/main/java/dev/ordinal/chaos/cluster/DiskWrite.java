@@ -21,7 +21,7 @@ public enum DiskWrite {
   STATE_SUPERSEDED,
   /** The second step of a checkpoint: the newest versions, and its order ID. */
   STATE_NEWEST,
-  /** The state is made durable, every 30 s or 64 MiB. */
+  /** The state is made durable, at least every 30 s. */
   STATE_FLUSH,
   /** Generations of the past are taken off the list, or their files are dropped. */
   STATE_COLLECT;

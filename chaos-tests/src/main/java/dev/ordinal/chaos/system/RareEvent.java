@@ -24,6 +24,8 @@ public enum RareEvent {
   REPLAYED,
   /** A replica was killed between a save and its checkpoint. */
   KILLED_AFTER_A_SAVE,
+  /** A replica was killed when it had written some of the superseded versions. */
+  KILLED_BETWEEN_PIECES,
   /** A replica was killed between the two steps of a checkpoint. */
   KILLED_IN_A_CHECKPOINT,
   /** A replica was killed between a checkpoint and its flush. */

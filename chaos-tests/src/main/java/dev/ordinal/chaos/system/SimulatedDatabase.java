@@ -18,31 +18,26 @@ final class SimulatedDatabase implements StateDatabase {
   static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final DiskWrite step;
-
-    private Killed(DiskWrite step) {
-      super("killed before " + step, null, false, false);
-      this.step = step;
-    }
-
-    DiskWrite step() {
-      return step;
+    private Killed() {
+      super("killed", null, false, false);
     }
   }
 
   private final MemoryDatabase durable;
   private final MemoryDatabase present;
   private final List<RowBatch> unflushed = new ArrayList<>();
-  private long stepsLeft = Long.MAX_VALUE;
+  private @Nullable DiskWrite fatal;
+  private int fatalLeft;
 
   SimulatedDatabase(MemoryDatabase durable) {
     this.durable = durable;
     this.present = durable.copy();
   }
 
-  /** The process takes so many more writes, flushes and drops of files. */
-  void killAfter(int steps) {
-    stepsLeft = steps;
+  /** The process takes {@code spared} more steps of this kind, and dies before the next. */
+  void killBefore(DiskWrite step, int spared) {
+    fatal = step;
+    fatalLeft = spared;
   }
 
   int unflushedWrites() {
@@ -57,8 +52,8 @@ final class SimulatedDatabase implements StateDatabase {
   }
 
   private void take(DiskWrite step) {
-    if (stepsLeft-- <= 0) {
-      throw new Killed(step);
+    if (step == fatal && fatalLeft-- <= 0) {
+      throw new Killed();
     }
   }
 

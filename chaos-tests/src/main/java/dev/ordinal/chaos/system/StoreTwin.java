@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.system;
 
+import dev.ordinal.chaos.cluster.DiskWrite;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenRow;
@@ -36,8 +37,17 @@ final class StoreTwin implements Application.State {
 
   private static final int COLLECTED_MAX = 8;
 
-  /** A save, two steps of a checkpoint, a flush, and three drops of files. */
-  private static final int FLUSH_STEPS = 7;
+  /** Where a process can die: before a step of which {@code spared} were taken. */
+  private record KillPoint(DiskWrite step, int spared, RareEvent event) {}
+
+  private static final List<KillPoint> KILL_POINTS =
+      List.of(
+          new KillPoint(DiskWrite.STATE_SUPERSEDED, 0, RareEvent.KILLED_AFTER_A_SAVE),
+          new KillPoint(DiskWrite.STATE_SUPERSEDED, 1, RareEvent.KILLED_BETWEEN_PIECES),
+          new KillPoint(DiskWrite.STATE_NEWEST, 0, RareEvent.KILLED_IN_A_CHECKPOINT),
+          new KillPoint(DiskWrite.STATE_FLUSH, 0, RareEvent.KILLED_BEFORE_A_FLUSH),
+          new KillPoint(DiskWrite.STATE_COLLECT, 0, RareEvent.KILLED_WHILE_COLLECTING),
+          new KillPoint(DiskWrite.STATE_COLLECT, 1, RareEvent.KILLED_WHILE_COLLECTING));
 
   private static final long PAGE_BYTES = 1 << 20;
 
@@ -143,19 +153,16 @@ final class StoreTwin implements Application.State {
     long _ = journal.flush();
   }
 
-  /** The crash comes before some step of a flush, or after the last. */
+  /** Most crashes come during a flush, which has many steps. */
   @Override
   public long crash(long flushedSlot) {
-    database.killAfter(chance.oneIn(3) ? 0 : chance.between(1, FLUSH_STEPS));
-    try {
-      flush();
-    } catch (SimulatedDatabase.Killed killed) {
-      switch (killed.step()) {
-        case STATE_SUPERSEDED -> recorder.saw(RareEvent.KILLED_AFTER_A_SAVE);
-        case STATE_NEWEST -> recorder.saw(RareEvent.KILLED_IN_A_CHECKPOINT);
-        case STATE_FLUSH -> recorder.saw(RareEvent.KILLED_BEFORE_A_FLUSH);
-        case STATE_COLLECT -> recorder.saw(RareEvent.KILLED_WHILE_COLLECTING);
-        case STATE, LOG, LOG_CUT -> {}
+    if (!chance.oneIn(3)) {
+      KillPoint point = chance.pick(KILL_POINTS);
+      database.killBefore(point.step(), point.spared());
+      try {
+        flush();
+      } catch (SimulatedDatabase.Killed _) {
+        recorder.saw(point.event());
       }
     }
     int writes = database.unflushedWrites();
