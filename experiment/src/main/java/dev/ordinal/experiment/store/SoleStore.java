@@ -8,6 +8,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.StateMachine;
@@ -35,6 +36,12 @@ public final class SoleStore {
 
   private final StateStore state = RowStateStore.inMemory(Head.initial(HISTORY, LIMITS));
   private final StateMachine machine = StateMachine.open(state);
+
+  /** An empty store. Its policy keeps little, so that the past goes in small generations. */
+  public SoleStore() {
+    RetentionPolicy policy = new RetentionPolicy(LIMITS.ordersMax(), 0, 0);
+    Outcome _ = apply(new Command.Retain(new RetentionChange.SetPolicy(policy)));
+  }
 
   /** Evaluates {@code transaction} now. */
   public Outcome commit(Transaction transaction) {
