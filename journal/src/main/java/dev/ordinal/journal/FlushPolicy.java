@@ -3,7 +3,8 @@ package dev.ordinal.journal;
 import java.time.Duration;
 
 /**
- * When the state is made durable: whichever comes first. Until then the log must keep the slots.
+ * When the state is made durable: whichever comes first, or sooner if applying was slow. Until then
+ * the log must keep the slots.
  *
  * @param bytesMax of applied commands
  * @param ageMax of the oldest slot that is not durable

@@ -80,7 +80,7 @@ class PartsTest {
   /** All answers come while the leader writes its own log, so each is there for the decision. */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2"})
-  void onlyTheFirstPeersThatMakeAMajorityGetTheNextEntryAtOnce(int peers, int needed) {
+  void onlyTheFirstPeersThatDecideGetTheNextEntryAtOnce(int peers, int needed) {
     List<Message> sent = new ArrayList<>();
     Outbox outbox = new Outbox(new Recorder(sent), 0, () -> 0);
     for (int peer = 1; peer <= peers; peer++) {

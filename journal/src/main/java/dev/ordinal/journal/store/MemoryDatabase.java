@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Rows on the heap, for runs in which one thread does everything. Nothing is durable. */
+/**
+ * Rows on the heap, for runs in which one thread does everything. Nothing is durable, and nothing
+ * may be written while a cursor is open.
+ */
 public final class MemoryDatabase implements StateDatabase {
   private final Map<StateFamily, NavigableMap<byte[], byte[]>> families =
       new EnumMap<>(StateFamily.class);

@@ -72,7 +72,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     }
   }
 
-  /** The state before the first slot, in a {@link MemoryDatabase}. */
+  /** The state before the first slot, in a {@link MemoryDatabase}: for one thread only. */
   public static RowStateStore inMemory(Head initial) {
     StateDatabase database = new MemoryDatabase();
     format(database, 0, initial);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * checkpoints, flushes, and drops the past. One thread calls {@link #write}, any the others.
  */
 final class StateWriter {
-  /** Of the superseded versions of a full checkpoint. */
+  /** A write of superseded versions takes about this fraction of a full checkpoint. */
   private static final int PIECES = 12;
 
   private final StateDatabase database;
