@@ -1,5 +1,6 @@
 package dev.ordinal.journal;
 
+import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.feed.Feed;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
@@ -17,6 +18,7 @@ import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -73,6 +75,17 @@ public final class Journal implements AutoCloseable {
     Journal journal = new Journal(store, FlushPolicy.STANDARD, failure -> {});
     journal.upkeep.close();
     return journal;
+  }
+
+  /** As {@link #apply}, for commands as the log has them. */
+  public List<Outcome> applyEncoded(long slot, Digest entryHash, List<byte[]> commands) {
+    List<Command> decoded = new ArrayList<>(commands.size());
+    long bytes = 0;
+    for (byte[] command : commands) {
+      decoded.add(CommandCodec.decode(command));
+      bytes += command.length;
+    }
+    return apply(slot, entryHash, decoded, bytes);
   }
 
   /**

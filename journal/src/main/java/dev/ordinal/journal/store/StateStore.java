@@ -6,6 +6,8 @@ import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.StateView;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,15 @@ public interface StateStore extends StateView, AutoCloseable {
 
   /** The version of {@code key} in the state at {@code order}; null if it did not exist then. */
   @Nullable Version get(Key key, long order);
+
+  /** As {@link #get(Key, long)}, one answer a key, in their order. */
+  default List<@Nullable Version> get(List<Key> keys, long order) {
+    List<@Nullable Version> versions = new ArrayList<>(keys.size());
+    for (Key key : keys) {
+      versions.add(get(key, order));
+    }
+    return versions;
+  }
 
   /**
    * The existing keys of {@code range} in the state at {@code order}, ascending, a page of them.

@@ -192,10 +192,10 @@ class FlippedBytesTest {
           .extracting(Version::state)
           .isEqualTo(expected);
     });
-    var thefts = CONTENT.keySet().stream().map(key -> CommandCodec.decode(theft(key))).toList();
+    List<byte[]> thefts = CONTENT.keySet().stream().map(FlippedBytesTest::theft).toList();
     Head present = journal.head();
     List<Outcome> outcomes =
-        journal.apply(present.slot().slot() + 1, present.slot().digest(), thefts, 0);
+        journal.applyEncoded(present.slot().slot() + 1, present.slot().digest(), thefts);
     assertThat(outcomes).hasSize(LOCKS).allMatch(Outcome.Refused.class::isInstance);
   }
 

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plain model that the real store is compared with: the same contract over sorted maps. It also
- * plays what a crash does, see {@link #crash}.
+ * The twin of the store on disk: the same contract over sorted maps. It also plays what a crash
+ * does, see {@link #crash}.
  */
 public final class MemoryStateStore implements StateStore {
   /** What a crash cannot take away. */
@@ -40,8 +40,13 @@ public final class MemoryStateStore implements StateStore {
   private long removedBefore;
 
   public MemoryStateStore(Head initial) {
-    this.durable = new MemoryTables(initial);
+    this(new MemoryTables(initial));
+  }
+
+  private MemoryStateStore(MemoryTables durable) {
+    this.durable = durable;
     this.tables = durable.copy();
+    this.removedBefore = durable.removed;
   }
 
   /** How many writes a crash could take away. */
@@ -63,6 +68,11 @@ public final class MemoryStateStore implements StateStore {
     unflushed.clear();
     tables = durable.copy();
     removedBefore = tables.removed;
+  }
+
+  /** Another store, which holds what is durable in this one. */
+  public synchronized MemoryStateStore checkpoint() {
+    return new MemoryStateStore(durable.copy());
   }
 
   @Override
@@ -88,6 +98,11 @@ public final class MemoryStateStore implements StateStore {
     NavigableMap<Long, Version> history = tables.versions.get(key);
     Map.Entry<Long, Version> last = history == null ? null : history.floorEntry(order);
     return last != null && last.getValue().state().exists() ? last.getValue() : null;
+  }
+
+  @Override
+  public synchronized List<@Nullable Version> get(List<Key> keys, long order) {
+    return keys.stream().<@Nullable Version>map(key -> get(key, order)).toList();
   }
 
   @Override
