@@ -49,6 +49,17 @@ class LauncherTest {
   }
 
   @Test
+  void onlyTheReplicasOfTheDemoAreCompiledByWhatTheDemoTaught() throws Exception {
+    Files.writeString(
+        java.resolve("bin/java"), "#!/bin/sh\necho \"$* brief=${ORDINAL_BRIEF:-no}\"\n");
+
+    assertThat(run("server", "")).contains("-XX:-AOTReplayTraining");
+    assertThat(run("up", "")).contains("brief=no");
+    assertThat(run("demo", "")).contains("brief=1");
+    assertThat(run("server", "ORDINAL_BRIEF=1")).doesNotContain("-XX:-AOTReplayTraining");
+  }
+
+  @Test
   void optionsMayStandBeforeTheVerbThatChoosesTheProgram() throws Exception {
     assertThat(run("--json --addresses h:1 cluster explain d", "")).isEqualTo("d in C.UTF-8\n0");
     assertThat(run("--addresses h:1 get", "")).isEqualTo("h:1 in C.UTF-8\n0");
