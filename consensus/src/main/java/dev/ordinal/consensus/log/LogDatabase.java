@@ -34,12 +34,16 @@ final class LogDatabase implements AutoCloseable {
   private static final long RECYCLED_FILES = 2;
 
   /**
-   * Also the size of a write-ahead file. It is small because syncs wait while the disk takes a
-   * flushed memtable.
+   * A write-ahead file ends here, and the memtables are flushed. So all files are about equally
+   * long, and none outgrows the file that it uses again. It is small because syncs wait while the
+   * disk takes a flushed memtable.
    */
-  private static final long MEMTABLE_BYTES = 4L << 20;
+  private static final long WRITE_AHEAD_BYTES = 4L << 20;
 
-  private static final int MEMTABLES_MAX = 12;
+  /** Reached only while an earlier flush is under way. */
+  private static final long MEMTABLE_BYTES = 6L << 20;
+
+  private static final int MEMTABLES_MAX = 8;
 
   /** A file goes to the disk in such pieces while it is written, not all at its end. */
   private static final long WRITTEN_BACK_BYTES = 256L << 10;
@@ -68,6 +72,7 @@ final class LogDatabase implements AutoCloseable {
         .setErrorIfExists(create)
         .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
         .setRecycleLogFileNum(RECYCLED_FILES)
+        .setMaxTotalWalSize(WRITE_AHEAD_BYTES)
         .setAtomicFlush(true)
         .setParanoidChecks(true)
         .setMaxBackgroundJobs(2)
@@ -78,7 +83,7 @@ final class LogDatabase implements AutoCloseable {
     familyOptions
         .setWriteBufferSize(MEMTABLE_BYTES)
         .setMaxWriteBufferNumber(MEMTABLES_MAX)
-        .setTargetFileSizeBase(4 * MEMTABLE_BYTES)
+        .setTargetFileSizeBase(4 * WRITE_AHEAD_BYTES)
         .setCompressionType(CompressionType.NO_COMPRESSION)
         .setTableFormatConfig(
             new BlockBasedTableConfig()
