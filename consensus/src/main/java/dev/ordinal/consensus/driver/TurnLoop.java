@@ -81,7 +81,7 @@ final class TurnLoop implements Turns, Executor {
       turns++;
     }
     if (turn.isIdle()) {
-      setAlarm(turn.nanosUntilDue());
+      execute(this::setAlarm); // after what the turns have sent
     } else {
       wake();
     }
@@ -91,7 +91,8 @@ final class TurnLoop implements Turns, Executor {
    * The alarm is late on purpose: while there is work, turns come before it, notice what is due,
    * and move it on. That saves a wake-up.
    */
-  private void setAlarm(long nanosUntilDue) {
+  private void setAlarm() {
+    long nanosUntilDue = turn.nanosUntilDue();
     long due = System.nanoTime() + nanosUntilDue;
     if (alarm != null && Math.abs(due - alarmDue) < SLACK_NANOS / 4) {
       return;

@@ -16,6 +16,9 @@ public final class EntryHash {
   /** The hash before the first slot. */
   public static final EntryHash START = new EntryHash(new byte[BYTES]);
 
+  /** Only copied: that is much quicker than asking the providers again. */
+  private static final MessageDigest PROTOTYPE = sha256();
+
   private final byte[] hash;
 
   private EntryHash(byte[] hash) {
@@ -32,7 +35,7 @@ public final class EntryHash {
 
   /** The hash of {@code slot} if it holds {@code entry} and this is the hash of the slot before. */
   public EntryHash next(long slot, Entry entry) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = newDigest();
     digest.update(hash);
     digest.update(ByteBuffer.allocate(9).putLong(slot).put((byte) entry.kind().code()).flip());
     digest.update(entry.payload().bytes());
@@ -41,6 +44,14 @@ public final class EntryHash {
 
   public byte[] toByteArray() {
     return hash.clone();
+  }
+
+  private static MessageDigest newDigest() {
+    try {
+      return (MessageDigest) PROTOTYPE.clone();
+    } catch (CloneNotSupportedException e) {
+      return sha256(); // a provider need not allow it
+    }
   }
 
   private static MessageDigest sha256() {
