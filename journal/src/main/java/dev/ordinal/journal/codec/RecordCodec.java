@@ -75,7 +75,7 @@ public final class RecordCodec {
       message.addLabelsBuilder().setName(label.name()).setValue(label.value());
     }
     for (Effect effect : journalRecord.effects()) {
-      var kept = message.addEffectsBuilder();
+      var kept = dev.ordinal.proto.store.v1.Effect.newBuilder();
       kept.setKey(UnsafeByteOperations.unsafeWrap(effect.key().bytes()));
       kept.setPriorOrder(effect.priorOrder());
       kept.setCreatedAt(effect.age().createdAt()).setWrites(effect.age().writes());
@@ -85,6 +85,7 @@ public final class RecordCodec {
         case KeyState.Counter counter -> kept.setCounter(toMessage(counter));
         case KeyState.Deleted() -> kept.setDeleted(Deleted.getDefaultInstance());
       }
+      message.addEffects(kept);
     }
     return message.build();
   }
