@@ -15,9 +15,12 @@ import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +108,29 @@ class SubscribeTest {
     assertThat(told.records().getFirst().getEffects(0).hasValue()).isFalse();
   }
 
+  @Test
+  void oneReplicaTellsAThousandSubscribersEveryRecordInOrder() {
+    long start = committed("crowd/0", "value");
+    int follower = cluster.aFollower();
+    await().until(() -> cluster.status(follower).getCurrentOrder() >= start);
+    SubscribeRequest.Builder request =
+        SubscribeRequest.newBuilder().setAfterOrder(start).addPrefixes(bytes("crowd/"));
+    try (Context.CancellableContext crowd = calls.withCancellation()) {
+      List<Told> all =
+          Stream.generate(() -> subscribe(crowd, follower, request)).limit(1_000).toList();
+
+      List<Long> orders =
+          IntStream.rangeClosed(1, 20).mapToObj(i -> committed("crowd/" + i, "value")).toList();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> all.stream().allMatch(told -> told.records().size() >= orders.size()));
+      assertThat(all)
+          .allSatisfy(
+              told -> assertThat(told.records()).extracting(Record::getOrder).isEqualTo(orders));
+    }
+  }
+
   private long committed(String key, String value) {
     return cluster
         .stub(cluster.awaitLeader())
@@ -114,8 +140,12 @@ class SubscribeTest {
   }
 
   private Told subscribe(int node, SubscribeRequest.Builder request) {
+    return subscribe(calls, node, request);
+  }
+
+  private Told subscribe(Context context, int node, SubscribeRequest.Builder request) {
     Told told = new Told();
-    calls.run(() -> StoreGrpc.newStub(cluster.channel(node)).subscribe(request.build(), told));
+    context.run(() -> StoreGrpc.newStub(cluster.channel(node)).subscribe(request.build(), told));
     return told;
   }
 
