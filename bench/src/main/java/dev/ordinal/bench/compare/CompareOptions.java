@@ -42,14 +42,14 @@ final class CompareOptions {
   @Option(
       names = "--windows",
       paramLabel = "N",
-      defaultValue = "3",
+      defaultValue = "7",
       description = "Times that each row is measured, in turn (default: ${DEFAULT-VALUE}).")
   private int windows;
 
   @Option(
       names = "--seconds",
       paramLabel = "S",
-      defaultValue = "5",
+      defaultValue = "3",
       description = "Length of each window (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
