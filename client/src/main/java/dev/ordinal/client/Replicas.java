@@ -42,6 +42,9 @@ final class Replicas {
   private static final long KEEP_ALIVE_SECONDS = 10;
   private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
+  private static final Duration CLOSING_LOOK = Duration.ofMillis(2);
+  private static final int CLOSING_LOOKS_MAX = 1_000;
+
   private final ClientLoop loop;
   private final ClientSettings settings;
   private final Set<String> given;
@@ -247,7 +250,20 @@ final class Replicas {
         .build();
   }
 
-  void close() {
+  /**
+   * Ends the channels, and then the loop. A channel may still set timers there while a thread of
+   * gRPC looks up its name, and logs a panic if the loop has ended.
+   */
+  void closeWithLoop() {
+    closeWithLoop(CLOSING_LOOKS_MAX);
+  }
+
+  private void closeWithLoop(int looksLeft) {
     channels.values().forEach(ManagedChannel::shutdownNow);
+    if (looksLeft == 0 || channels.values().stream().allMatch(ManagedChannel::isTerminated)) {
+      loop.close();
+    } else {
+      loop.after(CLOSING_LOOK, () -> closeWithLoop(looksLeft - 1));
+    }
   }
 }

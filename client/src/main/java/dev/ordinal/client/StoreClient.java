@@ -364,8 +364,7 @@ final class StoreClient implements OrdinalClient {
       own.close(loop::run);
       leases.close();
     } finally {
-      replicas.close();
-      loop.close();
+      replicas.closeWithLoop();
       ended.complete(null);
     }
   }

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +173,39 @@ class ClosingTest {
     slow.close();
     assertThat(Thread.interrupted()).isTrue();
     assertThat(sent.join()).isInstanceOf(Outcome.Unknown.class);
+  }
+
+  /** The name is looked up on a thread of gRPC, which may go on after the client was closed. */
+  @Test
+  void aClientThatIsClosedWhileItConnectsLogsNoPanic() {
+    mute.close(); // a refused connection sets a timer
+    Logger grpc = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
+    List<String> panics = new CopyOnWriteArrayList<>();
+    grpc.setFilter(line -> {
+      if (line.getMessage().contains(mute.address())) {
+        panics.add(line.getMessage());
+      }
+      return true;
+    });
+    try {
+      IntStream.range(0, 8)
+          .mapToObj(thread ->
+              CompletableFuture.runAsync(
+                  this::closeWhileConnecting, task -> new Thread(task).start()))
+          .toList()
+          .forEach(CompletableFuture::join);
+    } finally {
+      grpc.setFilter(null);
+    }
+    assertThat(panics).isEmpty();
+  }
+
+  private void closeWhileConnecting() {
+    for (int i = 0; i < 50; i++) {
+      try (OrdinalClient brief = patient(mute.address())) {
+        var unused = brief.snapshot().getAllAsync(List.of(KEY));
+      }
+    }
   }
 
   @Test

@@ -23,7 +23,7 @@ class LeaseKeeperTest {
       Lease lease = keeper.grant(Duration.ofSeconds(9), true);
       await().until(() -> store.leases().repeatedSigns() > 0);
       lease.close();
-      loop.run(replicas::close);
+      loop.run(replicas::closeWithLoop);
     } finally {
       loop.close();
     }

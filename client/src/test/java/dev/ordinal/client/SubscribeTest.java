@@ -92,7 +92,7 @@ class SubscribeTest {
       tail.start();
       await().until(() -> store.subscriptions().size() == 2);
       tail.close();
-      loop.run(replicas::close);
+      loop.run(replicas::closeWithLoop);
     } finally {
       loop.close();
     }
