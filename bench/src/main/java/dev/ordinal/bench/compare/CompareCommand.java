@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,6 +47,12 @@ public final class CompareCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     List<TestedSystem> systems = systems();
     List<String> problems = options.problems(systems.stream().map(TestedSystem::name).toList());
+    if (problems.isEmpty()) {
+      problems =
+          options.impossibleRows(
+              systems.stream()
+                  .collect(Collectors.toMap(TestedSystem::name, TestedSystem::workloads)));
+    }
     if (!problems.isEmpty()) {
       throw new CommandLine.ParameterException(spec.commandLine(), String.join("; ", problems));
     }

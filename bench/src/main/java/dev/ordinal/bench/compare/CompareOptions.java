@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,10 @@ final class CompareOptions {
       names = "--rows",
       split = ",",
       paramLabel = "ROW",
-      description = "Rows of the table (default: all that a system can do).")
+      description = {
+        "Rows of the table: put, put-unary, put-one, txn, hot-key, counter, read, subscribers",
+        "(default: all that a system can do)."
+      })
   private List<String> rows = List.of();
 
   @Option(
@@ -65,7 +69,7 @@ final class CompareOptions {
       paramLabel = "N",
       defaultValue = "10000",
       description = {
-        "Rows in each store (default: ${DEFAULT-VALUE}). At most 100,000, and 10,000,000 with",
+        "Keys in each store (default: ${DEFAULT-VALUE}): 1,000 to 100,000, or to 10,000,000 with",
         "--systems ordinal."
       })
   private int keys;
@@ -79,6 +83,7 @@ final class CompareOptions {
 
   @Option(
       names = "--replicas",
+      paramLabel = "N",
       defaultValue = "3",
       description = "Replicas of each system: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
   private int replicas;
@@ -129,13 +134,27 @@ final class CompareOptions {
         .filter(each -> !allowed.contains(each))
         .forEach(each ->
             problems.add(
-                "%s must be of %s, was '%s'".formatted(option, String.join(", ", allowed), each)));
+                "%s must be one of %s, was '%s'"
+                    .formatted(option, String.join(", ", allowed), each)));
   }
 
   private static void within(List<String> problems, String option, int value, int low, int high) {
     if (value < low || value > high) {
       problems.add("%s must be %,d to %,d, was %,d".formatted(option, low, high, value));
     }
+  }
+
+  /** The rows that were named, and that none of the chosen systems can do, in words. */
+  List<String> impossibleRows(Map<String, Set<BenchRow>> rowsBySystem) {
+    Set<BenchRow> impossible = rows.isEmpty() ? new LinkedHashSet<>() : rows();
+    rowsBySystem.forEach((system, possible) -> {
+      if (wants(system)) {
+        impossible.removeAll(possible);
+      }
+    });
+    return impossible.stream()
+        .map(row -> "only ordinal can do the row %s: add it to --systems".formatted(row))
+        .toList();
   }
 
   private boolean isOrdinalAlone() {

@@ -63,7 +63,7 @@ final class Comparison implements AutoCloseable {
    */
   void start(List<TestedSystem> systems) throws InterruptedException {
     for (TestedSystem system : systems) {
-      say("%s: starting %d replicas".formatted(system.name(), options.setup().replicas()));
+      say("%s: starting".formatted(system.name()));
       try {
         running.put(system, system.start(options.setup()));
       } catch (ProgramMissing missing) {
@@ -74,7 +74,7 @@ final class Comparison implements AutoCloseable {
     if (running.isEmpty()) {
       throw new SystemFailure("there is no system to measure");
     }
-    say("this takes about %d minutes".formatted(Math.ceilDiv(seconds(), 60)));
+    say("this takes about %d min".formatted(Math.ceilDiv(seconds(), 60)));
   }
 
   /** How long {@link #measure} takes, but for keys and commits that are made before. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.system.BenchRow;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,9 +16,9 @@ class CompareOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--rows, 'put,get', '--rows must be of put, put-unary, put-one, txn, hot-key, counter, read,"
+    "--rows, 'put,get', '--rows must be one of put, put-unary, put-one, txn, hot-key, counter, read,"
         + " subscribers, was ''get'''",
-    "--systems, consul, '--systems must be of ordinal, etcd, zookeeper, was ''consul'''",
+    "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--windows, 0, '--windows must be 1 to 100, was 0'",
     "--seconds, 0, '--seconds must be 1 to 3,600, was 0'",
     "--warm-up, -1, '--warm-up must be 0 to 3,600, was -1'",
@@ -51,6 +53,17 @@ class CompareOptionsTest {
 
     assertThat(options.rows()).containsExactly(BenchRow.PUT, BenchRow.READ);
     assertThat(options.wants("ordinal")).isFalse();
+  }
+
+  @Test
+  void aRowThatNoChosenSystemCanDoIsRefused() {
+    Map<String, Set<BenchRow>> can =
+        Map.of("ordinal", Set.of(BenchRow.values()), "etcd", Set.of(BenchRow.PUT));
+
+    assertThat(options("--rows", "put,counter", "--systems", "etcd").impossibleRows(can))
+        .containsExactly("only ordinal can do the row counter: add it to --systems");
+    assertThat(options("--rows", "put,counter").impossibleRows(can)).isEmpty();
+    assertThat(options("--systems", "etcd").impossibleRows(can)).isEmpty();
   }
 
   private static CompareOptions options(String... arguments) {
