@@ -40,7 +40,7 @@ final class LogDatabase implements AutoCloseable {
    */
   private static final long WRITE_AHEAD_BYTES = 4L << 20;
 
-  /** Reached only while an earlier flush is under way. */
+  /** Reached only by a large group, or while an earlier flush is under way. */
   private static final long MEMTABLE_BYTES = 6L << 20;
 
   private static final int MEMTABLES_MAX = 8;
