@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-scheduler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-terminal</artifactId>
     </dependency>
     <dependency>

@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
     },
     footer = {
       "",
-      "Exit codes: 0 measured, 1 a commit had an unexpected outcome, 2 wrong arguments,",
-      "3 no leader answered, 70 a fault of this program."
+      "Exit codes: 0 measured, 1 a commit had an unexpected outcome, 2 wrong arguments,"
+          + " 3 no leader answered, 70 a fault of this program."
     })
 public final class BenchMain implements Callable<Integer> {
   private static final int OK = 0;

@@ -2,14 +2,19 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code mvn package} makes for people who install it. */
 class PackagesTest {
@@ -44,6 +49,33 @@ class PackagesTest {
     assertThat(names(Program.built("ordinal-lab-", ".tar.gz")))
         .contains("config/lab", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
         .doesNotContain("/lib/", "/runtime/");
+  }
+
+  @Test
+  @Tag("long")
+  void theLaboratoryMeasuresEveryRowAndComparesSystems() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    String lab = Program.built("ordinal-lab-", ".tar.gz").toString();
+    Program.run(0, Program.of(folder, "tar", "-xzf", lab, "--strip-components=1"));
+
+    JsonNode alone = compare("--systems ordinal");
+    assertThat(alone.path("results").values())
+        .allMatch(result -> result.at("/rate/median").asDouble() > 0)
+        .extracting(result -> result.path("row").asString())
+        .containsExactlyElementsOf(Arrays.stream(BenchRow.values()).map(BenchRow::id).toList());
+    assertThat(alone.at("/endings/ordinal/findings/restartSeconds").isNumber()).isTrue();
+
+    JsonNode both = compare("--systems ordinal,zookeeper --rows put");
+    assertThat(both.at("/ratios/0/other").asString()).isEqualTo("zookeeper");
+    assertThat(both.at("/endings/zookeeper/residentBytesMax").asLong()).isPositive();
+  }
+
+  private JsonNode compare(String options) throws IOException, InterruptedException {
+    String command =
+        "./ordinal bench compare --replicas 1 --keys 1000 --warm-up 0 --windows 2 --seconds 1"
+            + " --json %s >report.json".formatted(options);
+    Program.run(0, Program.of(folder, "bash", "-c", command));
+    return JsonMapper.shared().readTree(folder.resolve("report.json"));
   }
 
   @Test

@@ -12,7 +12,6 @@ import dev.ordinal.bench.system.TestedSystem;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +32,7 @@ public final class EtcdSystem implements TestedSystem {
 
   @Override
   public Set<BenchRow> workloads() {
-    return EnumSet.complementOf(EnumSet.of(BenchRow.PUT_UNARY, BenchRow.COUNTER));
+    return BenchRow.common();
   }
 
   @Override

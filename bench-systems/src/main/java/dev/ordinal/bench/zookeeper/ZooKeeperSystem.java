@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +41,7 @@ public final class ZooKeeperSystem implements TestedSystem {
 
   @Override
   public Set<BenchRow> workloads() {
-    return EnumSet.complementOf(EnumSet.of(BenchRow.PUT_UNARY, BenchRow.COUNTER));
+    return BenchRow.common();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,8 @@ final class CompareOptions {
       names = "--rows",
       split = ",",
       paramLabel = "ROW",
-      description = {
-        "Rows of the table: put, put-unary, put-one, txn, hot-key, counter, read, subscribers",
-        "(default: all that a system can do)."
-      })
+      completionCandidates = RowIds.class,
+      description = "Rows of the table: ${COMPLETION-CANDIDATES} (default: all).")
   private List<String> rows = List.of();
 
   @Option(
@@ -61,17 +60,16 @@ final class CompareOptions {
       names = "--warm-up",
       paramLabel = "S",
       defaultValue = "20",
-      description = "Seconds of load before the first window of a row (default: ${DEFAULT-VALUE}).")
+      description = "Seconds of load at the start and before each row (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
   @Option(
       names = "--keys",
       paramLabel = "N",
       defaultValue = "10000",
-      description = {
-        "Keys in each store (default: ${DEFAULT-VALUE}): 1,000 to 100,000, or to 10,000,000 with",
-        "--systems ordinal."
-      })
+      description =
+          "Keys in each store (default: ${DEFAULT-VALUE}): 1,000 to 100,000, or to"
+              + " 10,000,000 with --systems ordinal.")
   private int keys;
 
   @Option(
@@ -92,10 +90,9 @@ final class CompareOptions {
       names = "--prior-commits",
       paramLabel = "N",
       defaultValue = "0",
-      description = {
-        "Commits in each system before anything is measured (default: ${DEFAULT-VALUE}). After",
-        "4,200,000 Ordinal removes old versions all the time."
-      })
+      description =
+          "Commits in each system before anything is measured (default: ${DEFAULT-VALUE})."
+              + " After 4,200,000 Ordinal removes old versions all the time.")
   private int priorCommits;
 
   @Option(
@@ -104,10 +101,21 @@ final class CompareOptions {
       description = "The program etcd, 3.5 or newer (default: the one on the PATH).")
   private @Nullable Path etcd;
 
+  /** For the help. */
+  static final class RowIds implements Iterable<String> {
+    private static final List<String> ALL =
+        Arrays.stream(BenchRow.values()).map(BenchRow::id).toList();
+
+    @Override
+    public Iterator<String> iterator() {
+      return ALL.iterator();
+    }
+  }
+
   /** What is wrong with the options, in words; empty if nothing is. */
   List<String> problems(List<String> systemsHere) {
     List<String> problems = new ArrayList<>();
-    unknown(problems, "--rows", rows, Arrays.stream(BenchRow.values()).map(BenchRow::id).toList());
+    unknown(problems, "--rows", rows, RowIds.ALL);
     unknown(problems, "--systems", systems, systemsHere);
     if (!REPLICAS.contains(replicas)) {
       problems.add("--replicas must be one of %s, was %d".formatted(REPLICAS, replicas));
@@ -198,6 +206,13 @@ final class CompareOptions {
 
   ComparisonReport.Conditions conditions() {
     return new ComparisonReport.Conditions(
-        Runtime.getRuntime().availableProcessors(), replicas, keys, valueBytes, windows, seconds);
+        Runtime.getRuntime().availableProcessors(),
+        replicas,
+        keys,
+        valueBytes,
+        priorCommits,
+        warmUpSeconds,
+        windows,
+        seconds);
   }
 }

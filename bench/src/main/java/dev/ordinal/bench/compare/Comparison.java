@@ -24,9 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * that gets slower or faster meanwhile does so for all.
  */
 final class Comparison implements AutoCloseable {
-  /** Of the first load, in which the JVMs of servers and client compile most of their code. */
-  private static final int START_SECONDS = 20;
-
   /** Before each window, in which the system that was measured before comes to rest. */
   private static final int RAMP_SECONDS = 1;
 
@@ -36,6 +33,7 @@ final class Comparison implements AutoCloseable {
   private final RandomRows rows;
   private final PrintWriter progress;
   private final Map<TestedSystem, RunningSystem> running = new LinkedHashMap<>();
+  private final Map<String, ComparisonReport.Ending> endings = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
   Comparison(CompareOptions options, PrintWriter progress) {
@@ -74,17 +72,17 @@ final class Comparison implements AutoCloseable {
     if (running.isEmpty()) {
       throw new SystemFailure("there is no system to measure");
     }
-    say("this takes about %d min".formatted(Math.ceilDiv(seconds(), 60)));
+    say("this takes at least %d min".formatted(Math.ceilDiv(seconds(), 60)));
   }
 
-  /** How long {@link #measure} takes, but for keys and commits that are made before. */
+  /** How long the rows put load on the systems; connecting and ending their clients adds to it. */
   private int seconds() {
     int round = options.warmUpSeconds() + RAMP_SECONDS;
     round += options.windows() * (options.seconds() + RAMP_SECONDS);
     int seconds = 0;
     for (TestedSystem system : running.keySet()) {
       long rounds = options.rows().stream().filter(system.workloads()::contains).count();
-      seconds += START_SECONDS + (int) rounds * round;
+      seconds += options.warmUpSeconds() + (int) rounds * round;
     }
     return seconds;
   }
@@ -98,7 +96,7 @@ final class Comparison implements AutoCloseable {
       results.addAll(measure(row));
     }
     for (Map.Entry<TestedSystem, RunningSystem> each : running.entrySet()) {
-      noteFindings(each.getKey().name(), each.getValue());
+      examine(each.getKey().name(), each.getValue());
     }
     Map<String, String> versions = new LinkedHashMap<>();
     running.forEach((system, started) -> versions.put(system.name(), started.version()));
@@ -107,18 +105,17 @@ final class Comparison implements AutoCloseable {
             .map(row -> Ratio.of(row, results))
             .flatMap(Optional::stream)
             .toList();
-    return new ComparisonReport(versions, options.conditions(), results, ratios, notes);
+    return new ComparisonReport(versions, options.conditions(), results, ratios, endings, notes);
   }
 
-  private void noteFindings(String name, RunningSystem system) throws InterruptedException {
+  private void examine(String name, RunningSystem system) throws InterruptedException {
     try {
       long most =
           system.pids().stream()
               .mapToLong(pid -> ProcessUsage.of(pid).residentBytesMax())
               .max()
               .orElseThrow();
-      notes.add("%s: a replica had at most %,d MiB resident".formatted(name, most >> 20));
-      system.findings().forEach(finding -> notes.add(name + ": " + finding));
+      endings.put(name, new ComparisonReport.Ending(most, system.findings().orElse(null)));
     } catch (RuntimeException failure) {
       notes.add(
           "%s could not be examined after the run: %s".formatted(name, Lanes.reason(failure)));
@@ -141,7 +138,9 @@ final class Comparison implements AutoCloseable {
         });
     long commits = 0;
     try (LoadClients clients = LoadClients.start(system, BenchRow.PUT, rows)) {
-      for (int second = 1; second <= START_SECONDS || commits < options.priorCommits(); second++) {
+      for (int second = 1;
+          second <= options.warmUpSeconds() || commits < options.priorCommits();
+          second++) {
         TimeUnit.SECONDS.sleep(1);
         commits += clients.load().take().operations();
         Map<String, Long> failures = clients.load().failures();

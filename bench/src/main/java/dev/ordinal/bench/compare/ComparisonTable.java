@@ -2,6 +2,7 @@ package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
+import dev.ordinal.bench.system.RunningSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ final class ComparisonTable {
       last = result.row();
     }
     lines.add("");
+    report.endings().forEach((system, ending) -> lines.addAll(ending(system, ending)));
     lines.addAll(report.notes());
     report.results().forEach(result -> lines.addAll(failures(result)));
     return lines.stream()
@@ -45,9 +47,26 @@ final class ComparisonTable {
   }
 
   private static String conditions(ComparisonReport.Conditions on) {
-    return "%d replicas on %d processors; %,d keys, values of %,d bytes; windows: %d of %d s"
-        .formatted(
-            on.replicas(), on.processors(), on.keys(), on.valueBytes(), on.windows(), on.seconds());
+    return "%d replicas on %d processors; %,d keys, values of %,d bytes; "
+            .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
+        + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
+        + "warm-up: %d s; windows: %d of %d s"
+            .formatted(on.warmUpSeconds(), on.windows(), on.seconds());
+  }
+
+  private static List<String> ending(String system, ComparisonReport.Ending ending) {
+    String memory =
+        "%s: a replica had at most %,d MiB resident"
+            .formatted(system, ending.residentBytesMax() >> 20);
+    RunningSystem.Findings found = ending.findings();
+    return found == null
+        ? List.of(memory)
+        : List.of(
+            memory,
+            "%s: applying waited at most %,d ms for a save or checkpoint"
+                .formatted(system, found.applyWaitMillis()),
+            "%s: after kill -9, a replica had all commits again in %.1f s"
+                .formatted(system, found.restartSeconds()));
   }
 
   private static String line(RowResult result, boolean first, String ratio) {

@@ -24,7 +24,12 @@ public final class LoadClients implements AutoCloseable {
   private final List<Driver> drivers = new ArrayList<>();
   private final RowLoad load;
 
-  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows) {
+  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows)
+      throws InterruptedException {
+    if (workload == BenchRow.PLACEMENTS) {
+      this.load = Schedulers.start(system.addresses(), workload.clients(), workload.inFlight());
+      return;
+    }
     try {
       for (int client = 0; client < workload.clients(); client++) {
         drivers.add(system.connect(workload));
@@ -40,7 +45,8 @@ public final class LoadClients implements AutoCloseable {
   }
 
   /** Connects the clients and starts the load. */
-  public static LoadClients start(RunningSystem system, BenchRow workload, RandomRows rows) {
+  public static LoadClients start(RunningSystem system, BenchRow workload, RandomRows rows)
+      throws InterruptedException {
     return new LoadClients(system, workload, rows);
   }
 
@@ -89,7 +95,8 @@ public final class LoadClients implements AutoCloseable {
           int all = workload.inFlight();
           IntStream.range(0, all).forEach(lane -> lanes.add(OwnRows.read(driver, rows, lane, all)));
         }
-        case SUBSCRIBERS -> throw new IllegalArgumentException("subscribers have no lanes");
+        case SUBSCRIBERS, PLACEMENTS ->
+            throw new IllegalArgumentException(workload + " have no lanes");
       }
     }
     return lanes;

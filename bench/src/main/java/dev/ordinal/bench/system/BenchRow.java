@@ -1,5 +1,8 @@
 package dev.ordinal.bench.system;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** What the clients of a system do: a row of the comparison. */
 public enum BenchRow {
   /** Blind puts; a client may send many together. */
@@ -17,7 +20,9 @@ public enum BenchRow {
   /** Linearizable reads. */
   READ("read", 1, 256, Figure.RATE),
   /** Each client is told of every put; puts come at a steady rate. */
-  SUBSCRIBERS("subscribers", 100, 0, Figure.LATENCY);
+  SUBSCRIBERS("subscribers", 100, 0, Figure.LATENCY),
+  /** Schedulers that decide on a mirror, and place one task in each transaction. */
+  PLACEMENTS("placements", 4, 64, Figure.RATE);
 
   /** By which figure systems are compared. */
   public enum Figure {
@@ -47,6 +52,11 @@ public enum BenchRow {
   /** As {@code --rows} names it. */
   public String id() {
     return id;
+  }
+
+  /** The rows that need nothing but what every system has. */
+  public static Set<BenchRow> common() {
+    return EnumSet.complementOf(EnumSet.of(PUT_UNARY, COUNTER, PLACEMENTS));
   }
 
   /** The row of the other systems that this one is compared with: their puts are a call each. */

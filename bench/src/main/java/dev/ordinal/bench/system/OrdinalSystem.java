@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The store of this build, with its defaults. */
@@ -65,15 +66,18 @@ public final class OrdinalSystem implements TestedSystem {
     }
 
     @Override
-    public List<String> findings() throws InterruptedException {
+    public List<String> addresses() {
+      return cluster.addresses();
+    }
+
+    @Override
+    public Optional<Findings> findings() throws InterruptedException {
       long waitMillis = 0;
       for (String address : cluster.addresses()) {
         Duration wait = observer.retention().status(address).collection().longestWait();
         waitMillis = Math.max(waitMillis, wait.toMillis());
       }
-      return List.of(
-          "applying waited at most %,d ms for a save or checkpoint".formatted(waitMillis),
-          "after kill -9, a replica had all commits again in %.1f s".formatted(restartSeconds()));
+      return Optional.of(new Findings(waitMillis, restartSeconds()));
     }
 
     /** Of a follower, if there is one. */

@@ -1,6 +1,7 @@
 package dev.ordinal.bench.system;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Replicas that run. */
 public interface RunningSystem extends AutoCloseable {
@@ -13,9 +14,22 @@ public interface RunningSystem extends AutoCloseable {
   /** A new client for this workload. */
   Driver connect(BenchRow workload);
 
-  /** After all rows: what else the run shows of this system, as lines for people. */
-  default List<String> findings() throws InterruptedException {
-    return List.of();
+  /** Where Ordinal's clients find the replicas. Only where {@code PLACEMENTS} is done. */
+  default List<String> addresses() {
+    throw new UnsupportedOperationException(this + " has no schedulers");
+  }
+
+  /**
+   * What only Ordinal is asked after all rows.
+   *
+   * @param applyWaitMillis the longest that applying waited for a save or checkpoint
+   * @param restartSeconds from the start of a killed replica until it had all commits again
+   */
+  record Findings(long applyWaitMillis, double restartSeconds) {}
+
+  /** Kills a replica and starts it again, so nothing can be measured afterwards. */
+  default Optional<Findings> findings() throws InterruptedException {
+    return Optional.empty();
   }
 
   /** Ends the replicas and deletes their data. */

@@ -17,7 +17,7 @@ class CompareOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "--rows, 'put,get', '--rows must be one of put, put-unary, put-one, txn, hot-key, counter,"
-        + " read, subscribers, was ''get'''",
+        + " read, subscribers, placements, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--windows, 0, '--windows must be 1 to 100, was 0'",
     "--seconds, 0, '--seconds must be 1 to 3,600, was 0'",

@@ -4,6 +4,7 @@ import static dev.ordinal.bench.compare.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.RunningSystem.Findings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ComparisonTableTest {
   private static final ComparisonReport.Conditions CONDITIONS =
-      new ComparisonReport.Conditions(2, 3, 10_000, 256, 3, 5);
+      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5);
 
   @Test
   void aRowNamesEachSystemWithWhatItsServersAndClientsCost() {
@@ -32,6 +33,9 @@ class ComparisonTableTest {
             "put +ordinal +12,345 ± 0% +15.5 ± 0% +155 ± 0% +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
                 + " +8.00 +1,500 +300 +1.23 × the rate of etcd\n")
         .containsPattern("\n +etcd +10,000 .* 300\n")
+        .contains("ordinal: a replica had at most 300 MiB resident")
+        .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
+        .contains("ordinal: after kill -9, a replica had all commits again in 5.3 s")
         .endsWith("zookeeper is not measured: it is missing");
   }
 
@@ -85,6 +89,7 @@ class ComparisonTableTest {
         CONDITIONS,
         results,
         ratios,
+        Map.of("ordinal", new ComparisonReport.Ending(300L << 20, new Findings(12, 5.25))),
         notes);
   }
 }

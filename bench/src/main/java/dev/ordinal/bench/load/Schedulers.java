@@ -1,0 +1,140 @@
+package dev.ordinal.bench.load;
+
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.scheduler.cluster.NodePool;
+import dev.ordinal.scheduler.cluster.NodeShape;
+import dev.ordinal.scheduler.cluster.PendingTask;
+import dev.ordinal.scheduler.cluster.ResourceRequest;
+import dev.ordinal.scheduler.placement.PlacementPolicy;
+import dev.ordinal.scheduler.plan.CommitMode;
+import dev.ordinal.scheduler.plan.Detection;
+import dev.ordinal.scheduler.plan.PlanShape;
+import dev.ordinal.scheduler.stored.ClusterRegistration;
+import dev.ordinal.scheduler.submit.PlacementScheduler;
+import dev.ordinal.scheduler.submit.SchedulerListener;
+import dev.ordinal.scheduler.submit.SchedulerSettings;
+import dev.ordinal.scheduler.submit.SharedCluster;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+
+/**
+ * Schedulers that share one mirror and place one task in each transaction, on instances that never
+ * fill up.
+ */
+final class Schedulers implements RowLoad, SchedulerListener {
+  private static final int INSTANCES = 5_000;
+  private static final long TASKS_ON_INSTANCE_MAX = 1_000_000;
+  private static final ResourceRequest REQUEST = new ResourceRequest(50, 30, 0, 0, List.of());
+  private static final PlanShape SHAPE =
+      new PlanShape(Detection.RESOURCE, CommitMode.INCREMENTAL, 1, 1);
+
+  /** A scheduler ends with its list of tasks, and the next one takes its place. */
+  private static final int TASKS_IN_LIST = 20_000;
+
+  private static final int ATTEMPTS_MAX = 1_000;
+  private static final int DIGITS = 3;
+
+  private final Recorder nanos = new Recorder(DIGITS);
+  private final Map<String, Long> failures = new ConcurrentHashMap<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<String> addresses;
+  private final OrdinalClient mirrorClient;
+  private final SharedCluster cluster;
+
+  /**
+   * No two loads on one store begin at the same order ID, so it makes their tasks' names differ.
+   */
+  private final OrderId begun;
+
+  private Schedulers(List<String> addresses, OrdinalClient mirrorClient)
+      throws InterruptedException {
+    NodeShape shape =
+        new NodeShape(
+            TASKS_ON_INSTANCE_MAX * REQUEST.cpuMilli(),
+            TASKS_ON_INSTANCE_MAX * REQUEST.memoryMib(),
+            0,
+            "");
+    NodePool instances = NodePool.of("i%05d", Collections.nCopies(INSTANCES, shape));
+    // Refused if the instances are there already.
+    ClusterRegistration.transactions(instances).forEach(mirrorClient::commit);
+    this.addresses = addresses;
+    this.mirrorClient = mirrorClient;
+    this.begun = mirrorClient.snapshot().order();
+    this.cluster = SharedCluster.open(mirrorClient, instances, begun);
+  }
+
+  /** Each of the {@code schedulers} has a client of its own and {@code inFlight} transactions. */
+  static Schedulers start(List<String> addresses, int schedulers, int inFlight)
+      throws InterruptedException {
+    OrdinalClient client = OrdinalClient.builder(addresses).name("bench-mirror").connect();
+    try {
+      Schedulers started = new Schedulers(addresses, client);
+      for (int index = 1; index <= schedulers; index++) {
+        String name = "s" + index;
+        started.threads.execute(() -> started.schedule(name, inFlight));
+      }
+      return started;
+    } catch (RuntimeException | InterruptedException | Error failed) {
+      client.close();
+      throw failed;
+    }
+  }
+
+  private void schedule(String name, int inFlight) {
+    PlacementPolicy policy = PlacementPolicy.named("random");
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name(name).connect()) {
+      for (int list = 0; !threads.isShutdown(); list++) {
+        String prefix = "%d/%s/%d/".formatted(begun.value(), name, list);
+        List<PendingTask> tasks =
+            IntStream.range(0, TASKS_IN_LIST)
+                .mapToObj(task -> new PendingTask(prefix + task, REQUEST))
+                .toList();
+        SchedulerSettings settings =
+            new SchedulerSettings(name, policy, SHAPE, ATTEMPTS_MAX, inFlight, prefix.hashCode());
+        new PlacementScheduler(settings, cluster, tasks, client, this).run();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException failure) {
+      failures.merge(Lanes.reason(failure), 1L, Long::sum);
+    }
+  }
+
+  @Override
+  public void onAnswered(Outcome outcome, long latencyNanos) {
+    if (outcome.isCommitted()) {
+      nanos.recordValue(latencyNanos);
+    } else {
+      failures.merge("a placement ended as " + outcome.getClass().getSimpleName(), 1L, Long::sum);
+    }
+  }
+
+  @Override
+  public Interval take() {
+    Histogram latencies = nanos.getIntervalHistogram();
+    return new Interval(latencies.getTotalCount(), latencies);
+  }
+
+  @Override
+  public Map<String, Long> failures() {
+    return new TreeMap<>(failures);
+  }
+
+  @Override
+  public void stop() {
+    threads.shutdownNow();
+    threads.close();
+    cluster.close();
+    mirrorClient.close();
+  }
+}
