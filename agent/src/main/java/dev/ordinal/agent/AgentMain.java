@@ -33,10 +33,9 @@ import picocli.CommandLine.Option;
     name = "ordinal agent",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = {
-      "Makes this machine an instance of a cluster and runs its tasks, as processes or in",
-      "Docker. The cluster must exist."
-    })
+    description =
+        "Makes this machine an instance of a cluster and runs its tasks, as processes or"
+            + " in Docker. The cluster must exist.")
 public final class AgentMain extends TlsOptions implements Callable<Integer> {
   private static final int CPU_UNITS_A_CORE = 1_024;
   private static final long BYTES_A_MIB = 1 << 20;
@@ -75,10 +74,9 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   @Option(
       names = "--attribute",
       paramLabel = "NAME=VALUE",
-      description = {
-        "An attribute for placement, such as ecs.availability-zone=a; can be repeated.",
-        "Load balancers need ordinal.address=IP."
-      })
+      description =
+          "An attribute for placement, such as ecs.availability-zone=a; can be repeated."
+              + " Load balancers need ordinal.address=IP.")
   private Map<String, String> attributes = Map.of();
 
   @Option(

@@ -36,10 +36,9 @@ public final class UpVerb extends Verb {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = {
-        "The first replica's port for clients, the others follow (default: ${DEFAULT-VALUE}).",
-        "Peers use the ports 100 above, metrics those 200 above."
-      })
+      description =
+          "The first replica's port for clients, the others follow (default:"
+              + " ${DEFAULT-VALUE}). Peers use the ports 100 above, metrics those 200 above.")
   private int port = 7411;
 
   @Option(names = "--tls", description = "Encrypt everything, with certificates in DIR/certs.")

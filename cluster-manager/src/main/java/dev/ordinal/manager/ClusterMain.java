@@ -34,10 +34,9 @@ public final class ClusterMain {
       name = "schedulers",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = {
-        "Shows for each running scheduler how many tasks it tried to place, how old its view of",
-        "the clusters was, and its conflicts, by cause and by instance."
-      })
+      description =
+          "Shows for each running scheduler how many tasks it tried to place, how old its"
+              + " view of the clusters was, and its conflicts, by cause and by instance.")
   int schedulers(@Mixin StoreOptions store) {
     try (ClusterStore clusters = ClusterStore.connect(store.addresses(), "ordinal")) {
       List<SchedulerFigures> schedulers = clusters.current().schedulers();

@@ -20,10 +20,9 @@ import picocli.CommandLine.Option;
 /** The verb {@code manager}: runs one copy of the cluster manager until it is interrupted. */
 @Command(
     name = "ordinal manager",
-    description = {
-      "Runs a cluster manager, which serves the API of Amazon ECS and keeps all state in the",
-      "store. Run as many as you like: each serves every client and agent."
-    })
+    description =
+        "Runs a cluster manager, which serves the API of Amazon ECS and keeps all state"
+            + " in the store. Run as many as you like: each serves every client and agent.")
 public final class ManagerMain extends Verb {
   @Mixin private StoreOptions store = new StoreOptions();
   @Mixin private RequireTlsOption requireTls = new RequireTlsOption();
@@ -56,10 +55,9 @@ public final class ManagerMain extends Verb {
       names = "--access-key",
       preprocessor = FromFile.class,
       paramLabel = "ID=SECRET",
-      description = {
-        "A key that may use the manager; can be repeated. @FILE reads it from a file. Without",
-        "this option everybody may, and signatures are ignored."
-      })
+      description =
+          "A key that may use the manager; can be repeated. @FILE reads it from a file."
+              + " Without this option everybody may, and signatures are ignored.")
   private Map<String, String> secrets = Map.of();
 
   private ManagerMain() {}

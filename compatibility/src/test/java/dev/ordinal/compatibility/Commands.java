@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.ArgSpec;
@@ -103,6 +104,17 @@ final class Commands {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** All programs and their verbs. */
+  static Stream<CommandSpec> all() {
+    return PROGRAMS.keySet().stream().map(Commands::spec).flatMap(Commands::withVerbs);
+  }
+
+  private static Stream<CommandSpec> withVerbs(CommandSpec command) {
+    return Stream.concat(
+        Stream.of(command),
+        command.subcommands().values().stream().flatMap(verb -> withVerbs(verb.getCommandSpec())));
   }
 
   static void describe(Map<String, String> facts) throws ReflectiveOperationException {

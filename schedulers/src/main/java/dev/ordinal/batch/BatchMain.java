@@ -39,10 +39,9 @@ public final class BatchMain {
 
   @Command(
       name = "run",
-      description = {
-        "Runs the scheduler of jobs until it is interrupted. Run as many as you like; no task is",
-        "started twice."
-      })
+      description =
+          "Runs the scheduler of jobs until it is interrupted. Run as many as you like; no"
+              + " task is started twice.")
   int run(@Mixin StoreOptions store, @Mixin RealmOptions realm) throws InterruptedException {
     BatchScheduler scheduler = BatchScheduler.start(store.addresses(), realm.realm());
     return Verb.serve("runs jobs", scheduler::close);

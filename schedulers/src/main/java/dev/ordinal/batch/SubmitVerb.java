@@ -13,10 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "submit",
     sortOptions = false,
-    description = {
-      "Adds a job to the queue of a cluster. Each task finds its number, from 0, in the",
-      "variable ORDINAL_TASK."
-    })
+    description =
+        "Adds a job to the queue of a cluster. Each task finds its number, from 0, in the"
+            + " variable ORDINAL_TASK.")
 final class SubmitVerb implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "JOB", description = "A new name.")
   private String name = "";

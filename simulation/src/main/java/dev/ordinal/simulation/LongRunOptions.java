@@ -32,10 +32,9 @@ final class LongRunOptions {
   @Option(
       names = "--checkout",
       paramLabel = "DIR",
-      description = {
-        "With --hours: the sources that bugs are planted in; default is where the script ordinal",
-        "is."
-      })
+      description =
+          "With --hours: the sources that bugs are planted in; default is where the script"
+              + " ordinal is.")
   private Path checkout = Revision.checkout();
 
   boolean given() {

@@ -17,10 +17,9 @@ import picocli.CommandLine.Parameters;
 /** Names an administrator where nobody else can. */
 @Command(
     name = "administrator",
-    description = {
-      "Makes somebody an administrator of the store: the first one, or one in the place of a lost",
-      "one. Run it on the machine of the replica that leads."
-    },
+    description =
+        "Makes somebody an administrator of the store: the first one, or one in the place"
+            + " of a lost one. Run it on the machine of the replica that leads.",
     mixinStandardHelpOptions = true)
 final class AdministratorCommand implements Callable<Integer> {
   private static final int PATIENCE_SECONDS = 10;

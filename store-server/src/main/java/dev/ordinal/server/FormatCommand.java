@@ -26,18 +26,16 @@ final class FormatCommand implements Runnable {
   @Option(
       names = "--members",
       paramLabel = "N=PEER/CLIENT,...",
-      description = {
-        "The first members of a new cluster, each with the host:port for its peers and the one for",
-        "clients. Format all of them with the same."
-      })
+      description =
+          "The first members of a new cluster, each with the host:port for its peers and"
+              + " the one for clients. Format all of them with the same.")
   private @Nullable String members;
 
   @Option(
       names = "--join",
-      description = {
-        "Instead of --members: the node joins a cluster that is there, under a number that is",
-        "free, or that of the node whose lost disk it replaces."
-      })
+      description =
+          "Instead of --members: the node joins a cluster that is there, under a number"
+              + " that is free, or that of the node whose lost disk it replaces.")
   private boolean join;
 
   @Option(
@@ -49,10 +47,9 @@ final class FormatCommand implements Runnable {
   @Option(
       names = "--administrator",
       paramLabel = "IDENTITY",
-      description = {
-        "The store judges rights from the beginning, and this certificate or token may do",
-        "everything. Format all first members with the same."
-      })
+      description =
+          "The store judges rights from the beginning, and this certificate or token may do"
+              + " everything. Format all first members with the same.")
   private @Nullable String administrator;
 
   @Override

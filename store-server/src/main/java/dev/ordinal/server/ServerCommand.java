@@ -51,10 +51,9 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--address",
       paramLabel = "PEER/CLIENT",
-      description = {
-        "Where others find it: host:port for its peers, / and host:port for clients.",
-        "What the members decided, unless given."
-      })
+      description =
+          "Where others find it: host:port for its peers, / and host:port for clients. What"
+              + " the members decided, unless given.")
   private @Nullable String address;
 
   @Option(
@@ -114,10 +113,10 @@ final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--leader-lease",
-      description = {
-        "A leader that a majority just heard answers reads without asking again. Needs clocks",
-        "that are at most 10 % fast or slow, and the option on a majority of members."
-      })
+      description =
+          "A leader that a majority just heard answers reads without asking again. Needs"
+              + " clocks that are at most 10 % fast or slow, and the option on a majority of"
+              + " members.")
   private boolean leaderLease;
 
   @Option(

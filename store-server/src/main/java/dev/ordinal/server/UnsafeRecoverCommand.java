@@ -11,11 +11,11 @@ import picocli.CommandLine.Option;
 /** The last resort when most members are gone for good. */
 @Command(
     name = "unsafe-recover",
-    description = {
-      "Lets one replica go on alone when most voters are gone for good. What only they had is",
-      "lost. Without --accept-loss, says what would go on: choose the replica that has accepted in",
-      "the highest ballot, of several the one with most slots, and do this with no other."
-    },
+    description =
+        "Lets one replica go on alone when most voters are gone for good. What only they"
+            + " had is lost. Without --accept-loss, says what would go on: choose the replica"
+            + " that has accepted in the highest ballot, of several the one with most slots, and"
+            + " do this with no other.",
     mixinStandardHelpOptions = true)
 final class UnsafeRecoverCommand implements Runnable {
   @Option(

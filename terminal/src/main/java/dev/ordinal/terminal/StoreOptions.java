@@ -16,10 +16,9 @@ public class StoreOptions extends TlsOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       defaultValue = "${env:" + VARIABLE + ":-" + OF_UP + "}",
-      description = {
-        "Replicas of the store, any of them.",
-        "Default: ORDINAL_ADDRESSES, or those of 'ordinal up'."
-      })
+      description =
+          "Replicas of the store, any of them. Default: ORDINAL_ADDRESSES, or those of"
+              + " 'ordinal up'.")
   private List<String> addresses = List.of();
 
   /** Replicas, host:port. */

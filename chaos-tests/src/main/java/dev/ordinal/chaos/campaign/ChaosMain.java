@@ -31,8 +31,9 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "Exit codes: 0 no run found an error, or all planted bugs were found; 1 otherwise; 2 wrong",
-      "arguments; 3 no run found an error, but in one the machine was overloaded."
+      "Exit codes: 0 no run found an error, or all planted bugs were found; 1"
+          + " otherwise; 2 wrong arguments; 3 no run found an error, but in one the machine"
+          + " was overloaded."
     })
 public final class ChaosMain extends Verb {
   private static final int UNSOUND = 1;
@@ -90,10 +91,10 @@ public final class ChaosMain extends Verb {
   @Option(
       names = "--image",
       paramLabel = "NAME",
-      description = {
-        "Run the replicas in containers of this image, built from the Dockerfile. This adds faults",
-        "such as power loss and lost packets. Needs a container engine, and root on Linux."
-      })
+      description =
+          "Run the replicas in containers of this image, built from the Dockerfile. This"
+              + " adds faults such as power loss and lost packets. Needs a container engine, and"
+              + " root on Linux.")
   private @Nullable String image;
 
   @Option(
@@ -115,12 +116,11 @@ public final class ChaosMain extends Verb {
       paramLabel = "NAME",
       arity = "0..1",
       fallbackValue = "",
-      description = {
-        "Instead of normal runs, plant one bug after the other and check that each is found",
-        "within "
-            + BugHunt.RUNS_MAX
-            + " runs. NAME, such as M10, selects the bugs that start with it."
-      })
+      description =
+          "Instead of normal runs, plant one bug after the other and check that each is found"
+              + " within "
+              + BugHunt.RUNS_MAX
+              + " runs. NAME, such as M10, selects the bugs that start with it.")
   private @Nullable String plantedBugs;
 
   @Option(names = "--list", description = "Print the faults available with these options.")

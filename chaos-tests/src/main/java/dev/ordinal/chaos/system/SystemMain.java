@@ -11,11 +11,9 @@ import picocli.CommandLine.Mixin;
 /** The verb {@code sim system}: simulates whole systems, or replays one seed. */
 @Command(
     name = "ordinal sim system",
-    description = {
-      "Simulates a store with its clients in one thread for each seed, which determines all"
-          + " events,",
-      "and checks all answers to the clients."
-    },
+    description =
+        "Simulates a store with its clients in one thread for each seed, which determines"
+            + " all events, and checks all answers to the clients.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all histories are correct",

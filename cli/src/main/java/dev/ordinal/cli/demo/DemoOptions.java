@@ -38,20 +38,19 @@ final class DemoOptions {
   @Option(
       names = "--policy",
       paramLabel = "POLICY",
-      description = {
-        "fullest-of-8, random, first-fit or best-fit; with the last two all schedulers want the",
-        "same node, and conflict often (default: ${DEFAULT-VALUE})."
-      })
+      description =
+          "fullest-of-8, random, first-fit or best-fit; with the last two all schedulers"
+              + " want the same node, and conflict often (default: ${DEFAULT-VALUE}).")
   private String policy = "fullest-of-8";
 
   @Option(
       names = "--detection",
       paramLabel = "DETECTION",
       defaultValue = "resource",
-      description = {
-        "What makes placements conflict: resource (a counter would leave its bounds),",
-        "node (the node changed) or journal (anything changed); default: ${DEFAULT-VALUE}."
-      })
+      description =
+          "What makes placements conflict: resource (a counter would leave its bounds),"
+              + " node (the node changed) or journal (anything changed); default:"
+              + " ${DEFAULT-VALUE}.")
   private Detection detection = Detection.RESOURCE;
 
   @Option(
@@ -71,10 +70,9 @@ final class DemoOptions {
   @Option(
       names = "--alternatives",
       paramLabel = "N",
-      description = {
-        "Nodes named for each task, 1 to 10: what the policy chose, then random ones that fit;",
-        "the store takes the first that still fits (default: ${DEFAULT-VALUE})."
-      })
+      description =
+          "Nodes named for each task, 1 to 10: what the policy chose, then random ones that"
+              + " fit; the store takes the first that still fits (default: ${DEFAULT-VALUE}).")
   private int alternatives = 1;
 
   @Within(min = 0)
@@ -84,10 +82,9 @@ final class DemoOptions {
   @Option(
       names = "--kill-leader",
       negatable = true,
-      description = {
-        "Kill the leader half-way, and start it again after 3 s.",
-        "Default: with 3 replicas or more, and without --json."
-      })
+      description =
+          "Kill the leader half-way, and start it again after 3 s. Default: with 3 replicas"
+              + " or more, and without --json.")
   private @Nullable Boolean killLeader;
 
   @ArgGroup(exclusive = false)

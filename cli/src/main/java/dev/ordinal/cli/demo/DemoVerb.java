@@ -25,10 +25,9 @@ import picocli.CommandLine.Option;
 /** {@code ordinal demo}: the main job, from nothing to a verified result. */
 @Command(
     name = "demo",
-    description = {
-      "Lets schedulers compete for a cluster, kills the leader of their store, and checks that",
-      "nothing was lost and no node was overbooked."
-    })
+    description =
+        "Lets schedulers compete for a cluster, kills the leader of their store, and"
+            + " checks that nothing was lost and no node was overbooked.")
 public final class DemoVerb extends Verb {
   @Mixin private DemoOptions options = new DemoOptions();
 

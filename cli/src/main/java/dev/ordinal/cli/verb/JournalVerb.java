@@ -73,10 +73,9 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "floor",
-      description = {
-        "Shows the oldest order ID that can be read at, the policy, the holds,",
-        "and how far each replica has collected."
-      })
+      description =
+          "Shows the oldest order ID that can be read at, the policy, the holds, and how"
+              + " far each replica has collected.")
   int floor(
       @Mixin Store store,
       @Option(
@@ -97,10 +96,9 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "retention",
-      description = {
-        "Sets how much of the past is kept: what exceeds any of the bounds goes. 0 is no bound;",
-        "a bound that is not given stays as it is."
-      })
+      description =
+          "Sets how much of the past is kept: what exceeds any of the bounds goes. 0 is no"
+              + " bound; a bound that is not given stays as it is.")
   int retention(
       @Mixin Store store,
       @Within(min = 0)
