@@ -76,7 +76,7 @@ final class CompareOptions {
       names = "--value-bytes",
       paramLabel = "N",
       defaultValue = "256",
-      description = "Size of each value, at most 65,536 (default: ${DEFAULT-VALUE}).")
+      description = "Size of each value, 8 to 65,536 (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
 
   @Option(
@@ -118,7 +118,7 @@ final class CompareOptions {
     unknown(problems, "--rows", rows, RowIds.ALL);
     unknown(problems, "--systems", systems, systemsHere);
     if (!REPLICAS.contains(replicas)) {
-      problems.add("--replicas must be one of %s, was %d".formatted(REPLICAS, replicas));
+      problems.add("--replicas must be 1, 3 or 5, was " + replicas);
     }
     within(problems, "--windows", windows, 1, 100);
     within(problems, "--seconds", seconds, 1, 3_600);
@@ -161,7 +161,7 @@ final class CompareOptions {
       }
     });
     return impossible.stream()
-        .map(row -> "only ordinal can do the row %s: add it to --systems".formatted(row))
+        .map(row -> "only ordinal can do the row %s: add ordinal to --systems".formatted(row))
         .toList();
   }
 

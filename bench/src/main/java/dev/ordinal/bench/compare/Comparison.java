@@ -72,7 +72,8 @@ final class Comparison implements AutoCloseable {
     if (running.isEmpty()) {
       throw new SystemFailure("there is no system to measure");
     }
-    say("this takes at least %d min".formatted(Math.ceilDiv(seconds(), 60)));
+    int seconds = seconds();
+    say("this takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
   }
 
   /** How long the rows put load on the systems; connecting and ending their clients adds to it. */
@@ -98,6 +99,9 @@ final class Comparison implements AutoCloseable {
     for (Map.Entry<TestedSystem, RunningSystem> each : running.entrySet()) {
       examine(each.getKey().name(), each.getValue());
     }
+    if (results.stream().anyMatch(result -> result.row() == BenchRow.PLACEMENTS)) {
+      notes.add("ordinal: its memory and restart include a key for every task that was placed");
+    }
     Map<String, String> versions = new LinkedHashMap<>();
     running.forEach((system, started) -> versions.put(system.name(), started.version()));
     List<Ratio> ratios =
@@ -115,7 +119,11 @@ final class Comparison implements AutoCloseable {
               .mapToLong(pid -> ProcessUsage.of(pid).residentBytesMax())
               .max()
               .orElseThrow();
-      endings.put(name, new ComparisonReport.Ending(most, system.findings().orElse(null)));
+      // The memory stays known if the replica does not start again.
+      endings.put(name, new ComparisonReport.Ending(most, null));
+      system
+          .findings()
+          .ifPresent(found -> endings.put(name, new ComparisonReport.Ending(most, found)));
     } catch (RuntimeException failure) {
       notes.add(
           "%s could not be examined after the run: %s".formatted(name, Lanes.reason(failure)));

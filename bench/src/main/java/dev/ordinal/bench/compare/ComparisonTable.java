@@ -47,7 +47,7 @@ final class ComparisonTable {
   }
 
   private static String conditions(ComparisonReport.Conditions on) {
-    return "%d replicas on %d processors; %,d keys, values of %,d bytes; "
+    return "replicas: %d; processors: %d; %,d keys, values of %,d bytes; "
             .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
         + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
         + "warm-up: %d s; windows: %d of %d s"

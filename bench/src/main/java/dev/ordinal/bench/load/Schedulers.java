@@ -3,6 +3,7 @@ package dev.ordinal.bench.load;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.scheduler.cluster.NodePool;
 import dev.ordinal.scheduler.cluster.NodeShape;
 import dev.ordinal.scheduler.cluster.PendingTask;
@@ -65,8 +66,13 @@ final class Schedulers implements RowLoad, SchedulerListener {
             0,
             "");
     NodePool instances = NodePool.of("i%05d", Collections.nCopies(INSTANCES, shape));
-    // Refused if the instances are there already.
-    ClusterRegistration.transactions(instances).forEach(mirrorClient::commit);
+    for (Transaction registration : ClusterRegistration.transactions(instances)) {
+      Outcome outcome = mirrorClient.commit(registration);
+      // Refused if the instances are there already.
+      if (!(outcome instanceof Outcome.Refused)) {
+        outcome.orThrow();
+      }
+    }
     this.addresses = addresses;
     this.mirrorClient = mirrorClient;
     this.begun = mirrorClient.snapshot().order();
@@ -115,7 +121,7 @@ final class Schedulers implements RowLoad, SchedulerListener {
     if (outcome.isCommitted()) {
       nanos.recordValue(latencyNanos);
     } else {
-      failures.merge("a placement ended as " + outcome.getClass().getSimpleName(), 1L, Long::sum);
+      failures.merge(outcome.toString(), 1L, Long::sum);
     }
   }
 

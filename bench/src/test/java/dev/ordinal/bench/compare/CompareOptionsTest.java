@@ -25,7 +25,7 @@ class CompareOptionsTest {
     "--keys, 999, '--keys must be 1,000 to 100,000, was 999'",
     "--keys, 1000000, '--keys above 100,000 needs --systems ordinal, was 1,000,000'",
     "--value-bytes, 7, '--value-bytes must be 8 to 65,536, was 7'",
-    "--replicas, 2, '--replicas must be one of [1, 3, 5], was 2'",
+    "--replicas, 2, '--replicas must be 1, 3 or 5, was 2'",
     "--prior-commits, -1, '--prior-commits must be 0 to 100,000,000, was -1'",
     "--etcd, /no/etcd, '--etcd must name a program, but ''/no/etcd'' cannot be executed'",
   })
@@ -61,7 +61,7 @@ class CompareOptionsTest {
         Map.of("ordinal", Set.of(BenchRow.values()), "etcd", Set.of(BenchRow.PUT));
 
     assertThat(options("--rows", "put,counter", "--systems", "etcd").impossibleRows(can))
-        .containsExactly("only ordinal can do the row counter: add it to --systems");
+        .containsExactly("only ordinal can do the row counter: add ordinal to --systems");
     assertThat(options("--rows", "put,counter").impossibleRows(can)).isEmpty();
     assertThat(options("--systems", "etcd").impossibleRows(can)).isEmpty();
   }

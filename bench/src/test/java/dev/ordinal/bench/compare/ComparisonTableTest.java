@@ -28,7 +28,7 @@ class ComparisonTableTest {
                 List.of("zookeeper is not measured: it is missing")));
 
     assertThat(text)
-        .contains("3 replicas on 2 processors; 10,000 keys, values of 256 bytes")
+        .contains("replicas: 3; processors: 2; 10,000 keys, values of 256 bytes")
         .containsPattern(
             "put +ordinal +12,345 ± 0% +15.5 ± 0% +155 ± 0% +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
                 + " +8.00 +1,500 +300 +1.23 × the rate of etcd\n")
