@@ -58,7 +58,7 @@ final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--join",
-      paramLabel = "HOST:PORT,...",
+      paramLabel = "HOST:PORT",
       split = ",",
       description = "Some members' addresses for peers; for a node that knows none.")
   private List<String> join = List.of();
@@ -115,7 +115,7 @@ final class ServerCommand implements Callable<Integer> {
       names = "--leader-lease",
       description =
           "A leader that a majority just heard answers reads without asking again. Needs"
-              + " clocks that are at most 10 % fast or slow, and the option on a majority of"
+              + " clocks that are at most 10 %% fast or slow, and the option on a majority of"
               + " members.")
   private boolean leaderLease;
 
@@ -131,7 +131,10 @@ final class ServerCommand implements Callable<Integer> {
       description = "Commands that may wait to be logged.")
   private int queueCommandsMax = Driving.DEFAULT.queue().countMax();
 
-  @Option(names = "--queue-bytes-max", paramLabel = "BYTES", description = "Their bytes.")
+  @Option(
+      names = "--queue-bytes-max",
+      paramLabel = "BYTES",
+      description = "Bytes of the commands that may wait to be logged.")
   private long queueBytesMax = Driving.DEFAULT.queue().bytesMax();
 
   @Option(

@@ -54,7 +54,7 @@ public final class ChaosMain extends Verb {
 
   @Option(
       names = "--faults",
-      paramLabel = "NAME,...",
+      paramLabel = "NAME",
       split = ",",
       description = "Faults of each run; by default the four least used so far. See --list.")
   private List<String> faults = List.of();
@@ -106,7 +106,7 @@ public final class ChaosMain extends Verb {
 
   @Option(
       names = "--server-options",
-      paramLabel = "OPTION,...",
+      paramLabel = "OPTION",
       split = ",",
       description = "More options for the replicas, such as --leader-lease.")
   private List<String> serverOptions = List.of();
