@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,10 @@ final class Identity {
     }
     try {
       Files.createDirectories(file.get().getParent());
-      Files.writeString(file.get(), instance + "\n");
+      // Other processes read the file, and must not find it empty.
+      Path draft = file.get().resolveSibling(file.get().getFileName() + ".draft");
+      Files.writeString(draft, instance + "\n");
+      Files.move(draft, file.get(), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file.get(), e);
     }

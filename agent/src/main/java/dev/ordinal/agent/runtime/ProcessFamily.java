@@ -39,10 +39,10 @@ record ProcessFamily(ProcessHandle parent) {
   /** Kills the process that an earlier agent recorded in {@code folder}, if it still runs. */
   static void killNoted(Path folder) throws IOException {
     Path file = folder.resolve(FILE);
-    if (!Files.exists(file)) {
+    String noted = Files.exists(file) ? Files.readString(file) : "";
+    if (noted.isEmpty()) { // A crash may leave the file so.
       return;
     }
-    String noted = Files.readString(file);
     ProcessHandle.of(Long.parseLong(noted.substring(0, noted.indexOf(' '))))
         .filter(process -> name(process).equals(noted))
         .ifPresent(process -> new ProcessFamily(process).kill());
