@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -58,10 +59,14 @@ record FleetFolder(Path folder) {
   /** The ARNs of the instances that are registered. */
   List<String> registered() throws IOException {
     List<String> arns = new ArrayList<>();
-    for (int i = 1; Files.exists(identity(i)); i++) {
-      arns.add(Files.readString(identity(i)).strip());
+    try {
+      while (true) {
+        arns.add(Files.readString(identity(arns.size() + 1)).strip());
+      }
+    } catch (NoSuchFileException _) {
+      // Asking first whether it exists would not do: the process may delete it at any time.
+      return arns;
     }
-    return arns;
   }
 
   /** Takes the lock to run the instances; empty if another process has it. */
