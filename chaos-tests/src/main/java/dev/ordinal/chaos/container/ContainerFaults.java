@@ -1,9 +1,5 @@
 package dev.ordinal.chaos.container;
 
-import static org.awaitility.Awaitility.await;
-
-import com.github.dockerjava.api.exception.InternalServerErrorException;
-import com.github.dockerjava.api.model.Statistics;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
@@ -12,22 +8,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Faults that need machines with their own disks, addresses and limits. */
 public final class ContainerFaults {
   private static final int LOST_PERCENT = 20;
   private static final int CPU_PERCENT = 5;
-
-  /** The step by which a memory limit approaches the used memory. */
-  private static final long ROOM_BYTES = 1L << 20;
-
-  private static final long LIMIT_BYTES_MIN = 6 << 20;
-
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final int CALLERS = 8;
 
@@ -127,72 +114,27 @@ public final class ContainerFaults {
   }
 
   private static Harm starveOfCpu(ContainerMachine victim) {
-    long before = throttled(victim);
-    victim.limitCpu(CPU_PERCENT);
+    ContainerLimits limits = victim.limits();
+    long before = limits.throttled();
+    limits.limitCpu(CPU_PERCENT);
     return new Harm(
         "limited node %d to %d %% of a CPU".formatted(victim.node(), CPU_PERCENT),
         () -> {
-          boolean bit = throttled(victim) > before;
-          victim.limitCpu(0);
+          boolean bit = limits.throttled() > before;
+          limits.limitCpu(0);
           return bit;
         });
   }
 
-  private static long throttled(ContainerMachine victim) {
-    var cpu = Objects.requireNonNull(victim.statistics().getCpuStats());
-    var throttling = Objects.requireNonNull(cpu.getThrottlingData());
-    return Objects.requireNonNullElse(throttling.getThrottledPeriods(), 0L);
-  }
-
-  /**
-   * The process frees what it can, and then ends. Waits until it has asked for more than the limit.
-   */
+  /** The process loses its cache of files, and ends as soon as it grows. */
   private static Harm starveOfMemory(ContainerMachine victim) {
-    long pid = victim.pid();
-    long before = refused(victim.statistics());
-    await("node %d to reach its memory limit".formatted(victim.node()))
-        .atMost(PATIENCE)
-        .until(() -> {
-          limitMemoryToWhatIsUsed(victim);
-          return victim.pid() != pid || refused(victim.statistics()) > before;
-        });
-    return new Harm(
+    victim.limits().exhaustMemory();
+    return Harm.certain(
         "limited the memory of node %d to what it used".formatted(victim.node()),
         () -> {
-          victim.limitMemory(ContainerMachine.MEMORY_BYTES);
+          victim.limits().limitMemory(ContainerMachine.MEMORY_BYTES);
           victim.startIfItWaits();
-          return true;
         });
-  }
-
-  /** The engine accepts no limit below the memory that cannot be freed, and none below 6 MiB. */
-  private static void limitMemoryToWhatIsUsed(ContainerMachine victim) {
-    boolean accepted = false;
-    for (long limit = Math.max(used(victim.statistics()) + ROOM_BYTES, LIMIT_BYTES_MIN);
-        !accepted && limit < ContainerMachine.MEMORY_BYTES;
-        limit += ROOM_BYTES) {
-      try {
-        victim.limitMemory(limit);
-        accepted = true;
-      } catch (InternalServerErrorException inUse) {
-        // A little more, then.
-      }
-    }
-  }
-
-  /** Without what the system keeps of files, and can give up. Nothing if it has just ended. */
-  private static long used(Statistics statistics) {
-    var memory = Objects.requireNonNull(statistics.getMemoryStats());
-    var parts = memory.getStats();
-    return parts == null
-        ? 0
-        : Objects.requireNonNull(parts.getActiveAnon())
-            + Objects.requireNonNull(parts.getInactiveAnon());
-  }
-
-  private static long refused(Statistics statistics) {
-    var memory = Objects.requireNonNull(statistics.getMemoryStats());
-    return Objects.requireNonNullElse(memory.getFailcnt(), 0L);
   }
 
   /** Those who call it now find nobody. */

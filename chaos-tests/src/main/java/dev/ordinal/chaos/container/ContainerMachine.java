@@ -3,7 +3,6 @@ package dev.ordinal.chaos.container;
 import static org.awaitility.Awaitility.await;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallbackTemplate;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -11,7 +10,6 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.RestartPolicy;
-import com.github.dockerjava.api.model.Statistics;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.local.HostCommand;
@@ -40,7 +38,6 @@ public final class ContainerMachine implements Machine, PacketNetwork.Host, Auto
   /** Both outlive the container. */
   private static final String RUN = "exec /ordinal/ordinal \"$@\" >>" + SAID + "/%s 2>&1";
 
-  private static final long CPU_PERIOD_MICROS = 100_000;
   private static final int STOP_SECONDS_MAX = 15;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -206,40 +203,13 @@ public final class ContainerMachine implements Machine, PacketNetwork.Host, Auto
     return topology.disk(node).resolve("unsynced");
   }
 
-  /** Of one processor; 0 for no limit. */
-  void limitCpu(int percent) {
-    long quota = percent == 0 ? -1 : CPU_PERIOD_MICROS / 100 * percent;
-    engine.updateContainerCmd(id()).withCpuPeriod(CPU_PERIOD_MICROS).withCpuQuota(quota).exec();
-  }
-
-  void limitMemory(long bytes) {
-    engine.updateContainerCmd(id()).withMemory(bytes).withMemorySwap(bytes).exec();
+  ContainerLimits limits() {
+    return new ContainerLimits(id());
   }
 
   /** How many files the present process may have open. */
   void limitFiles(long count) {
     HostCommand.run("prlimit", "--pid", Long.toString(pid()), "--nofile=" + count);
-  }
-
-  /** What the engine counts now. */
-  Statistics statistics() {
-    try (Latest answer = engine.statsCmd(id()).withNoStream(true).exec(new Latest())) {
-      return Objects.requireNonNull(answer.awaitCompletion().statistics);
-    } catch (IOException e) {
-      throw new UncheckedIOException("the engine does not count node %d".formatted(node), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while node %d was counted".formatted(node), e);
-    }
-  }
-
-  private static final class Latest extends ResultCallbackTemplate<Latest, Statistics> {
-    private volatile @Nullable Statistics statistics;
-
-    @Override
-    public void onNext(Statistics next) {
-      statistics = next;
-    }
   }
 
   /** Goes to its other address, and back the next time. */

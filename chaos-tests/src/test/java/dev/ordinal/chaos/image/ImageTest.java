@@ -2,12 +2,14 @@ package dev.ordinal.chaos.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.HealthCheck;
 import dev.ordinal.chaos.campaign.ChaosRun;
 import dev.ordinal.chaos.campaign.RunResult;
 import dev.ordinal.chaos.campaign.Scenario;
 import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.container.ContainerCluster;
 import dev.ordinal.chaos.container.ContainerFaults;
+import dev.ordinal.chaos.container.ContainerLimits;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
 import dev.ordinal.chaos.load.Agreement;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
 
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -64,6 +68,31 @@ class ImageTest {
       assertThat(Agreement.findings(client.addresses(), order)).isEmpty();
       String owner = store.container(1).execInContainer("stat", "-c", "%u", "/proc/1").getStdout();
       assertThat(owner.strip()).as("replicas are not root").isEqualTo("10001");
+    }
+  }
+
+  @Test
+  void aProcessThatDoesNotGrowReachesItsMemoryLimit() {
+    // Like a quiet replica, it has a steady heap and adds little to its log.
+    String holdAndWrite =
+        "printf -v held %20000000s; exec 3>/tmp/log; echo ready;"
+            + " while :; do printf %200s >&3; read -t 0.05; done";
+    try (GenericContainer<?> steady = new GenericContainer<>(image)) {
+      steady
+          .withCreateContainerCmdModifier(command ->
+              command
+                  .withEntrypoint("bash", "-c", holdAndWrite)
+                  .withStdinOpen(true)
+                  // The image's health check would use up the memory by itself.
+                  .withHealthcheck(new HealthCheck().withTest(List.of("NONE"))))
+          .withNetworkMode("none")
+          .waitingFor(Wait.forLogMessage("ready\n", 1))
+          .start();
+
+      new ContainerLimits(steady.getContainerId()).exhaustMemory();
+
+      assertThat(steady.getCurrentContainerInfo().getHostConfig().getMemory())
+          .isBetween(20_000_000L, 100_000_000L);
     }
   }
 
