@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The replicas that are known, a channel to each that is used, and which one is thought to lead.
@@ -50,6 +52,10 @@ final class Replicas {
   private final Set<String> given;
   private final List<String> known;
   private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
+
+  /** Channels that take no new calls, and may not have ended yet. */
+  private final List<ManagedChannel> retired = new ArrayList<>();
+
   private String leader;
   private String reader;
 
@@ -151,15 +157,16 @@ final class Replicas {
             && !address.equals(reader));
     reachable.forEach(this::add);
     guess %= known.size();
-    channels
-        .entrySet()
-        .removeIf(entry -> {
-          boolean gone = !known.contains(entry.getKey());
-          if (gone) {
-            entry.getValue().shutdown();
-          }
-          return gone;
-        });
+    retire(address -> !known.contains(address));
+  }
+
+  /** Lets the channels of these addresses finish their calls, and then end. */
+  private void retire(Predicate<String> addresses) {
+    retired.removeIf(ManagedChannel::isTerminated);
+    channels.keySet().stream()
+        .filter(addresses)
+        .toList()
+        .forEach(address -> retired.add(channels.remove(address).shutdown()));
   }
 
   /**
@@ -214,8 +221,7 @@ final class Replicas {
     Optional<Instant> present = expiry();
     if (!present.equals(expiry)) {
       expiry = present;
-      channels.values().forEach(ManagedChannel::shutdown);
-      channels.clear();
+      retire(any -> true);
     }
     ManagedChannel channel = channel(address);
     channel.resetConnectBackoff();
@@ -259,8 +265,9 @@ final class Replicas {
   }
 
   private void closeWithLoop(int looksLeft) {
-    channels.values().forEach(ManagedChannel::shutdownNow);
-    if (looksLeft == 0 || channels.values().stream().allMatch(ManagedChannel::isTerminated)) {
+    List<ManagedChannel> all = Stream.concat(channels.values().stream(), retired.stream()).toList();
+    all.forEach(ManagedChannel::shutdownNow);
+    if (looksLeft == 0 || all.stream().allMatch(ManagedChannel::isTerminated)) {
       loop.close();
     } else {
       loop.after(CLOSING_LOOK, () -> closeWithLoop(looksLeft - 1));

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.proto.store.v1.StoreGrpc;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,9 +179,18 @@ class ClosingTest {
     assertThat(sent.join()).isInstanceOf(Outcome.Unknown.class);
   }
 
-  /** The name is looked up on a thread of gRPC, which may go on after the client was closed. */
   @Test
   void aClientThatIsClosedWhileItConnectsLogsNoPanic() {
+    assertThat(panics(this::closeWhileConnecting)).isEmpty();
+  }
+
+  @Test
+  void aClientThatIsClosedWhileItConnectsToAFormerMemberLogsNoPanic() {
+    assertThat(panics(this::closeAfterForgetting)).isEmpty();
+  }
+
+  /** The name is looked up on a thread of gRPC, which may go on after the client was closed. */
+  private List<String> panics(Runnable closing) {
     mute.close(); // a refused connection sets a timer
     Logger grpc = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
     List<String> panics = new CopyOnWriteArrayList<>();
@@ -187,25 +200,37 @@ class ClosingTest {
       }
       return true;
     });
+    Runnable often = () -> IntStream.range(0, 50).forEach(time -> closing.run());
     try {
       IntStream.range(0, 8)
-          .mapToObj(thread ->
-              CompletableFuture.runAsync(
-                  this::closeWhileConnecting, task -> new Thread(task).start()))
+          .mapToObj(thread -> CompletableFuture.runAsync(often, task -> new Thread(task).start()))
           .toList()
           .forEach(CompletableFuture::join);
     } finally {
       grpc.setFilter(null);
     }
-    assertThat(panics).isEmpty();
+    return panics;
   }
 
   private void closeWhileConnecting() {
-    for (int i = 0; i < 50; i++) {
-      try (OrdinalClient brief = patient(mute.address())) {
-        var unused = brief.snapshot().getAllAsync(List.of(KEY));
-      }
+    try (OrdinalClient brief = patient(mute.address())) {
+      var unused = brief.snapshot().getAllAsync(List.of(KEY));
     }
+  }
+
+  private void closeAfterForgetting() {
+    List<String> members = List.of(store.address());
+    ClientLoop loop = new ClientLoop();
+    Replicas replicas = new Replicas(loop, OrdinalClient.builder(members).settings(), 0);
+    loop.run(() -> {
+      replicas
+          .channel(mute.address())
+          .newCall(StoreGrpc.getStatusMethod(), CallOptions.DEFAULT)
+          .start(new ClientCall.Listener<>() {}, new Metadata());
+      replicas.learn(members);
+      replicas.closeWithLoop();
+    });
+    loop.group().terminationFuture().awaitUninterruptibly();
   }
 
   @Test
