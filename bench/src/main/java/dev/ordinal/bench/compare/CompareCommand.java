@@ -4,7 +4,6 @@ import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.TestedSystem;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -57,8 +56,7 @@ public final class CompareCommand implements Callable<Integer> {
     if (!problems.isEmpty()) {
       throw new CommandLine.ParameterException(spec.commandLine(), String.join("; ", problems));
     }
-    systems.removeIf(system ->
-        !options.wants(system.name()) || Collections.disjoint(system.workloads(), options.rows()));
+    systems.removeIf(system -> !options.starts(system.name(), system.workloads()));
     try (Comparison comparison = new Comparison(options, spec.commandLine().getErr())) {
       comparison.start(systems);
       ComparisonReport report = comparison.measure();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -176,7 +177,12 @@ final class CompareOptions {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  boolean wants(String system) {
+  /** Whether {@code system} was chosen, and can do one of the chosen rows. */
+  boolean starts(String system, Set<BenchRow> possible) {
+    return wants(system) && !Collections.disjoint(possible, rows());
+  }
+
+  private boolean wants(String system) {
     return systems.isEmpty() || systems.contains(system);
   }
 

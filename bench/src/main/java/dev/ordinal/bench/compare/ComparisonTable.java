@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A report as text for people. */
 final class ComparisonTable {
-  private static final String LINE = "%-11s  %-9s  %13s  %12s  %12s  %-27s  %7s  %8s  %7s  %s";
+  private static final String SERVERS = "CPU µS/OPERATION: SERVERS";
 
   private ComparisonTable() {}
 
@@ -19,21 +19,22 @@ final class ComparisonTable {
     report.systems().forEach((name, version) -> lines.add(name + " " + version));
     lines.add(conditions(report.conditions()));
     lines.add("");
+    String layout = layout(report);
     lines.add(
-        LINE.formatted(
+        layout.formatted(
             "ROW",
             "SYSTEM",
             "OPERATIONS/S",
             "P50 MS",
             "P99 MS",
-            "CPU µS/OPERATION: SERVERS",
+            SERVERS,
             "CLIENTS",
             "BYTES/OP",
             "RSS MIB",
             "ORDINAL COMPARED TO THE BETTER OTHER"));
     @Nullable BenchRow last = null;
     for (RowResult result : report.results()) {
-      lines.add(line(result, result.row() != last, ratio(report, result)));
+      lines.add(line(layout, result, result.row() != last, ratio(report, result)));
       last = result.row();
     }
     lines.add("");
@@ -69,20 +70,31 @@ final class ComparisonTable {
                 .formatted(system, found.restartSeconds()));
   }
 
-  private static String line(RowResult result, boolean first, String ratio) {
+  /** The column of the servers grows with their number. */
+  private static String layout(ComparisonReport report) {
+    int width =
+        report.results().stream()
+            .mapToInt(result -> servers(result.costs()).length())
+            .reduce(SERVERS.length(), Math::max);
+    return "%-11s  %-9s  %13s  %12s  %12s  %-" + width + "s  %7s  %8s  %7s  %s";
+  }
+
+  private static String servers(RowResult.Costs costs) {
+    return costs.serverCpuMicros().stream()
+        .map(ComparisonTable::figure)
+        .collect(Collectors.joining(" + ", figure(costs.allServersCpuMicros()) + " = ", ""));
+  }
+
+  private static String line(String layout, RowResult result, boolean first, String ratio) {
     RowResult.Costs costs = result.costs();
-    String each =
-        costs.serverCpuMicros().stream()
-            .map(ComparisonTable::figure)
-            .collect(Collectors.joining(" + "));
     double resident = costs.residentBytes().stream().mapToDouble(Double::doubleValue).sum();
-    return LINE.formatted(
+    return layout.formatted(
         first ? result.row() : "",
         result.system(),
         spread(result.rate()),
         spread(result.p50()),
         spread(result.p99()),
-        figure(costs.allServersCpuMicros()) + " = " + each,
+        servers(costs),
         figure(costs.clientCpuMicros()),
         "%,.0f".formatted(costs.writtenBytes()),
         "%,.0f".formatted(resident / (1 << 20)),

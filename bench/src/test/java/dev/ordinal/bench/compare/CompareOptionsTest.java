@@ -44,7 +44,7 @@ class CompareOptionsTest {
 
     assertThat(options.problems(SYSTEMS)).isEmpty();
     assertThat(options.rows()).containsExactly(BenchRow.values());
-    assertThat(SYSTEMS).allMatch(options::wants);
+    assertThat(SYSTEMS).allMatch(system -> options.starts(system, Set.of(BenchRow.PUT)));
   }
 
   @Test
@@ -52,7 +52,15 @@ class CompareOptionsTest {
     CompareOptions options = options("--rows", "read,put", "--systems", "etcd");
 
     assertThat(options.rows()).containsExactly(BenchRow.PUT, BenchRow.READ);
-    assertThat(options.wants("ordinal")).isFalse();
+    assertThat(options.starts("ordinal", Set.of(BenchRow.PUT))).isFalse();
+  }
+
+  @Test
+  void aSystemWithoutAChosenRowIsNotStarted() {
+    CompareOptions options = options("--rows", "counter");
+
+    assertThat(options.starts("etcd", Set.of(BenchRow.PUT))).isFalse();
+    assertThat(options.starts("ordinal", Set.of(BenchRow.PUT, BenchRow.COUNTER))).isTrue();
   }
 
   @Test

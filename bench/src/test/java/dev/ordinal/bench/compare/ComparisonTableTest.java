@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.RunningSystem.Findings;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +38,27 @@ class ComparisonTableTest {
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
         .contains("ordinal: after kill -9, a replica had all commits again in 5.3 s")
         .endsWith("zookeeper is not measured: it is missing");
+  }
+
+  @Test
+  void columnsStayUnderTheirHeadsWithFiveReplicas() {
+    Window window =
+        new Window(
+            900,
+            new Window.Latency(1, 10),
+            8,
+            Collections.nCopies(5, 1_200.0),
+            1_500,
+            Collections.nCopies(5, 100L << 20));
+    RowResult five = RowResult.of(BenchRow.PUT, "etcd", List.of(window), Map.of());
+
+    List<String> table =
+        ComparisonTable.of(report(List.of(five), List.of(), List.of()))
+            .lines()
+            .dropWhile(line -> !line.startsWith("ROW"))
+            .toList();
+
+    assertThat(table.get(1).indexOf("   8.00")).isEqualTo(table.get(0).indexOf("CLIENTS"));
   }
 
   @Test
