@@ -126,7 +126,7 @@ public final class ContainerFaults {
         });
   }
 
-  /** The process loses its cache of files, and ends as soon as it grows. */
+  /** The process loses its file cache, and ends at the latest when it grows. */
   private static Harm starveOfMemory(ContainerMachine victim) {
     victim.limits().exhaustMemory();
     return Harm.certain(

@@ -24,6 +24,9 @@ public final class ContainerLimits {
   /** The kernel hands out memory in batches of this size. With less room, it refuses the next. */
   private static final long STEP_BYTES = 256 << 10;
 
+  /** After so many refused limits, the used memory is read again. */
+  private static final int STEPS_MAX = 32;
+
   /**
    * With no swap at all, cgroup v1 counts each refusal against memory and swap together. The engine
    * does not report that count.
@@ -60,10 +63,11 @@ public final class ContainerLimits {
   /**
    * Lowers the memory limit to what the container uses, and waits until the kernel has refused it
    * more or has ended its process. The limit follows a container that shrinks, and never rises.
+   * With cgroup v2 the first limit ends the process, because the kernel's own memory counts too.
    */
   public void exhaustMemory() {
-    String started = startedAt();
-    if (started.isEmpty()) {
+    long pid = pid();
+    if (pid == 0) {
       throw new IllegalStateException(
           "cannot exhaust the memory of container %.12s: it does not run".formatted(id));
     }
@@ -73,7 +77,7 @@ public final class ContainerLimits {
         .atMost(PATIENCE)
         .until(() -> {
           MemoryStatsConfig now = memory();
-          boolean reached = refusals(now) > refusals(before) || !started.equals(startedAt());
+          boolean reached = refusals(now) > refusals(before) || pid() != pid;
           if (!reached) {
             tighten(now);
           }
@@ -81,19 +85,19 @@ public final class ContainerLimits {
         });
   }
 
-  /** When the running process started; empty if none runs. */
-  private String startedAt() {
+  /** 0 if no process runs, also while the engine waits to restart it. */
+  private long pid() {
     var state = engine.inspectContainerCmd(id).exec().getState();
-    return Boolean.TRUE.equals(state.getRunning()) ? String.valueOf(state.getStartedAt()) : "";
+    return Objects.requireNonNullElse(state.getPidLong(), 0L);
   }
 
   /** With cgroup v1, the engine accepts no limit below the memory that cannot be freed. */
   private void tighten(MemoryStatsConfig memory) {
+    long lowest = Math.max(used(memory), MEMORY_BYTES_MIN);
     long present = Objects.requireNonNullElse(memory.getLimit(), 0L);
+    long end = Math.min(present, lowest + STEPS_MAX * STEP_BYTES);
     boolean accepted = false;
-    for (long limit = Math.max(used(memory), MEMORY_BYTES_MIN);
-        !accepted && limit < present;
-        limit += STEP_BYTES) {
+    for (long limit = lowest; !accepted && limit < end; limit += STEP_BYTES) {
       try {
         limitMemory(limit);
         accepted = true;
@@ -103,7 +107,7 @@ public final class ContainerLimits {
     }
   }
 
-  /** Without the cache of files, which the kernel can give up. Nothing if it has just ended. */
+  /** Without the file cache, which the kernel can free; 0 if the container has just ended. */
   private static long used(MemoryStatsConfig memory) {
     var parts = memory.getStats();
     return parts == null

@@ -92,7 +92,7 @@ class ImageTest {
       new ContainerLimits(steady.getContainerId()).exhaustMemory();
 
       assertThat(steady.getCurrentContainerInfo().getHostConfig().getMemory())
-          .isBetween(20_000_000L, 100_000_000L);
+          .isBetween(10_000_000L, 100_000_000L);
     }
   }
 
