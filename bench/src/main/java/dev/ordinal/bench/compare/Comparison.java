@@ -100,7 +100,7 @@ final class Comparison implements AutoCloseable {
       examine(each.getKey().name(), each.getValue());
     }
     if (results.stream().anyMatch(result -> result.row() == BenchRow.PLACEMENTS)) {
-      notes.add("ordinal: its memory and restart include a key for every task that was placed");
+      notes.add("ordinal: its memory and restart were measured with a key for each placed task");
     }
     Map<String, String> versions = new LinkedHashMap<>();
     running.forEach((system, started) -> versions.put(system.name(), started.version()));

@@ -1,6 +1,7 @@
 package dev.ordinal.bench.load;
 
 import dev.ordinal.client.NotCommittedException;
+import dev.ordinal.client.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -99,8 +100,18 @@ public final class Lanes implements RowLoad {
     return switch (failure) {
       case CompletionException wrapper when wrapper.getCause() != null ->
           reason(wrapper.getCause());
-      case NotCommittedException refused -> refused.outcome().toString();
+      case NotCommittedException refused -> reason(refused.outcome());
       default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    };
+  }
+
+  /** Without the numbers of one transaction, so that failures of one kind are counted together. */
+  static String reason(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Unknown unknown -> "Unknown: " + unknown.reason();
+      case Outcome.Invalid invalid -> "Invalid: " + invalid.reason();
+      case Outcome.NotAccepted unsent -> "NotAccepted: " + unsent.reason();
+      default -> outcome.getClass().getSimpleName();
     };
   }
 }

@@ -121,7 +121,7 @@ final class Schedulers implements RowLoad, SchedulerListener {
     if (outcome.isCommitted()) {
       nanos.recordValue(latencyNanos);
     } else {
-      failures.merge(outcome.toString(), 1L, Long::sum);
+      failures.merge(Lanes.reason(outcome), 1L, Long::sum);
     }
   }
 
