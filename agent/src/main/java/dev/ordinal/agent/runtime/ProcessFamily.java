@@ -40,7 +40,7 @@ record ProcessFamily(ProcessHandle parent) {
   static void killNoted(Path folder) throws IOException {
     Path file = folder.resolve(FILE);
     String noted = Files.exists(file) ? Files.readString(file) : "";
-    if (noted.isEmpty()) { // A crash may leave the file so.
+    if (noted.isEmpty()) { // A crash may leave the file empty.
       return;
     }
     ProcessHandle.of(Long.parseLong(noted.substring(0, noted.indexOf(' '))))
