@@ -27,8 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
     },
     footer = {
       "",
-      "Exit codes: 0 measured, 1 an operation failed, 2 wrong arguments, 3 a system did"
-          + " not answer, 70 a fault of this program."
+      "Exit codes: 0 measured, 1 an operation failed or a replica ended during a row, 2 wrong"
+          + " arguments, 3 a system did not answer before the first row, 70 a fault of this"
+          + " program."
     })
 public final class CompareCommand implements Callable<Integer> {
   private static final int OK = 0;

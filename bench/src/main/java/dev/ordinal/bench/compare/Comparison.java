@@ -5,6 +5,7 @@ import dev.ordinal.bench.load.LoadClients;
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.load.RowLoad;
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.ProgramMissing;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemFailure;
@@ -99,8 +100,8 @@ final class Comparison implements AutoCloseable {
     for (Map.Entry<TestedSystem, RunningSystem> each : running.entrySet()) {
       examine(each.getKey().name(), each.getValue());
     }
-    if (results.stream().anyMatch(result -> result.row() == BenchRow.PLACEMENTS)) {
-      notes.add("ordinal: its memory and restart were measured with a key for each placed task");
+    if (endings.containsKey(OrdinalSystem.NAME) && options.rows().contains(BenchRow.PLACEMENTS)) {
+      notes.add("ordinal: after the last row it also held a key for each placed task");
     }
     Map<String, String> versions = new LinkedHashMap<>();
     running.forEach((system, started) -> versions.put(system.name(), started.version()));
@@ -182,7 +183,9 @@ final class Comparison implements AutoCloseable {
                     course.name,
                     window,
                     options.windows(),
-                    measured.map(Window::toString).orElse("FAILED")));
+                    measured
+                        .map(Window::toString)
+                        .orElse("FAILED: " + String.join("; ", course.failures.keySet()))));
       }
     }
     return courses.stream()

@@ -4,6 +4,7 @@ import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.RunningSystem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +29,10 @@ final class ComparisonTable {
             "P50 MS",
             "P99 MS",
             SERVERS,
-            "CLIENTS",
+            "CLIENT CPU",
             "BYTES/OP",
             "RSS MIB",
-            "ORDINAL COMPARED TO THE BETTER OTHER"));
+            report.ratios().isEmpty() ? "" : "RATIO TO THE BETTER"));
     @Nullable BenchRow last = null;
     for (RowResult result : report.results()) {
       lines.add(line(layout, result, result.row() != last, ratio(report, result)));
@@ -51,7 +52,7 @@ final class ComparisonTable {
     return "replicas: %d; processors: %d; %,d keys, values of %,d bytes; "
             .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
         + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
-        + "warm-up: %d s; windows: %d of %d s"
+        + "warm-up: %d s; windows: %d, %d s each"
             .formatted(on.warmUpSeconds(), on.windows(), on.seconds());
   }
 
@@ -66,7 +67,7 @@ final class ComparisonTable {
             memory,
             "%s: applying waited at most %,d ms for a save or checkpoint"
                 .formatted(system, found.applyWaitMillis()),
-            "%s: after kill -9, a replica had all commits again in %.1f s"
+            "%s: a replica, killed after the last row, had all commits again in %.1f s"
                 .formatted(system, found.restartSeconds()));
   }
 
@@ -76,7 +77,7 @@ final class ComparisonTable {
         report.results().stream()
             .mapToInt(result -> servers(result.costs()).length())
             .reduce(SERVERS.length(), Math::max);
-    return "%-11s  %-9s  %13s  %12s  %12s  %-" + width + "s  %7s  %8s  %7s  %s";
+    return "%-11s  %-9s  %13s  %12s  %12s  %-" + width + "s  %10s  %8s  %7s  %s";
   }
 
   private static String servers(RowResult.Costs costs) {
@@ -86,19 +87,24 @@ final class ComparisonTable {
   }
 
   private static String line(String layout, RowResult result, boolean first, String ratio) {
+    List<Object> cells = new ArrayList<>(List.of(first ? result.row() : "", result.system()));
+    List<String> figures = figures(result);
+    cells.addAll(result.rate().max() > 0 ? figures : Collections.nCopies(figures.size(), "–"));
+    cells.add(result.failures().isEmpty() ? ratio : "FAILED, see below");
+    return layout.formatted(cells.toArray());
+  }
+
+  private static List<String> figures(RowResult result) {
     RowResult.Costs costs = result.costs();
     double resident = costs.residentBytes().stream().mapToDouble(Double::doubleValue).sum();
-    return layout.formatted(
-        first ? result.row() : "",
-        result.system(),
+    return List.of(
         spread(result.rate()),
         spread(result.p50()),
         spread(result.p99()),
         servers(costs),
         figure(costs.clientCpuMicros()),
         "%,.0f".formatted(costs.writtenBytes()),
-        "%,.0f".formatted(resident / (1 << 20)),
-        ratio);
+        "%,.0f".formatted(resident / (1 << 20)));
   }
 
   private static String ratio(ComparisonReport report, RowResult result) {
@@ -107,7 +113,9 @@ final class ComparisonTable {
     }
     return report.ratios().stream()
         .filter(ratio -> ratio.row() == result.row())
-        .map(ratio -> "%.2f × the %s of %s".formatted(ratio.ratio(), ratio.figure(), ratio.other()))
+        .map(ratio ->
+            "%.2f × the %s of %s".formatted(ratio.ratio(), ratio.figure(), ratio.other())
+                + (ratio.figure() == BenchRow.Figure.LATENCY ? " (less is better)" : ""))
         .findFirst()
         .orElse("");
   }
@@ -115,9 +123,14 @@ final class ComparisonTable {
   private static List<String> failures(RowResult result) {
     return result.failures().entrySet().stream()
         .map(failure ->
-            "FAILED in %s, %s, %,d times: %s"
-                .formatted(result.row(), result.system(), failure.getValue(), failure.getKey()))
+            "FAILED in %s, %s, %s: %s"
+                .formatted(
+                    result.row(), result.system(), times(failure.getValue()), failure.getKey()))
         .toList();
+  }
+
+  private static String times(long count) {
+    return count == 1 ? "once" : "%,d times".formatted(count);
   }
 
   private static String spread(Spread spread) {

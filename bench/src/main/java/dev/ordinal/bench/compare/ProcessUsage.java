@@ -3,6 +3,7 @@ package dev.ordinal.bench.compare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -26,6 +27,8 @@ record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes, long 
           Files.readString(folder.resolve("stat")),
           Files.readAllLines(folder.resolve("io")),
           Files.readAllLines(folder.resolve("status")));
+    } catch (NoSuchFileException e) {
+      throw new UncheckedIOException("a replica has ended (process %d)".formatted(pid), e);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read what process %d has used".formatted(pid), e);
     }

@@ -36,8 +36,19 @@ class ComparisonTableTest {
         .containsPattern("\n +etcd +10,000 .* 300\n")
         .contains("ordinal: a replica had at most 300 MiB resident")
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
-        .contains("ordinal: after kill -9, a replica had all commits again in 5.3 s")
+        .contains("ordinal: a replica, killed after the last row, had all commits again in 5.3 s")
         .endsWith("zookeeper is not measured: it is missing");
+  }
+
+  @Test
+  void aRatioOfLatenciesSaysThatLessIsBetter() {
+    ComparisonReport report =
+        report(
+            List.of(result(BenchRow.PUT_ONE, "ordinal", 900, 1)),
+            List.of(new Ratio(BenchRow.PUT_ONE, BenchRow.Figure.LATENCY, 0.8, "etcd")),
+            List.of());
+
+    assertThat(ComparisonTable.of(report)).contains("0.80 × the p50 of etcd (less is better)");
   }
 
   @Test
@@ -58,7 +69,7 @@ class ComparisonTableTest {
             .dropWhile(line -> !line.startsWith("ROW"))
             .toList();
 
-    assertThat(table.get(1).indexOf("   8.00")).isEqualTo(table.get(0).indexOf("CLIENTS"));
+    assertThat(table.get(1).indexOf("      8.00")).isEqualTo(table.get(0).indexOf("CLIENT CPU"));
   }
 
   @Test
@@ -67,7 +78,9 @@ class ComparisonTableTest {
     ComparisonReport report = report(List.of(failed), List.of(), List.of());
 
     assertThat(report.hasFailures()).isTrue();
-    assertThat(ComparisonTable.of(report)).endsWith("FAILED in txn, ordinal, 3 times: Invalid[no]");
+    assertThat(ComparisonTable.of(report))
+        .containsPattern("txn +ordinal +5.00 .* FAILED, see below\n")
+        .endsWith("FAILED in txn, ordinal, 3 times: Invalid[no]");
   }
 
   @Test
@@ -75,8 +88,8 @@ class ComparisonTableTest {
     RowResult broken = RowResult.of(BenchRow.TXN, "etcd", List.of(), Map.of("it ended", 1L));
 
     assertThat(ComparisonTable.of(report(List.of(broken), List.of(), List.of())))
-        .containsPattern("txn +etcd +0.00 ± 0%")
-        .endsWith("FAILED in txn, etcd, 1 times: it ended");
+        .containsPattern("txn +etcd( +–){7} +FAILED, see below\n")
+        .endsWith("FAILED in txn, etcd, once: it ended");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.ordinal.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,12 @@ class ProcessUsageTest {
     String stat = "17 (a) S 9 (b) S 1 17 17 0 -1 4194304 99 0 0 0 250 50 0 0 20 0 1 0 53539";
 
     assertThat(ProcessUsage.parse(stat, IO, STATUS).cpuMicros()).isEqualTo(3_000_000);
+  }
+
+  @Test
+  void aReplicaThatHasEndedIsNamed() {
+    assertThatThrownBy(() -> ProcessUsage.of(Integer.MAX_VALUE))
+        .hasMessage("a replica has ended (process 2147483647)");
   }
 
   @Test
