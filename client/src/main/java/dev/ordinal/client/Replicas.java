@@ -163,10 +163,12 @@ final class Replicas {
   /** Lets the channels of these addresses finish their calls, and then end. */
   private void retire(Predicate<String> addresses) {
     retired.removeIf(ManagedChannel::isTerminated);
-    channels.keySet().stream()
-        .filter(addresses)
-        .toList()
-        .forEach(address -> retired.add(channels.remove(address).shutdown()));
+    channels.forEach((address, channel) -> {
+      if (addresses.test(address)) {
+        retired.add(channel.shutdown());
+      }
+    });
+    channels.keySet().removeIf(addresses);
   }
 
   /**
