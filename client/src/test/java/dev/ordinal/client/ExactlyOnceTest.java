@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -85,7 +86,7 @@ class ExactlyOnceTest {
 
   @Test
   void whatIsRefusedForOverloadToTheEndIsNotAcceptedAndSaysWhy() {
-    first.follow(Script.always(Script.overloaded()));
+    first.follow(Script.refusingToTheEnd(NotAccepted.Reason.OVERLOADED));
     try (OrdinalClient client = impatient()) {
       assertThat(client.commit(put("a")))
           .isInstanceOfSatisfying(
@@ -167,8 +168,7 @@ class ExactlyOnceTest {
 
   @Test
   void whatNoReplicaTakesIsNotAcceptedRatherThanUnknown() {
-    first.follow(Script.always(Script.notLeader("")));
-    second.follow(Script.always(Script.notLeader("")));
+    first.follow(Script.refusingToTheEnd(NotAccepted.Reason.NOT_LEADER));
     try (OrdinalClient client = impatient()) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
     }

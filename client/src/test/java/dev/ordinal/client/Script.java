@@ -127,6 +127,17 @@ interface Script {
             .build());
   }
 
+  /**
+   * Refuses twice, and then asks for a pause that outlasts a short timeout. A copy that is under
+   * way at the deadline would rightly make the outcome unknown.
+   */
+  static Script refusingToTheEnd(NotAccepted.Reason reason) {
+    NotAccepted.Builder refusal = NotAccepted.newBuilder().setReason(reason);
+    return first(
+        notAccepted(refusal.setRetryAfterMillis(200).build()),
+        notAccepted(refusal.setRetryAfterMillis(60_000).build()));
+  }
+
   static Step invalid(String message) {
     return notAccepted(
         NotAccepted.newBuilder().setReason(NotAccepted.Reason.INVALID).setMessage(message).build());
