@@ -2,18 +2,27 @@ package dev.ordinal.local;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Scanner;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/** Loopback ports for replicas. */
+/** TCP ports on loopback for replicas. */
 public final class Ports {
+  /** Each reservation is an open file. */
+  static final int RESERVED_MAX = 500;
+
   private static final int PORT_MAX = 65_535;
 
   /** Below it are the ports that programs are known by. */
@@ -25,27 +34,63 @@ public final class Ports {
   private static final int ENOUGH = 1_000;
   private static final Path EPHEMERAL_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
 
+  /** Oldest first. */
+  private static final Queue<DatagramSocket> RESERVED = new ArrayDeque<>();
+
   private Ports() {}
 
   /**
    * {@code count} different ports that nobody listens on now, below those that the system gives to
    * outgoing connections, if it leaves enough: else any connection of this machine could take one
-   * before it is used, or while its replica is down. Somebody who listens may still be faster; a
-   * replica that finds its port taken says so and ends.
+   * before it is used, or while its replica is down.
+   *
+   * <p>The last 500 ports are reserved until this process ends: no other call returns them, in any
+   * process. Another program may still take one; a replica that finds its port taken says so and
+   * ends.
    */
-  public static List<Integer> free(int count) {
+  public static synchronized List<Integer> free(int count) {
     int ephemeralFrom = ephemeralFrom();
     int until = ephemeralFrom - FREE_FROM < ENOUGH ? PORT_MAX + 1 : ephemeralFrom;
     int size = until - FREE_FROM;
     int first = ThreadLocalRandom.current().nextInt(size);
-    IntStream all = IntStream.range(first, first + size).map(i -> FREE_FROM + i % size);
-    List<Integer> ports = all.filter(Ports::isFree).limit(count).boxed().toList();
+    List<Integer> ports = new ArrayList<>();
+    for (int i = 0; i < size && ports.size() < count; i++) {
+      int port = FREE_FROM + (first + i) % size;
+      if (reserve(port)) {
+        ports.add(port);
+      }
+    }
     if (ports.size() < count) {
       throw new IllegalStateException(
           "only %d of %d ports from %d to %d on loopback are free"
               .formatted(ports.size(), count, FREE_FROM, until - 1));
     }
-    return ports;
+    return List.copyOf(ports);
+  }
+
+  /**
+   * Holds the UDP port of the same number. That does not hinder a TCP listener, all processes see
+   * it, and it ends with this process. It comes before the probe, which listens for a moment and
+   * could hinder the port's owner.
+   */
+  private static boolean reserve(int port) {
+    DatagramSocket reservation;
+    try {
+      reservation = new DatagramSocket(port, InetAddress.getLoopbackAddress());
+    } catch (BindException reserved) {
+      return false;
+    } catch (SocketException e) {
+      throw new UncheckedIOException("cannot reserve port %d on loopback".formatted(port), e);
+    }
+    if (!isFree(port)) {
+      reservation.close();
+      return false;
+    }
+    RESERVED.add(reservation);
+    if (RESERVED.size() > RESERVED_MAX) {
+      RESERVED.remove().close();
+    }
+    return true;
   }
 
   /** The first port that an outgoing connection can get. */

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PortsTest {
@@ -22,6 +24,35 @@ class PortsTest {
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         assertThat(socket.getLocalPort()).isEqualTo(port);
       }
+    }
+  }
+
+  @Test
+  void aPortThatNobodyListensOnYetIsNotGivenTwice() {
+    assertThat(Drawer.draw()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void anotherProcessGetsOtherPorts() throws IOException, InterruptedException {
+    List<Integer> own = Drawer.draw();
+    Launcher drawer = Launcher.ofThisJvm(Drawer.class.getName(), List.of());
+    Process other = new ProcessBuilder(drawer.words()).start();
+    List<Integer> others =
+        other.inputReader(StandardCharsets.UTF_8).lines().map(Integer::valueOf).toList();
+    assertThat(other.waitFor()).isZero();
+    assertThat(others).hasSameSizeAs(own).doesNotContainAnyElementsOf(own);
+  }
+
+  /** Draws so many ports that some would be equal by chance. */
+  static final class Drawer {
+    private Drawer() {}
+
+    static List<Integer> draw() {
+      return Stream.generate(() -> Ports.free(1).getFirst()).limit(Ports.RESERVED_MAX).toList();
+    }
+
+    public static void main(String[] arguments) {
+      draw().forEach(System.out::println);
     }
   }
 }

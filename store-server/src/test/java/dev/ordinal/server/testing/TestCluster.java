@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Timing;
+import dev.ordinal.local.Ports;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
@@ -21,20 +22,14 @@ import dev.ordinal.server.wiring.StoreServer;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
@@ -59,14 +54,6 @@ public final class TestCluster implements AutoCloseable {
           ServerConfig.Driving.DEFAULT.logBytesMax(),
           ServerConfig.Driving.DEFAULT.rates(),
           ServerConfig.Driving.DEFAULT.threading());
-
-  /** Above those of the released versions' tests, which are fixed. */
-  private static final int PORT_MIN = 24_000;
-
-  private static final int PORT_MAX = 32_768;
-
-  /** Tests that run side by side draw different ports: each uses its own a moment later. */
-  private static final int PROCESSES = 16;
 
   private final Path folder;
   private final UUID id = UUID.randomUUID();
@@ -113,13 +100,10 @@ public final class TestCluster implements AutoCloseable {
     };
   }
 
-  /**
-   * Members 1 to {@code count} on ports of loopback that were free a moment ago, and that the
-   * system gives to no outgoing connection.
-   */
+  /** Members 1 to {@code count} on free ports of loopback. */
   public static Members loopback(int count) {
     Map<Integer, NodeAddress> members = new TreeMap<>();
-    List<Integer> ports = freePorts(2 * count);
+    List<Integer> ports = Ports.free(2 * count);
     for (int node = 1; node <= count; node++) {
       members.put(
           node,
@@ -128,25 +112,6 @@ public final class TestCluster implements AutoCloseable {
               new HostPort("127.0.0.1", ports.get(2 * node - 1))));
     }
     return new Members(members);
-  }
-
-  private static List<Integer> freePorts(int count) {
-    Set<Integer> ports = new LinkedHashSet<>();
-    while (ports.size() < count) {
-      int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_MAX);
-      if (port % PROCESSES == ProcessHandle.current().pid() % PROCESSES && isFree(port)) {
-        ports.add(port);
-      }
-    }
-    return List.copyOf(ports);
-  }
-
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException taken) {
-      return false;
-    }
   }
 
   /** How replica {@code node} is started. */
