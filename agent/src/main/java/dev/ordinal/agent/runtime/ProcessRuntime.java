@@ -3,13 +3,10 @@ package dev.ordinal.agent.runtime;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ordinal.manager.model.Container.NetworkBinding;
-import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -65,7 +62,19 @@ public final class ProcessRuntime implements ContainerRuntime {
   @Override
   public RunningContainer start(PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
       throws StartFailed {
-    List<NetworkBinding> bindings = container.portMappings().stream().map(this::bind).toList();
+    HostPorts ports = new HostPorts();
+    try {
+      return start(task, container, ports);
+    } catch (StartFailed | RuntimeException failed) {
+      ports.release();
+      throw failed;
+    }
+  }
+
+  private RunningContainer start(
+      PayloadMessage.OfTask task, PayloadMessage.OfContainer container, HostPorts ports)
+      throws StartFailed {
+    List<NetworkBinding> bindings = container.portMappings().stream().map(ports::bind).toList();
     Path home = home(task, container);
     ProcessBuilder builder = new ProcessBuilder(command(container)).redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
@@ -86,7 +95,7 @@ public final class ProcessRuntime implements ContainerRuntime {
       running.put(home, family);
       return new RunningContainer(
           bindings,
-          process.onExit().thenApply(ended -> exit(ended, home)),
+          process.onExit().thenApply(ended -> exit(ended, home, ports)),
           () -> family.stop(patience));
     } catch (IOException e) {
       throw new StartFailed("CannotStartContainerError: " + e.getMessage());
@@ -110,7 +119,8 @@ public final class ProcessRuntime implements ContainerRuntime {
     keepFromNow(home);
   }
 
-  private int exit(Process ended, Path home) {
+  private int exit(Process ended, Path home, HostPorts ports) {
+    ports.release();
     keepFromNow(home);
     running.remove(home);
     return ended.exitValue();
@@ -169,19 +179,6 @@ public final class ProcessRuntime implements ContainerRuntime {
       command.addAll(container.command());
     }
     return command.isEmpty() ? WAIT : command;
-  }
-
-  private NetworkBinding bind(PortMapping mapping) {
-    int port = mapping.hostPort() == 0 ? freePort() : mapping.hostPort();
-    return new NetworkBinding("127.0.0.1", mapping.containerPort(), port, mapping.protocol());
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException("no port is free", e);
-    }
   }
 
   @Override

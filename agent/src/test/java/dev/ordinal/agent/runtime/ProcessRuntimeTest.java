@@ -2,6 +2,8 @@ package dev.ordinal.agent.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
@@ -10,8 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +26,10 @@ class ProcessRuntimeTest {
   @TempDir private Path folder;
 
   private static PayloadMessage.OfTask task(String id, String... command) {
+    return task(id, List.of(), command);
+  }
+
+  private static PayloadMessage.OfTask task(String id, List<PortMapping> ports, String... command) {
     PayloadMessage.OfContainer main =
         new PayloadMessage.OfContainer(
             "main",
@@ -33,7 +41,7 @@ class ProcessRuntimeTest {
             List.of(command),
             new TreeMap<>(),
             List.of(),
-            List.of(),
+            ports,
             List.of(),
             List.of(),
             "{}",
@@ -82,5 +90,25 @@ class ProcessRuntimeTest {
           .containsExactlyInAnyOrder("silent", "new", "running", "instance");
       running.stop().run();
     }
+  }
+
+  @Test
+  void tasksThatDoNotListenYetGetDifferentPorts() throws Exception {
+    List<PortMapping> any =
+        IntStream.rangeClosed(1, 100).mapToObj(port -> new PortMapping(port, 0, "tcp")).toList();
+    List<NetworkBinding> bindings = new ArrayList<>();
+    List<RunningContainer> started = new ArrayList<>();
+    try (ProcessRuntime one = new ProcessRuntime(folder, Duration.ofSeconds(5));
+        ProcessRuntime other = new ProcessRuntime(folder, Duration.ofSeconds(5))) {
+      for (int id = 0; id < 10; id++) {
+        started.add(start(id % 2 == 0 ? one : other, task("t" + id, any, "sleep", "600")));
+        bindings.addAll(started.getLast().bindings());
+      }
+    }
+    started.forEach(container -> container.exit().join());
+    assertThat(bindings)
+        .extracting(NetworkBinding::hostPort)
+        .hasSize(1_000)
+        .doesNotHaveDuplicates();
   }
 }

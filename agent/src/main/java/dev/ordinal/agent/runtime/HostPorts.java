@@ -1,0 +1,52 @@
+package dev.ordinal.agent.runtime;
+
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The ports of one container that runs as a process. The system takes a port for free until the
+ * container listens on it, and would offer it again.
+ */
+final class HostPorts {
+  private static final int TRIED_MAX = 100;
+
+  /** Of all agents in this process: they share the machine's network. */
+  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+
+  private final List<Integer> own = new ArrayList<>();
+
+  NetworkBinding bind(PortMapping mapping) {
+    try {
+      int port = mapping.hostPort() == 0 ? take() : mapping.hostPort();
+      return new NetworkBinding("127.0.0.1", mapping.containerPort(), port, mapping.protocol());
+    } catch (IOException e) {
+      throw new UncheckedIOException("no port is free", e);
+    }
+  }
+
+  private int take() throws IOException {
+    for (int tried = 0; tried < TRIED_MAX; tried++) {
+      try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        if (GIVEN.add(probe.getLocalPort())) {
+          own.add(probe.getLocalPort());
+          return probe.getLocalPort();
+        }
+      }
+    }
+    throw new BindException("running tasks have %d ports already".formatted(GIVEN.size()));
+  }
+
+  /** Call it once, when the container has ended or could not start. */
+  void release() {
+    own.forEach(GIVEN::remove);
+  }
+}
