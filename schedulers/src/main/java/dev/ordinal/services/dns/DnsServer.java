@@ -31,6 +31,7 @@ public final class DnsServer implements AutoCloseable {
   private static final int ANSWER_BYTES_MAX = 65_535;
   private static final int CONNECTIONS_MAX = 200;
   private static final int IDLE_MILLIS_MAX = 10_000;
+  private static final int PORTS_TRIED_MAX = 20;
 
   private final ServiceNames names;
   private final Supplier<Catalog> latest;
@@ -43,11 +44,7 @@ public final class DnsServer implements AutoCloseable {
       throws IOException {
     this.names = names;
     this.latest = latest;
-    try {
-      this.connections = new ServerSocket(listen.getPort(), 0, listen.getAddress());
-    } catch (BindException taken) {
-      throw new BindException("%s for DNS: %s".formatted(listen, taken.getMessage()));
-    }
+    this.connections = new ServerSocket(listen.getPort(), 0, listen.getAddress());
     try {
       this.datagrams =
           new DatagramSocket(
@@ -69,10 +66,24 @@ public final class DnsServer implements AutoCloseable {
    */
   public static DnsServer start(InetSocketAddress listen, String domain, Supplier<Catalog> latest)
       throws IOException {
-    DnsServer server = new DnsServer(new ServiceNames(domain), listen, latest);
+    DnsServer server = bind(new ServiceNames(domain), listen, latest);
     server.threads.execute(server::takeDatagrams);
     server.threads.execute(server::takeConnections);
     return server;
+  }
+
+  /** The system chooses a port that is free for TCP, and may be taken for UDP. */
+  private static DnsServer bind(
+      ServiceNames names, InetSocketAddress listen, Supplier<Catalog> latest) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new DnsServer(names, listen, latest);
+      } catch (BindException taken) {
+        if (listen.getPort() != 0 || attempt == PORTS_TRIED_MAX) {
+          throw new BindException("%s for DNS: %s".formatted(listen, taken.getMessage()));
+        }
+      }
+    }
   }
 
   public int port() {
