@@ -375,6 +375,8 @@ final class Committer implements CommitPath.Events {
           pause.compareTo(wish) < 0 ? wish : pause,
           () -> {
             paused = false;
+            // A copy that is sent after its deadline would turn "not accepted" into "unknown".
+            expire(System.nanoTime());
             send();
           });
     }
@@ -384,13 +386,8 @@ final class Committer implements CommitPath.Events {
   private void sweep() {
     long now = System.nanoTime();
     try {
-      PendingCommit oldest = byDeadline.peek();
-      while (oldest != null && (oldest.isDone() || oldest.isExpired(now))) {
-        byDeadline.remove();
-        finishAsItStands(oldest);
-        oldest = byDeadline.peek();
-      }
-      if (oldest == null) {
+      expire(now);
+      if (byDeadline.isEmpty()) {
         refusing.forget();
       }
       leaveIfStalled(now);
@@ -400,6 +397,15 @@ final class Committer implements CommitPath.Events {
         loop.after(SWEEP, this::sweep);
       }
       wake();
+    }
+  }
+
+  private void expire(long nowNanos) {
+    PendingCommit oldest = byDeadline.peek();
+    while (oldest != null && (oldest.isDone() || oldest.isExpired(nowNanos))) {
+      byDeadline.remove();
+      finishAsItStands(oldest);
+      oldest = byDeadline.peek();
     }
   }
 

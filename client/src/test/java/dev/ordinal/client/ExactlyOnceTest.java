@@ -86,7 +86,7 @@ class ExactlyOnceTest {
 
   @Test
   void whatIsRefusedForOverloadToTheEndIsNotAcceptedAndSaysWhy() {
-    first.follow(Script.refusingToTheEnd(NotAccepted.Reason.OVERLOADED));
+    first.follow(Script.first(Script.refuseForAMinute(NotAccepted.Reason.OVERLOADED)));
     try (OrdinalClient client = impatient()) {
       assertThat(client.commit(put("a")))
           .isInstanceOfSatisfying(
@@ -94,6 +94,17 @@ class ExactlyOnceTest {
               refused -> assertThat(refused.reason()).containsIgnoringCase("overloaded"));
     }
     assertThat(journal.puts()).isEmpty();
+  }
+
+  @Test
+  void aPauseThatEndsAtTheDeadlineIsFollowedByNoCopy() {
+    first.follow(
+        Script.first(Script.answer(), Script.refuseForAMinute(NotAccepted.Reason.OVERLOADED)));
+    try (OrdinalClient client = impatient()) {
+      client.commit(put("opens the session")).orThrow();
+      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
+    }
+    assertThat(first.received()).hasSize(2);
   }
 
   @Test
@@ -168,7 +179,7 @@ class ExactlyOnceTest {
 
   @Test
   void whatNoReplicaTakesIsNotAcceptedRatherThanUnknown() {
-    first.follow(Script.refusingToTheEnd(NotAccepted.Reason.NOT_LEADER));
+    first.follow(Script.first(Script.refuseForAMinute(NotAccepted.Reason.NOT_LEADER)));
     try (OrdinalClient client = impatient()) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
     }

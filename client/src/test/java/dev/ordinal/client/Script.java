@@ -127,15 +127,10 @@ interface Script {
             .build());
   }
 
-  /**
-   * Refuses twice, and then asks for a pause that outlasts a short timeout. A copy that is under
-   * way at the deadline would rightly make the outcome unknown.
-   */
-  static Script refusingToTheEnd(NotAccepted.Reason reason) {
-    NotAccepted.Builder refusal = NotAccepted.newBuilder().setReason(reason);
-    return first(
-        notAccepted(refusal.setRetryAfterMillis(200).build()),
-        notAccepted(refusal.setRetryAfterMillis(60_000).build()));
+  /** Refuses, and asks for a pause that outlasts a short timeout. */
+  static Step refuseForAMinute(NotAccepted.Reason reason) {
+    return notAccepted(
+        NotAccepted.newBuilder().setReason(reason).setRetryAfterMillis(60_000).build());
   }
 
   static Step invalid(String message) {
