@@ -2,6 +2,7 @@ package dev.ordinal.terminal;
 
 import java.io.PrintWriter;
 import java.lang.reflect.AnnotatedElement;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import picocli.CommandLine;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
+import picocli.CommandLine.TypeConversionException;
 
 /** Makes the command line of each program: the same rules for what is typed and what is told. */
 public final class CommandLines {
@@ -29,12 +31,43 @@ public final class CommandLines {
     }
     // Each of these holds for all verbs that are there by now.
     return line.setExpandAtFiles(false)
+        .registerConverter(int.class, CommandLines::intOf)
+        .registerConverter(Integer.class, CommandLines::intOf)
+        .registerConverter(long.class, CommandLines::longOf)
+        .registerConverter(Long.class, CommandLines::longOf)
         .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setUsageHelpAutoWidth(true)
         .setExecutionStrategy(parsed -> run(parsed, failures))
         .setExecutionExceptionHandler(failures)
         .setParameterExceptionHandler((refusal, _) -> Complaint.of(refusal));
+  }
+
+  private static int intOf(String word) {
+    return (int) wholeNumber(word, Integer.MIN_VALUE, Integer.MAX_VALUE);
+  }
+
+  private static long longOf(String word) {
+    return wholeNumber(word, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
+
+  /** Picocli would name a type of Java: "is not an int". */
+  private static long wholeNumber(String word, long min, long max) {
+    BigInteger number;
+    try {
+      number = new BigInteger(word);
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' is not a whole number; write digits only, without separator or unit"
+              .formatted(word));
+    }
+    if (number.compareTo(BigInteger.valueOf(max)) > 0) {
+      throw new TypeConversionException("'%s' is too large".formatted(word));
+    }
+    if (number.compareTo(BigInteger.valueOf(min)) < 0) {
+      throw new TypeConversionException("'%s' is too small".formatted(word));
+    }
+    return number.longValue();
   }
 
   private static final class Program extends CommandLine {

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,6 +41,12 @@ class CommandLinesTest {
     @Option(names = "--key", preprocessor = FromFile.class)
     private Map<String, String> keys = Map.of();
 
+    @Option(names = "--count")
+    private int count;
+
+    @Option(names = "--order")
+    private long order;
+
     private Callable<Integer> work = () -> 0;
 
     @Override
@@ -51,6 +58,28 @@ class CommandLinesTest {
     public int method() throws Exception {
       return work.call();
     }
+  }
+
+  @Test
+  void wholeNumbersAreTakenUpToTheirLimits() {
+    assertThat(line.execute("--count=-2147483648", "--order=9223372036854775807")).isZero();
+    assertThat(program.count).isEqualTo(Integer.MIN_VALUE);
+    assertThat(program.order).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--count | 10,000 | is not a whole number; write digits only",
+        "--order | 10k | is not a whole number; write digits only",
+        "--count | 2147483648 | is too large",
+        "--count | -2147483649 | is too small",
+        "--order | 9223372036854775808 | is too large"
+      })
+  void aWrongNumberIsRefusedInPlainWords(String option, String word, String why) {
+    assertThat(line.execute(option + "=" + word)).isEqualTo(2);
+    assertThat(said.toString()).contains(option, "'" + word + "' " + why);
   }
 
   @Test
