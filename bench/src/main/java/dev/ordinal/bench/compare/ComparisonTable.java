@@ -133,8 +133,11 @@ final class ComparisonTable {
     return count == 1 ? "once" : "%,d times".formatted(count);
   }
 
+  /** One window says nothing about the spread. */
   private static String spread(Spread spread) {
-    return "%s ±%2d%%".formatted(figure(spread.median()), spread.percent());
+    return spread.min() < spread.max()
+        ? "%s ±%2d%%".formatted(figure(spread.median()), spread.percent())
+        : figure(spread.median());
   }
 
   /** With three digits that count. */

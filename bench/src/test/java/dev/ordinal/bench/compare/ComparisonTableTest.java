@@ -31,13 +31,23 @@ class ComparisonTableTest {
     assertThat(text)
         .contains("replicas: 3; processors: 2; 10,000 keys, values of 256 bytes")
         .containsPattern(
-            "put +ordinal +12,345 ± 0% +15.5 ± 0% +155 ± 0% +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
+            "put +ordinal +12,345 +15.5 +155 +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
                 + " +8.00 +1,500 +300 +1.23 × the rate of etcd\n")
         .containsPattern("\n +etcd +10,000 .* 300\n")
         .contains("ordinal: a replica had at most 300 MiB resident")
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
         .contains("ordinal: a replica, killed after the last row, had all commits again in 5.3 s")
         .endsWith("zookeeper is not measured: it is missing");
+  }
+
+  @Test
+  void severalWindowsShowTheirSpread() {
+    List<Window> windows =
+        List.of(Results.window(900, 1), Results.window(1_000, 2), Results.window(1_100, 3));
+    RowResult three = RowResult.of(BenchRow.PUT, "etcd", windows, Map.of());
+
+    assertThat(ComparisonTable.of(report(List.of(three), List.of(), List.of())))
+        .containsPattern("put +etcd +1,000 ±10% +2.00 ±50% +20.0 ±50% ");
   }
 
   @Test

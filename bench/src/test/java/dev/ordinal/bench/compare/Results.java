@@ -14,14 +14,16 @@ final class Results {
 
   static RowResult result(
       BenchRow row, String system, double rate, double p50, Map<String, Long> failures) {
-    Window window =
-        new Window(
-            rate,
-            new Window.Latency(p50, 10 * p50),
-            8,
-            List.of(40.0, 25.0, 30.0),
-            1_500,
-            List.of(100L << 20, 90L << 20, 110L << 20));
-    return RowResult.of(row, system, List.of(window), failures);
+    return RowResult.of(row, system, List.of(window(rate, p50)), failures);
+  }
+
+  static Window window(double rate, double p50) {
+    return new Window(
+        rate,
+        new Window.Latency(p50, 10 * p50),
+        8,
+        List.of(40.0, 25.0, 30.0),
+        1_500,
+        List.of(100L << 20, 90L << 20, 110L << 20));
   }
 }
