@@ -28,6 +28,9 @@ public final class Ports {
   /** Below it are the ports that programs are known by. */
   private static final int FREE_FROM = 10_000;
 
+  /** From here on are ports that nobody reserves: of released test data, and of config/learn. */
+  private static final int FREE_UNTIL = 23_000;
+
   /** What systems use that do not say: outgoing connections get a port from here on. */
   private static final int EPHEMERAL_FROM = 32_768;
 
@@ -44,13 +47,14 @@ public final class Ports {
    * outgoing connections, if it leaves enough: else any connection of this machine could take one
    * before it is used, or while its replica is down.
    *
-   * <p>The last 500 ports are reserved until this process ends: no other call returns them, in any
-   * process. Another program may still take one; a replica that finds its port taken says so and
-   * ends.
+   * <p>The 500 ports that this process got most recently stay reserved: no other call returns them,
+   * in any process. Another program may still take one; a replica that finds its port taken says so
+   * and ends.
    */
   public static synchronized List<Integer> free(int count) {
     int ephemeralFrom = ephemeralFrom();
-    int until = ephemeralFrom - FREE_FROM < ENOUGH ? PORT_MAX + 1 : ephemeralFrom;
+    int until =
+        ephemeralFrom - FREE_FROM < ENOUGH ? FREE_UNTIL : Math.min(ephemeralFrom, FREE_UNTIL);
     int size = until - FREE_FROM;
     int first = ThreadLocalRandom.current().nextInt(size);
     List<Integer> ports = new ArrayList<>();

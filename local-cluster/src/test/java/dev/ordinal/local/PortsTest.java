@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PortsTest {
   @Test
@@ -33,13 +36,19 @@ class PortsTest {
   }
 
   @Test
-  void anotherProcessGetsOtherPorts() throws IOException, InterruptedException {
+  void thePortsOfReleasedTestDataAreNotGiven() {
+    assertThat(Drawer.draw()).allMatch(port -> port < 23_000);
+  }
+
+  @Test
+  void anotherProcessGetsOtherPorts(@TempDir Path folder) throws IOException, InterruptedException {
     List<Integer> own = Drawer.draw();
-    Launcher drawer = Launcher.ofThisJvm(Drawer.class.getName(), List.of());
-    Process other = new ProcessBuilder(drawer.words()).start();
+    Launcher drawer = Launcher.ofThisJvm(Drawer.class.getName(), List.of("-Xlog:disable"));
+    Path said = folder.resolve("said");
+    Process other = new ProcessBuilder(drawer.words()).redirectError(said.toFile()).start();
     List<Integer> others =
         other.inputReader(StandardCharsets.UTF_8).lines().map(Integer::valueOf).toList();
-    assertThat(other.waitFor()).isZero();
+    assertThat(other.waitFor()).as("it said: %s", Files.readString(said)).isZero();
     assertThat(others).hasSameSizeAs(own).doesNotContainAnyElementsOf(own);
   }
 

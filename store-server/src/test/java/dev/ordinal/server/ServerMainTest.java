@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -252,12 +253,11 @@ class ServerMainTest {
     return run("format", "--dir", dir(), "--node", "1", "--members", members, "--cluster", CLUSTER);
   }
 
+  /** Without metrics: their port, 200 above the clients', is not reserved. */
   private int server(String... more) {
-    String[] arguments = new String[5 + more.length];
-    String[] first = {"server", "--dir", dir(), "--node", "1"};
-    System.arraycopy(first, 0, arguments, 0, first.length);
-    System.arraycopy(more, 0, arguments, first.length, more.length);
-    return run(arguments);
+    Stream<String> first =
+        Stream.of("server", "--dir", dir(), "--node", "1", "--listen-metrics", "off");
+    return run(Stream.concat(first, Stream.of(more)).toArray(String[]::new));
   }
 
   private static int run(String... arguments) {
