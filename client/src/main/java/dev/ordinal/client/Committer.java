@@ -153,6 +153,8 @@ final class Committer implements CommitPath.Events {
   }
 
   private void sendAll() {
+    // A copy that is sent after its deadline would turn "not accepted" into "unknown".
+    expire(System.nanoTime());
     while (!paused && next() != null) {
       CommitPath to = path();
       int room = Math.min(to.room(), allowance.left(to.underWay()));
@@ -375,8 +377,6 @@ final class Committer implements CommitPath.Events {
           pause.compareTo(wish) < 0 ? wish : pause,
           () -> {
             paused = false;
-            // A copy that is sent after its deadline would turn "not accepted" into "unknown".
-            expire(System.nanoTime());
             send();
           });
     }
