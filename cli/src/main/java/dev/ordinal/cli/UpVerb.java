@@ -52,8 +52,8 @@ public final class UpVerb extends Verb {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Files.createDirectories(data);
     LocalCluster.Layout layout = LocalCluster.Layout.from(data.toAbsolutePath(), port, replicas);
+    Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
     Launcher launcher = tls ? LocalTls.switchOn(plain, data.resolve(CERTIFICATES)) : plain;
     LocalCluster cluster = LocalCluster.start(launcher, layout, false);

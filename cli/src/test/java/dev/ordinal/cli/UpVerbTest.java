@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UpVerbTest {
   @Test
@@ -21,5 +22,14 @@ class UpVerbTest {
         .contains("  export ORDINAL_TLS_CERT=/data/certs/127.0.0.1.pem" + System.lineSeparator());
     assertThat(UpVerb.firstSteps(addresses, Path.of("/Ann's $data/certs")))
         .contains("export ORDINAL_TLS_CERT='/Ann'\\''s $data/certs/127.0.0.1.pem'");
+  }
+
+  @Test
+  void aPortThatCannotExistLeavesNoFolder(@TempDir Path folder) {
+    Path data = folder.resolve("up");
+    assertThat(
+            OrdinalMain.commandLine().execute("up", "--port", "83210", "--data", data.toString()))
+        .isEqualTo(ExitCode.USAGE.code());
+    assertThat(data).doesNotExist();
   }
 }

@@ -79,11 +79,11 @@ final class CloudUp extends Verb {
     if (port == bloxPort) {
       throw new IllegalArgumentException("--port and --blox-port are both " + port);
     }
-    Files.createDirectories(data);
     Path folder = data.toAbsolutePath();
     LocalCluster.Layout layout = LocalCluster.Layout.from(folder, storePort, REPLICAS);
     checkFree("--port", port, layout);
     checkFree("--blox-port", bloxPort, layout);
+    Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
     Path certificates = folder.resolve("certs");
     Launcher launcher = tls ? LocalTls.switchOn(plain, certificates) : plain;

@@ -19,6 +19,17 @@ class HelpTest {
         .allSatisfy(lines -> assertThat(lines).hasSizeLessThanOrEqualTo(1));
   }
 
+  /** Each error of usage refers to it. The stand-ins for other programs take any word. */
+  @Test
+  void everyVerbTakesHelp() {
+    assertThat(
+            Commands.all()
+                .filter(command -> !command.parser().unmatchedArgumentsAllowed())
+                .filter(command -> !command.optionsMap().containsKey("--help"))
+                .map(command -> command.qualifiedName()))
+        .isEmpty();
+  }
+
   @Test
   void helpIsWrittenWithoutWarnings() {
     PrintStream standardError = System.err;

@@ -58,8 +58,7 @@ public final class CommandLines {
       number = new BigInteger(word);
     } catch (NumberFormatException _) {
       throw new TypeConversionException(
-          "'%s' is not a whole number; write digits only, without separator or unit"
-              .formatted(word));
+          "'%s' must be a whole number in digits only, without separator or unit".formatted(word));
     }
     if (number.compareTo(BigInteger.valueOf(max)) > 0) {
       throw new TypeConversionException("'%s' is too large".formatted(word));

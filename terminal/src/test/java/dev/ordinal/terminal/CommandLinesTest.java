@@ -71,8 +71,8 @@ class CommandLinesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--count | 10,000 | is not a whole number; write digits only",
-        "--order | 10k | is not a whole number; write digits only",
+        "--count | 10,000 | must be a whole number in digits only",
+        "--order | 10k | must be a whole number in digits only",
         "--count | 2147483648 | is too large",
         "--count | -2147483649 | is too small",
         "--order | 9223372036854775808 | is too large"

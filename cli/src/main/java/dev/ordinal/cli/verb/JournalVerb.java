@@ -15,18 +15,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
 /** {@code ordinal journal}: the transactions themselves, as they stand in the journal. */
 @Command(
     name = "journal",
-    mixinStandardHelpOptions = true,
-    scope = ScopeType.INHERIT,
     description =
         "Describes committed transactions in order: whose, what, and which version before.")
 public final class JournalVerb extends StoreVerb {
   private static final long MIB = 1L << 20;
 
+  @Within(min = 0)
   @Option(
       names = "--after",
       paramLabel = "ORDER",
@@ -73,6 +71,7 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "floor",
+      mixinStandardHelpOptions = true,
       description =
           "Shows the oldest order ID that can be read at, the policy, the holds, and how"
               + " far each replica has collected.")
@@ -96,6 +95,7 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "retention",
+      mixinStandardHelpOptions = true,
       description =
           "Sets how much of the past is kept: what exceeds any of the bounds goes. 0 is no"
               + " bound; a bound that is not given stays as it is.")
@@ -135,6 +135,7 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "hold",
+      mixinStandardHelpOptions = true,
       description = {
         "Keeps the state at an order ID and the records after it: the floor does not pass a hold.",
         "Placed again, a hold of the same name is replaced, or renewed."
@@ -163,6 +164,7 @@ public final class JournalVerb extends StoreVerb {
 
   @Command(
       name = "release",
+      mixinStandardHelpOptions = true,
       description = "Ends a hold; one that is not there is as good as released.")
   int release(
       @Mixin Store store,

@@ -8,6 +8,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ public final class PutVerb extends StoreVerb {
   @Option(names = "--if-absent", description = "Only if the key does not exist.")
   private boolean ifAbsent;
 
+  @Within(min = 0)
   @Option(
       names = "--if-unchanged-since",
       paramLabel = "ORDER",

@@ -2,6 +2,7 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Option;
 
 /** Which order ID a verb reads at. */
 final class ReadOptions {
+  @Within(min = 0)
   @Option(
       names = "--at",
       paramLabel = "ORDER",
@@ -21,12 +23,14 @@ final class ReadOptions {
       description = "Read what the first replica that answers has applied; may be stale.")
   private boolean latest;
 
+  @Within(min = 0)
   @Option(
       names = "--max-age",
       paramLabel = "MILLIS",
       description = "Read what may be so old: all that was acknowledged before is in it.")
   private @Nullable Long ageMillisMax;
 
+  @Within(min = 0)
   @Option(
       names = "--max-missing",
       paramLabel = "N",

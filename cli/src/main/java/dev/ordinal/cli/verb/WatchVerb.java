@@ -11,6 +11,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.terminal.Within;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal watch}: changes as they commit. */
 @Command(name = "watch", description = "Prints each change under some prefixes as it commits.")
 public final class WatchVerb extends StoreVerb {
+  @Within(min = 0)
   @Option(
       names = "--after",
       paramLabel = "ORDER",

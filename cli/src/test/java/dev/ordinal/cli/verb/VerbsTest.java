@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs as people type them, against a store. */
@@ -66,6 +67,21 @@ class VerbsTest {
     assertThat(run("put", "--", "k", value)).isZero();
     assertThat(client.snapshot().get(Key.of("k")).orElseThrow().content())
         .isEqualTo(Value.of(value));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "get k, --at",
+    "get k, --max-age",
+    "get k, --max-missing",
+    "put k v, --if-unchanged-since",
+    "watch, --after",
+    "journal, --after"
+  })
+  void aNegativeNumberIsRefusedWithItsOption(String verb, String option) {
+    assertThat(run("%s %s -1".formatted(verb, option).split(" ", -1)))
+        .isEqualTo(ExitCode.USAGE.code());
+    assertThat(said.toString()).contains(option + " must be at least 0, was -1");
   }
 
   @Test
