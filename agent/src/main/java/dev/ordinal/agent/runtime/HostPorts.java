@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The ports of one container that runs as a process. The system takes a port for free until the
- * container listens on it, and would offer it again.
+ * The ports of one container that runs as a process. The system considers a port free until the
+ * container listens on it, and would offer it again. Another program can still take it first.
  */
 final class HostPorts {
   private static final int TRIED_MAX = 100;
 
-  /** Of all agents in this process: they share the machine's network. */
+  /** All agents in this process share this set, as they share the machine's network. */
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
   private final List<Integer> own = new ArrayList<>();

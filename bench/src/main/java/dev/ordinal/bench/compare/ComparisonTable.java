@@ -133,7 +133,7 @@ final class ComparisonTable {
     return count == 1 ? "once" : "%,d times".formatted(count);
   }
 
-  /** One window says nothing about the spread. */
+  /** A spread is shown only if windows differ: "± 0%" of one window would look steady. */
   private static String spread(Spread spread) {
     return spread.min() < spread.max()
         ? "%s ±%2d%%".formatted(figure(spread.median()), spread.percent())

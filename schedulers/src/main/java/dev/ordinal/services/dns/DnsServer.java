@@ -72,7 +72,7 @@ public final class DnsServer implements AutoCloseable {
     return server;
   }
 
-  /** The system chooses a port that is free for TCP, and may be taken for UDP. */
+  /** The system chooses a port that is free for TCP, but it may be in use for UDP. */
   private static DnsServer bind(
       ServiceNames names, InetSocketAddress listen, Supplier<Catalog> latest) throws IOException {
     for (int attempt = 1; ; attempt++) {
