@@ -154,7 +154,7 @@ final class Committer implements CommitPath.Events {
 
   private void sendAll() {
     // A copy that is sent after its deadline would turn "not accepted" into "unknown".
-    expire(System.nanoTime());
+    expire();
     while (!paused && next() != null) {
       CommitPath to = path();
       int room = Math.min(to.room(), allowance.left(to.underWay()));
@@ -386,7 +386,7 @@ final class Committer implements CommitPath.Events {
   private void sweep() {
     long now = System.nanoTime();
     try {
-      expire(now);
+      expire();
       if (byDeadline.isEmpty()) {
         refusing.forget();
       }
@@ -400,9 +400,10 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  private void expire(long nowNanos) {
+  /** Reads the clock for each transaction, because the callbacks of outcomes take time. */
+  private void expire() {
     PendingCommit oldest = byDeadline.peek();
-    while (oldest != null && (oldest.isDone() || oldest.isExpired(nowNanos))) {
+    while (oldest != null && (oldest.isDone() || oldest.isExpired(System.nanoTime()))) {
       byDeadline.remove();
       finishAsItStands(oldest);
       oldest = byDeadline.peek();
