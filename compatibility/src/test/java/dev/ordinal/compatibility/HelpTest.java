@@ -19,7 +19,7 @@ class HelpTest {
         .allSatisfy(lines -> assertThat(lines).hasSizeLessThanOrEqualTo(1));
   }
 
-  /** Each error of usage refers to it. The stand-ins for other programs take any word. */
+  /** Every usage error points to --help. The stand-ins for other programs take any word. */
   @Test
   void everyVerbTakesHelp() {
     assertThat(

@@ -28,7 +28,7 @@ public final class Ports {
   /** Below it are the ports that programs are known by. */
   private static final int FREE_FROM = 10_000;
 
-  /** From here on are ports that nobody reserves: of released test data, and of config/learn. */
+  /** Released test data and config/learn use ports from here on without reserving them. */
   private static final int FREE_UNTIL = 23_000;
 
   /** What systems use that do not say: outgoing connections get a port from here on. */

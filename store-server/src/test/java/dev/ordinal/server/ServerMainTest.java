@@ -253,7 +253,7 @@ class ServerMainTest {
     return run("format", "--dir", dir(), "--node", "1", "--members", members, "--cluster", CLUSTER);
   }
 
-  /** Without metrics: their port, 200 above the clients', is not reserved. */
+  /** Metrics are off: their port, 200 above the client port, is not reserved. */
   private int server(String... more) {
     Stream<String> first =
         Stream.of("server", "--dir", dir(), "--node", "1", "--listen-metrics", "off");

@@ -77,7 +77,8 @@ public final class JournalVerb extends StoreVerb {
               + " far each replica has collected.")
   int floor(
       @Mixin Store store,
-      @Option(
+      @Within(min = 0)
+          @Option(
               names = "--set",
               paramLabel = "ORDER",
               description = "Raise the floor to this order ID, or as far as holds allow, first.")
@@ -143,7 +144,8 @@ public final class JournalVerb extends StoreVerb {
   int hold(
       @Mixin Store store,
       @Parameters(paramLabel = "NAME", description = "1 to 128 bytes.") String name,
-      @Option(
+      @Within(min = 0)
+          @Option(
               names = "--at",
               paramLabel = "ORDER",
               description = "From the floor to the last order ID. Default: the last one.")

@@ -76,7 +76,9 @@ class VerbsTest {
     "get k, --max-missing",
     "put k v, --if-unchanged-since",
     "watch, --after",
-    "journal, --after"
+    "journal, --after",
+    "journal floor, --set",
+    "journal hold h, --at"
   })
   void aNegativeNumberIsRefusedWithItsOption(String verb, String option) {
     assertThat(run("%s %s -1".formatted(verb, option).split(" ", -1)))
