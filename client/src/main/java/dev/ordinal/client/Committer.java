@@ -400,13 +400,9 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** Reads the clock for each transaction, because the callbacks of outcomes take time. */
   private void expire() {
-    PendingCommit oldest = byDeadline.peek();
-    while (oldest != null && (oldest.isDone() || oldest.isExpired(System.nanoTime()))) {
-      byDeadline.remove();
-      finishAsItStands(oldest);
-      oldest = byDeadline.peek();
+    while (!byDeadline.isEmpty() && byDeadline.element().isOver()) {
+      finishAsItStands(byDeadline.remove());
     }
   }
 

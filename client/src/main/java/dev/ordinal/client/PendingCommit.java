@@ -70,8 +70,9 @@ final class PendingCommit {
     return future;
   }
 
-  boolean isExpired(long nowNanos) {
-    return nowNanos - deadlineNanos >= 0;
+  /** Whether it has its outcome, or its deadline has passed. */
+  boolean isOver() {
+    return isDone() || System.nanoTime() - deadlineNanos >= 0;
   }
 
   /** Whether its outcome was told. */
