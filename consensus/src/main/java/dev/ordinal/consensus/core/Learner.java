@@ -160,6 +160,10 @@ final class Learner {
     truncation.onHeldByAll(slot);
   }
 
+  long heldByAll() {
+    return truncation.heldByAll();
+  }
+
   /**
    * Asks {@code member} for what comes after {@link #decided}, once what is here is durable: so one
    * answer at a time is under way, and the disk sets the pace. The same question is repeated only

@@ -104,11 +104,12 @@ final class LogWindow {
   }
 
   /**
-   * Keeps all entries after {@code applied}, and of those before the newest, so that the entries
-   * through {@code decided} take {@code bytesMax} if possible.
+   * Keeps all entries after {@code applied}. Of those before, it keeps the newest that are after
+   * {@code heldByAll}, so that the entries through {@code decided} take {@code bytesMax} if
+   * possible.
    */
-  void trim(long applied, long decided, long bytesMax) {
-    while (base < applied && bytesBetween(base, decided) > bytesMax) {
+  void trim(long applied, long heldByAll, long decided, long bytesMax) {
+    while (base < applied && (base < heldByAll || bytesBetween(base, decided) > bytesMax)) {
       long dropped = base + 1;
       baseHash = get(dropped).hash();
       entries[index(dropped)] = null;

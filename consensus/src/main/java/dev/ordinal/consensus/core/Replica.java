@@ -376,7 +376,8 @@ public final class Replica {
     if (roles.now() instanceof Role.Leading(Proposer proposer)) {
       proposer.serveAudience();
     }
-    acceptor.log().trim(learner.applied(), learner.decided(), local.settings().recentBytesMax());
+    long bytesMax = local.settings().recentBytesMax();
+    acceptor.log().trim(learner.applied(), learner.heldByAll(), learner.decided(), bytesMax);
   }
 
   private void reject(int to, Ballot ballot) {

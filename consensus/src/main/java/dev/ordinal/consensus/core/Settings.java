@@ -8,7 +8,8 @@ package dev.ordinal.consensus.core;
  * @param batch one entry of commands; a proposal that exceeds it travels alone
  * @param queue commands that wait at the leader to be logged; reads have the same count
  * @param window undecided entries at the leader (W): bounds tails, promises and Syncs
- * @param recentBytesMax decided entries kept in memory, so that slightly late members need no disk
+ * @param recentBytesMax decided entries kept in memory while a member may lack them, so that
+ *     slightly late members need no disk
  * @param pipeline entries under way to one member
  * @param unappliedBytesMax decided entries that the state machine may be behind before this replica
  *     takes no further ones; bounds what the shell must hold

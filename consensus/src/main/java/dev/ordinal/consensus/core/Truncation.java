@@ -66,6 +66,10 @@ final class Truncation {
     heldByAll = slot;
   }
 
+  long heldByAll() {
+    return heldByAll;
+  }
+
   /** The new base, if the log can be cut now. */
   @Nullable LogPoint raise() {
     long limit = Math.min(droppable, Math.max(heldByAll, beyondBudget()));

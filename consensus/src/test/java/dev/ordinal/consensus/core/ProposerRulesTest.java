@@ -202,6 +202,27 @@ class ProposerRulesTest {
     assertThat(subject.receive(2, new Message.Accepted(ballot(0, 2), 2, 1))).isEmpty();
   }
 
+  @Test
+  void memoryKeepsADecidedEntryOnlyWhileAMemberMayLackIt() {
+    Message.Want everything = new Message.Want(0, true, OWN.configuration());
+    assertThat(withFirstSlotAt(2).receive(3, everything))
+        .anyMatch(action -> action instanceof Action.Send(int to, Message.Sync _, _) && to == 3)
+        .noneMatch(Action.SendDecided.class::isInstance);
+    assertThat(withFirstSlotAt(2, 3).receive(3, everything))
+        .contains(new Action.SendDecided(3, 1, 1));
+  }
+
+  /** A leader to which {@code members} have said that they have decided the first slot. */
+  private static Subject withFirstSlotAt(int... members) {
+    Subject subject = settled();
+    for (int member : members) {
+      subject.receive(member, echo(new Message.Heartbeat(OWN, 1, 0, 0, 0), 0));
+    }
+    subject.tick(SETTINGS.timing().heartbeatTicks());
+    subject.persisted();
+    return subject;
+  }
+
   // R7: window.
 
   @Test
