@@ -18,9 +18,13 @@ import org.slf4j.LoggerFactory;
 final class Upkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
 
-  /** It is saved after so many bytes of applied commands, and in every period. */
+  /**
+   * The state is saved after so many bytes of applied commands. Time alone is no reason: a save
+   * makes nothing durable, and takes a processor from the next commit.
+   */
   private static final long SAVED_BYTES = 1L << 20;
 
+  /** Of collecting, which also saves large effects of small commands. */
   private static final Duration PERIOD = Duration.ofMillis(500);
 
   /**
@@ -113,7 +117,6 @@ final class Upkeep implements AutoCloseable {
   }
 
   private void look() {
-    store.save();
     if (isFlushDue()) {
       long slot = flush();
       LOG.atDebug().addKeyValue("slot", slot).log("state is durable");

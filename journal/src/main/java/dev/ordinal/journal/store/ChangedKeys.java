@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,10 @@ final class ChangedKeys {
   @Nullable Version at(Key key, long order, LongFunction<Version> journal) {
     KeyHistory history = histories.get(key);
     return history == null ? null : history.at(order, journal);
+  }
+
+  void forEach(Consumer<Key> action) {
+    histories.keySet().forEach(action);
   }
 
   long removable() {

@@ -102,6 +102,11 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
     return new Generations(formerThrough, writtenThrough, all.subList(kept, all.size()));
   }
 
+  /** Whether collecting through {@code order} may remove a generation, or rows of format 4. */
+  boolean hasRemovable(long order) {
+    return formerThrough != 0 || without(order).all.size() < all.size();
+  }
+
   /** How many versions went, if {@code later} followed this. */
   long removedUntil(Generations later) {
     return all.stream()

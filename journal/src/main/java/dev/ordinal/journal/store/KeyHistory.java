@@ -17,6 +17,9 @@ final class KeyHistory {
   /** Of this object, its arrays, its key and its places in two maps, beside their content. */
   private static final int OVERHEAD_BYTES = 208;
 
+  /** Below this, {@link #orders} grows faster: the collector has to copy each new array. */
+  private static final int FEW_VERSIONS = 32;
+
   /**
    * As {@link StateBytes#ofNewest} makes it; of order ID 0: the key had no version. Null: there was
    * no room for it, and it is read from the checkpoint before.
@@ -58,7 +61,7 @@ final class KeyHistory {
     }
     StateBytes.putNewest(ByteBuffer.wrap(newest), 0, version);
     if (count == orders.length) {
-      orders = Arrays.copyOf(orders, 2 * count);
+      orders = Arrays.copyOf(orders, (count < FEW_VERSIONS ? 4 : 2) * count);
     }
     orders[count++] = order;
     existingOrder = effect.state().exists() ? order : 0;

@@ -30,7 +30,7 @@ final class RecentVersions {
   private static final int SEGMENT_BYTES_MAX = 1 << OFFSET_BITS;
 
   /** Of the versions that are at hand as they are: one is mostly asked for again at once. */
-  private static final int AT_HAND_BITS = 10;
+  private static final int AT_HAND_BITS = 7;
 
   private static final int AT_HAND_BYTES_MAX = 1 << 10;
 

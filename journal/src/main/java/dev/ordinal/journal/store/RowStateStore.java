@@ -54,7 +54,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     this.hot = new HotVersions(memory.hotBytes());
     this.recent = new RecentVersions(memory.recentBytes());
     this.journal = new JournalReader(database);
-    this.writer = new StateWriter(database, checkpointBytes);
+    this.writer = new StateWriter(database, checkpointBytes, hot::remove);
     this.reader = new VersionReader(database, writer::generations);
     replay();
   }
@@ -101,9 +101,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     for (JournalRecord each : records) {
       for (Effect effect : each.effects()) {
         writer.add(effect, each.order(), this::newest);
-        Version version = effect.version(each.order());
-        recent.put(effect.key(), version);
-        hot.written(effect.key(), version);
+        recent.put(effect.key(), effect.version(each.order()));
       }
     }
   }
@@ -145,16 +143,8 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public @Nullable Version get(Key key, long order) {
-    long seenOrder = head().order().order();
-    Version newest = hot.find(key);
-    if (newest != null && newest.order() <= order) {
-      return existing(newest);
-    }
-    newest = changed(key, Long.MAX_VALUE);
-    newest = newest != null ? newest : reader.newest(key);
-    if (newest != null) {
-      hot.found(key, newest, seenOrder);
-    }
+    Version newest = changed(key, Long.MAX_VALUE);
+    newest = newest != null ? newest : hot.get(key, reader::newest);
     if (newest == null || newest.order() <= order) {
       return existing(reader.at(key, order, newest));
     }
@@ -270,6 +260,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public void close() {
     try {
       if (writer.isSound()) {
+        writer.checkpoint();
         long _ = writer.flush();
       }
     } finally {

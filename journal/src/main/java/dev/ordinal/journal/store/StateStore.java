@@ -78,7 +78,8 @@ public interface StateStore extends StateView, AutoCloseable {
   /**
    * Removes versions that were superseded or deleted through order ID {@code through}, and records
    * through it; some of the last ones may stay. Nothing that is answered at {@code through} or
-   * later changes. May be called by a thread other than the one that writes, by one at a time.
+   * later changes. May be called by a thread other than the one that writes, by one at a time. It
+   * also {@linkplain #save saves}, if much waits for that.
    *
    * @return false: there was nothing to do
    */

@@ -8,6 +8,7 @@ import dev.ordinal.journal.transaction.Key;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,13 @@ final class StateWriter {
   /** A write of superseded versions takes about this fraction of a full checkpoint. */
   private static final int PIECES = 12;
 
+  /** A delta is worth a save when it takes this fraction of a full checkpoint. */
+  private static final int DELTAS = 4;
+
   private final StateDatabase database;
   private final FormerRows former;
   private final long checkpointBytes;
+  private final Consumer<Key> checkpointed;
 
   /** Held by who changes the database. Fair, since one after the other may want it for long. */
   private final ReentrantLock saving = new ReentrantLock(true);
@@ -30,6 +35,9 @@ final class StateWriter {
 
   /** Where the last generation began. Changed with {@link #saving} held. */
   private volatile Head generationStart;
+
+  /** Whether a checkpoint was written since the last flush. Used with {@link #saving} held. */
+  private boolean hasFreshCheckpoint;
 
   /** That of the database. */
   private volatile Head saved;
@@ -51,7 +59,9 @@ final class StateWriter {
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
-  StateWriter(StateDatabase database, long checkpointBytes) {
+  /** {@code checkpointed} hears of each key that a checkpoint has written, while it is unsaved. */
+  StateWriter(StateDatabase database, long checkpointBytes, Consumer<Key> checkpointed) {
+    this.checkpointed = checkpointed;
     this.checkpointBytes = checkpointBytes;
     this.database = database;
     this.former = new FormerRows(database);
@@ -159,6 +169,10 @@ final class StateWriter {
     exclusively(() -> sealAndWrite(isCheckpointDue()));
   }
 
+  private synchronized boolean isSaveDue() {
+    return isCheckpointDue() || unsaved.delta().bytes() >= checkpointBytes / DELTAS;
+  }
+
   private synchronized boolean isCheckpointDue() {
     return unsaved.keys().isFull(checkpointBytes) || generations.isLastFull(generationStart, head);
   }
@@ -203,11 +217,17 @@ final class StateWriter {
     }
     generations = after;
     database.write(keys.newest().put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
+    keys.forEach(checkpointed);
+    hasFreshCheckpoint = true;
   }
 
   /** See {@link StateStore#flush}. */
   long flush() {
-    checkpoint();
+    exclusively(() -> {
+      // A start finds later versions in the records, so one checkpoint between flushes is enough.
+      sealAndWrite(!hasFreshCheckpoint || isCheckpointDue());
+      hasFreshCheckpoint = false;
+    });
     long slot;
     Generations written;
     saving.lock();
@@ -249,7 +269,9 @@ final class StateWriter {
     saving.lock();
     try {
       // The head in the database must allow what is taken off the list.
-      saveWhatIsDue();
+      if (isSaveDue() || generations.hasRemovable(through)) {
+        saveWhatIsDue();
+      }
       Generations before = generations;
       Generations after = before.without(through);
       RowBatch rows = new RowBatch();

@@ -117,8 +117,7 @@ class CheckpointTest {
   @Test
   void scansAndRangeDeletionsWriteNothingAndManyDeletionsEndInACheckpoint() {
     MemoryDatabase database = new MemoryDatabase();
-    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
-    StateStore store = new RowStateStore(database, MEMORY, RowStateStore.CHECKPOINT_BYTES);
+    StateStore store = formatted(database, RowStateStore.CHECKPOINT_BYTES);
     StateMachine machine = StateMachine.open(store);
     List<Operation> puts =
         IntStream.range(0, 2_000)
@@ -137,6 +136,68 @@ class CheckpointTest {
 
     store.save();
     assertThat(checkpointed(database)).isEqualTo(2);
+  }
+
+  @Test
+  void aKeyThatReadersHaveCachedShowsEveryLaterVersion() {
+    RowStateStore store = RowStateStore.inMemory(RandomSlots.INITIAL);
+    for (int slot = 1; slot <= 20; slot++) {
+      writeThrough(store, slot);
+      assertGets(store);
+      store.checkpoint();
+      assertGets(store);
+    }
+  }
+
+  @Test
+  void aFlushWritesNoCheckpointIfThereWasOneSinceTheLastFlush() {
+    MemoryDatabase database = new MemoryDatabase();
+    RowStateStore store = formatted(database, RowStateStore.CHECKPOINT_BYTES);
+    writeThrough(store, 5);
+    store.checkpoint();
+    writeThrough(store, 10);
+    assertThat(store.flush()).isEqualTo(10);
+    assertThat(checkpointed(database)).isEqualTo(5);
+
+    for (int slot : List.of(15, 20)) {
+      writeThrough(store, slot);
+      assertThat(store.flush()).isEqualTo(slot);
+      assertThat(checkpointed(database)).isEqualTo(slot);
+    }
+  }
+
+  @Test
+  void allVersionsOutliveACrashAfterAFlushWithoutACheckpoint() {
+    RocksStateStore store = formatted();
+    writeThrough(store, 5);
+    store.checkpoint();
+    writeThrough(store, 10);
+    assertThat(store.flush()).isEqualTo(10);
+    store.abandon();
+
+    try (RocksStateStore again = open()) {
+      assertThat(again.head().slot().slot()).isEqualTo(10);
+      assertGets(again);
+      assertScans(again);
+    }
+  }
+
+  @Test
+  void collectingWithNothingToRemoveSavesOnlyWhenMuchWaits() {
+    MemoryDatabase database = new MemoryDatabase();
+    RowStateStore store = formatted(database, 100_000);
+    writeThrough(store, 5);
+    assertThat(store.collect(0)).isFalse();
+    assertThat(saved(database)).isZero();
+
+    writeThrough(store, 100);
+    assertThat(store.collect(0)).isFalse();
+    assertThat(saved(database)).isEqualTo(100);
+    assertThat(checkpointed(database)).isZero();
+  }
+
+  private static long saved(StateDatabase database) {
+    return MetaBytes.head(StateDirectory.required(database, MetaBytes.HEAD_ROW)).slot().slot();
   }
 
   private static long checkpointed(StateDatabase database) {
@@ -179,6 +240,11 @@ class CheckpointTest {
       assertGets(again);
       assertScans(again);
     }
+  }
+
+  private static RowStateStore formatted(StateDatabase database, long checkpointBytes) {
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    return new RowStateStore(database, MEMORY, checkpointBytes);
   }
 
   private RocksStateStore formatted() {
