@@ -6,18 +6,11 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.transaction.Command;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Commands that one caller wants in the log, all in one slot. */
 public final class SlotProposal {
   /** Of several commands; a larger one is a proposal of its own. */
   private static final Quota ROOM = Settings.DEFAULT.batch();
-
-  /**
-   * Of an encoded command, on average, if commands are kept decoded while they wait; that can take
-   * ten times as much.
-   */
-  private static final int KEPT_BYTES_MAX = 512;
 
   private final List<Payload> encoded = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
@@ -39,8 +32,12 @@ public final class SlotProposal {
     return encoded;
   }
 
-  /** The commands, so that apply need not decode them again; null if that takes too much memory. */
-  @Nullable List<Command> kept() {
-    return bytes <= (long) KEPT_BYTES_MAX * commands.size() ? commands : null;
+  List<Command> commands() {
+    return commands;
+  }
+
+  /** Of the encoded commands. */
+  long bytes() {
+    return bytes;
   }
 }

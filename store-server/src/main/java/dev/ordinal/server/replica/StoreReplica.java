@@ -67,12 +67,7 @@ public final class StoreReplica implements AutoCloseable {
 
   /** Puts {@code proposal} into the log, in which nothing is {@link #foregone}. */
   public void propose(SlotProposal proposal, Caller caller) {
-    List<Payload> encoded = proposal.encoded();
-    long ticket =
-        tickets.issue(
-            new Tickets.Pending.Submitted(
-                encoded.size(), proposal.kept(), caller, System.nanoTime()));
-    driver.propose(ticket, encoded);
+    driver.propose(tickets.issue(proposal, caller), proposal.encoded());
   }
 
   /**
@@ -178,7 +173,7 @@ public final class StoreReplica implements AutoCloseable {
 
   private void answered(long ticket, RequestAnswer verdict) {
     switch (tickets.redeem(ticket)) {
-      case Tickets.Pending.Submitted(int count, _, Caller caller, _) -> {
+      case Tickets.Pending.Submitted(int count, _, _, Caller caller, _) -> {
         counts.notLogged(verdict, count);
         caller.refused(verdict);
       }

@@ -12,17 +12,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Who waits for what, by the number under which consensus knows it. */
 final class Tickets {
+  /**
+   * While at most so many bytes of encoded commands wait, they are also kept decoded, so that apply
+   * need not decode them again. Decoded, they can take ten times as much.
+   */
+  static final long DECODED_BYTES_MAX = 1 << 20;
+
+  private final AtomicLong waitingBytes = new AtomicLong();
   private final ConcurrentMap<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicLong last = new AtomicLong();
 
   /** What a ticket stands for. */
   sealed interface Pending {
     /**
-     * A proposal of {@code count} commands, which came at {@code nanos}.
+     * A proposal of {@code count} commands and so many {@code bytes}, which came at {@code nanos}.
      *
-     * @param commands as in {@link SlotProposal#kept}
+     * @param commands null: they have to be decoded again
      */
-    record Submitted(int count, @Nullable List<Command> commands, Caller caller, long nanos)
+    record Submitted(
+        int count, long bytes, @Nullable List<Command> commands, Caller caller, long nanos)
         implements Pending {}
 
     /** Came at {@code asked}. */
@@ -30,6 +38,14 @@ final class Tickets {
 
     /** A change of the members or of the leader. */
     record Changing(Consumer<RequestAnswer> caller) implements Pending {}
+  }
+
+  long issue(SlotProposal proposal, Caller caller) {
+    List<Command> commands = proposal.commands();
+    boolean fits = waitingBytes.addAndGet(proposal.bytes()) <= DECODED_BYTES_MAX;
+    return issue(
+        new Pending.Submitted(
+            commands.size(), proposal.bytes(), fits ? commands : null, caller, System.nanoTime()));
   }
 
   long issue(Pending waiting) {
@@ -40,6 +56,10 @@ final class Tickets {
 
   /** Null if the ticket was answered already. */
   @Nullable Pending redeem(long ticket) {
-    return pending.remove(ticket);
+    Pending redeemed = pending.remove(ticket);
+    if (redeemed instanceof Pending.Submitted submitted) {
+      waitingBytes.addAndGet(-submitted.bytes());
+    }
+    return redeemed;
   }
 }

@@ -1,0 +1,50 @@
+package dev.ordinal.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.leader.LogProposal;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Commands wait decoded as long as that takes little memory. */
+class TicketsTest {
+  private static final Command COMMAND = new Command.Barrier();
+  private static final long HALF = Tickets.DECODED_BYTES_MAX / 2;
+
+  private final Tickets tickets = new Tickets();
+
+  @Test
+  void commandsBeyondTheBoundWaitEncoded() {
+    long first = issue(HALF);
+    long second = issue(HALF);
+    long third = issue(1);
+    assertThat(redeem(first)).containsExactly(COMMAND);
+    assertThat(redeem(second)).containsExactly(COMMAND);
+    assertThat(redeem(third)).isNull();
+  }
+
+  @Test
+  void aTicketGivesItsRoomBackOnce() {
+    long large = issue(3 * HALF);
+    assertThat(redeem(large)).isNull();
+    assertThat(tickets.redeem(large)).isNull();
+
+    long whole = issue(2 * HALF);
+    assertThat(redeem(issue(1))).isNull();
+    assertThat(redeem(whole)).containsExactly(COMMAND);
+  }
+
+  private long issue(long bytes) {
+    SlotProposal proposal = new SlotProposal();
+    proposal.add(Payload.wrap(new byte[(int) bytes]), COMMAND);
+    return tickets.issue(proposal, new LogProposal(_ -> {}, _ -> {}));
+  }
+
+  private @Nullable List<Command> redeem(long ticket) {
+    return ((Tickets.Pending.Submitted) Objects.requireNonNull(tickets.redeem(ticket))).commands();
+  }
+}
