@@ -89,6 +89,11 @@ final class Exchange<R> {
     reply.onCompleted();
   }
 
+  /** As {@link CallFlow#isOpen}. */
+  boolean isOpen(TrafficClass traffic) {
+    return flow.isOpen(traffic);
+  }
+
   /** As {@link ReadPool#admit}. */
   void admit() {
     backend.pool.admit(reply);

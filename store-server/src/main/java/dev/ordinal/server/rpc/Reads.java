@@ -3,7 +3,6 @@ package dev.ordinal.server.rpc;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
-import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
 import java.util.OptionalLong;
 
@@ -32,7 +31,7 @@ final class Reads {
     }
     OptionalLong known = coordinator.known(request);
     TrafficClass traffic = query.isSmall() ? TrafficClass.NEWS : TrafficClass.PAGE;
-    if (query.isSmall() && known.isPresent() && CallFlow.current().isOpen(traffic)) {
+    if (query.isSmall() && known.isPresent() && call.isOpen(traffic)) {
       answer(query, known.getAsLong(), call);
       return;
     }
@@ -54,9 +53,20 @@ final class Reads {
             request.getTurn().getMillis(),
             coordinator.patience(),
             call::isCancelled,
-            () ->
-                call.inPool(TrafficClass.NEWS, () -> answer(query, coordinator.lastOrder(), call)));
+            () -> answerInTurn(query, call));
     call.seek(request, _ -> turns.ask(key, asker));
+  }
+
+  /**
+   * Everybody in the line waits for this answer. The turn has just read its own key on this thread,
+   * so only other keys are worth a hop.
+   */
+  private void answerInTurn(Query query, Exchange<ReadReply> call) {
+    if (query.keys().size() == 1 && call.isOpen(TrafficClass.NEWS)) {
+      answer(query, coordinator.lastOrder(), call);
+    } else {
+      call.inPool(TrafficClass.NEWS, () -> answer(query, coordinator.lastOrder(), call));
+    }
   }
 
   /** A step of its own: the rules as of {@code order} have to allow it. */

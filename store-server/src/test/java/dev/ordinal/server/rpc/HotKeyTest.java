@@ -106,6 +106,16 @@ class HotKeyTest {
   }
 
   @Test
+  void aTurnComesWithTheOtherKeysOfItsRead() {
+    committed("both-a", "1");
+    committed("both-b", "2");
+    ReadReply reply = leader().read(turn("both-a", 1).addKeys(bytes("both-b")).build());
+    assertThat(reply.getRowsList())
+        .map(row -> row.getValue().toStringUtf8())
+        .containsExactly("1", "2");
+  }
+
+  @Test
   void aTurnIsForAKeyThatIsRead() {
     ReadRequest.Builder other = turn("a", 1).clearKeys().addKeys(bytes("b"));
     StatusRuntimeException error =
