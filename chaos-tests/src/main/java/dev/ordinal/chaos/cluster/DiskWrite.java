@@ -15,7 +15,7 @@ public enum DiskWrite {
    * or all of it when a snapshot is installed.
    */
   LOG_CUT,
-  /** A save: records, sessions and leases go into the database of the state, twice a second. */
+  /** A save: records, sessions and leases go into the database of the state. */
   STATE,
   /** The first step of a checkpoint: versions that were superseded. */
   STATE_SUPERSEDED,

@@ -33,7 +33,11 @@ record FaultyStores(FaultNote note) implements Stores {
 
   /** These may come only every 30 s: too seldom for a run to wait. */
   private static final Set<DiskWrite> RARE =
-      EnumSet.of(DiskWrite.STATE_SUPERSEDED, DiskWrite.STATE_NEWEST, DiskWrite.STATE_FLUSH);
+      EnumSet.of(
+          DiskWrite.STATE,
+          DiskWrite.STATE_SUPERSEDED,
+          DiskWrite.STATE_NEWEST,
+          DiskWrite.STATE_FLUSH);
 
   /** The exit code of a process killed by SIGKILL. */
   private static final int KILLED = 137;
@@ -46,13 +50,13 @@ record FaultyStores(FaultNote note) implements Stores {
         reason -> new LogFailure(LogFailure.Kind.STORAGE, reason, new IOException(reason)));
   }
 
-  /** While a fault waits for a step of a checkpoint, the next flush comes early. */
+  /** A journal collects twice a second. While a fault waits for a rare write, that also flushes. */
   @Override
   public StateStore state(StateStore state) {
     return proxy(
         StateStore.class,
         (_, method, arguments) -> {
-          if (method.getName().equals("save") && RARE.contains(note.target())) {
+          if (method.getName().equals("collect") && RARE.contains(note.target())) {
             long _ = state.flush();
           }
           return pass(state, method, arguments);

@@ -139,6 +139,7 @@ final class StoreTwin implements Application.State {
 
   /** Saves, and collects a part, as upkeep does; subscribers are waited for most of the time. */
   private void collect() {
+    store.save();
     Head head = journal.head();
     long overdue = chance.oneIn(8) ? head.retention().floor() : 0;
     long pin = journal.feed().lowestPin();

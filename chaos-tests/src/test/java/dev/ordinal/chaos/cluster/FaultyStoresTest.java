@@ -12,9 +12,10 @@ import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.consensus.log.MemoryLog;
 import dev.ordinal.consensus.log.Opened;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.journal.FlushPolicy;
+import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.RocksStateStore;
 import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.store.StateOwner;
@@ -28,7 +29,9 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.Horizon;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,15 +64,17 @@ class FaultyStoresTest {
 
   @ParameterizedTest
   @EnumSource(names = {"STATE", "STATE_SUPERSEDED", "STATE_NEWEST", "STATE_FLUSH"})
-  void aFaultAtAStepOfACheckpointStrikesAtTheNextSave(DiskWrite step) {
+  void aFaultAtARareWriteStrikesLongBeforeAFlushIsDue(DiskWrite step) {
     Operation put = new Operation.Put(Key.of("k"), Value.of("v"), true, Tenure.FOREVER);
     Command command = new Command.Submit(Transaction.blind(List.of(put)), 0);
-    state.write(
-        StateMachine.open(state).apply(1, Digest.START, List.of(command, command)).changes());
-
-    note.write(DiskFault.FAILED_WRITE, step);
-
-    assertThatThrownBy(state::save).isInstanceOf(StorageFailure.class);
+    CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
+    FlushPolicy never = new FlushPolicy(Long.MAX_VALUE, Duration.ofDays(1));
+    try (Journal journal = Journal.open(state, never, failure::complete)) {
+      List<Command> twice = List.of(command, command);
+      assertThat(journal.apply(1, Digest.START, twice, 0)).hasSize(2);
+      note.write(DiskFault.FAILED_WRITE, step);
+      assertThat(failure).succeedsWithin(Duration.ofMinutes(1)).isInstanceOf(StorageFailure.class);
+    }
     assertThat(note.struck()).isOne();
   }
 
