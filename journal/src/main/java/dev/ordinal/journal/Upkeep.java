@@ -24,7 +24,7 @@ final class Upkeep implements AutoCloseable {
    */
   private static final long SAVED_BYTES = 1L << 20;
 
-  /** Of collecting, which also saves large effects of small commands. */
+  /** The state is collected this often. That also saves it if its changes take much memory. */
   private static final Duration PERIOD = Duration.ofMillis(500);
 
   /**

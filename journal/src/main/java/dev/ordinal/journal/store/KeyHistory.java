@@ -17,7 +17,7 @@ final class KeyHistory {
   /** Of this object, its arrays, its key and its places in two maps, beside their content. */
   private static final int OVERHEAD_BYTES = 208;
 
-  /** Below this, {@link #orders} grows faster: the collector has to copy each new array. */
+  /** Below this, {@link #orders} grows faster: the garbage collector copies each new array. */
   private static final int FEW_VERSIONS = 32;
 
   /**

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state as rows of a database. A write changes memory only. Records, sessions and leases are
- * <em>saved</em> soon: those of some slots in one atomic write, with the head after them. Versions
+ * <em>saved</em> first: those of many slots in one atomic write, with the head after them. Versions
  * of keys follow much later, as a <em>checkpoint</em>; a start finds those since the last one in
  * the records. There is no write-ahead log, so a crash leaves the state as it was after some slot
  * (docs/storage.md).

@@ -5,7 +5,7 @@ package dev.ordinal.journal.store;
  *
  * @param nativeBytes RocksDB's block cache, which the memtables are charged to
  * @param memtableBytes of them for writes that were not flushed yet, all column families together
- * @param hotBytes on the Java heap, for the newest versions of keys that are read
+ * @param hotBytes on the Java heap, for keys that are read, as the last checkpoint has them
  * @param recentBytes on the Java heap, for the newest versions of keys that are written
  */
 public record StateMemory(long nativeBytes, long memtableBytes, long hotBytes, long recentBytes) {

@@ -59,7 +59,10 @@ final class StateWriter {
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
-  /** {@code checkpointed} hears of each key that a checkpoint has written, while it is unsaved. */
+  /**
+   * {@code checkpointed} hears of each key after a checkpoint has written it, and before it leaves
+   * the changed keys.
+   */
   StateWriter(StateDatabase database, long checkpointBytes, Consumer<Key> checkpointed) {
     this.checkpointed = checkpointed;
     this.checkpointBytes = checkpointBytes;

@@ -21,10 +21,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,6 +113,10 @@ class CheckpointTest {
           }
           return method.invoke(database, arguments);
         };
+    return proxy(handler);
+  }
+
+  private static StateDatabase proxy(InvocationHandler handler) {
     Class<?>[] type = {StateDatabase.class};
     return (StateDatabase) Proxy.newProxyInstance(type[0].getClassLoader(), type, handler);
   }
@@ -150,6 +157,41 @@ class CheckpointTest {
   }
 
   @Test
+  @Timeout(60)
+  void aLookupThatACheckpointOvertakesLeavesNoOldVersionInTheCache() throws InterruptedException {
+    MemoryDatabase database = new MemoryDatabase();
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    Queue<Thread> overtaking = new ConcurrentLinkedQueue<>();
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          Object answer = method.invoke(database, arguments);
+          Thread writer = overtaking.poll();
+          if (writer != null) {
+            writer.start();
+            while (writer.isAlive() && writer.getState() != Thread.State.BLOCKED) {
+              Thread.onSpinWait();
+            }
+          }
+          return answer;
+        };
+    RowStateStore store =
+        new RowStateStore(proxy(handler), StateMemory.SMALL, RowStateStore.CHECKPOINT_BYTES);
+    writeThrough(store, 1);
+    store.checkpoint();
+    Thread writer =
+        new Thread(() -> {
+          writeThrough(store, 2);
+          store.checkpoint();
+        });
+    overtaking.add(writer);
+
+    assertThat(store.get(KEY, 1)).isEqualTo(expected(1));
+    writer.join();
+    assertThat(checkpointed(database)).isEqualTo(2);
+    assertGets(store);
+  }
+
+  @Test
   void aFlushWritesNoCheckpointIfThereWasOneSinceTheLastFlush() {
     MemoryDatabase database = new MemoryDatabase();
     RowStateStore store = formatted(database, RowStateStore.CHECKPOINT_BYTES);
@@ -167,13 +209,16 @@ class CheckpointTest {
   }
 
   @Test
-  void allVersionsOutliveACrashAfterAFlushWithoutACheckpoint() {
+  void allVersionsOutliveACrashAfterAFlushWithoutACheckpoint() throws RocksDBException {
     RocksStateStore store = formatted();
     writeThrough(store, 5);
     store.checkpoint();
     writeThrough(store, 10);
     assertThat(store.flush()).isEqualTo(10);
     store.abandon();
+    try (StateDatabase database = RocksDatabase.open(parent.resolve("state"), MEMORY)) {
+      assertThat(checkpointed(database)).isEqualTo(5);
+    }
 
     try (RocksStateStore again = open()) {
       assertThat(again.head().slot().slot()).isEqualTo(10);

@@ -47,7 +47,8 @@ final class KeyTurns {
    * @param millis how long the turn may last
    * @param patience how long the asker can wait for it
    * @param hasLeft whether nobody is there any more
-   * @param answer run once, when the turn has come or patience has ended; must not block
+   * @param answer run once, when the turn has come or patience has ended; may read the key, but
+   *     must not wait for anything else
    */
   record Asker(long millis, Duration patience, BooleanSupplier hasLeft, Runnable answer) {}
 

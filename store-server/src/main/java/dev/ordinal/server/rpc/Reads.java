@@ -58,8 +58,9 @@ final class Reads {
   }
 
   /**
-   * Everybody in the line waits for this answer. The turn has just read its own key on this thread,
-   * so only other keys are worth a hop.
+   * Everybody in the line waits for this answer, so it is made on the thread that begins the turn,
+   * which may be the one that applies. Turns keep their own key in memory. Other keys may need the
+   * disk, and are read in the pool.
    */
   private void answerInTurn(Query query, Exchange<ReadReply> call) {
     if (query.keys().size() == 1 && call.isOpen(TrafficClass.NEWS)) {
