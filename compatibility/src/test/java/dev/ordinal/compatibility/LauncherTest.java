@@ -21,7 +21,7 @@ class LauncherTest {
     for (String inner : List.of("lib", "config", "runtime/bin")) {
       Files.createDirectories(folder.resolve(inner));
     }
-    for (String file : List.of("ordinal", "config/lab")) {
+    for (String file : List.of("ordinal", "config/lab", "config/help.txt")) {
       Files.copy(Page.PROJECT.resolve(file), folder.resolve(file));
     }
     Path java = Files.writeString(folder.resolve("runtime/bin/java"), "#!/bin/sh\necho \"$@\"\n");
