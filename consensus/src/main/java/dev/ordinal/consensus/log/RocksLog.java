@@ -67,6 +67,7 @@ public final class RocksLog implements LogStore {
     }
     LogDatabase database;
     try {
+      Manifest.check(dir.resolve(DATABASE));
       database = new LogDatabase(dir.resolve(DATABASE), false);
     } catch (RocksDBException e) {
       return refused(dir, e);

@@ -129,6 +129,7 @@ final class RocksDatabase implements StateDatabase {
 
   /** The column families on disk but for RocksDB's default one, which stays empty. */
   static List<String> familyNames(Path dir) throws RocksDBException {
+    Manifest.check(dir);
     try (Options defaults = new Options()) {
       List<String> names = new ArrayList<>();
       for (byte[] name : RocksDB.listColumnFamilies(defaults, dir.toString())) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
@@ -157,6 +158,30 @@ class StateDirectoryTest {
     Path dir = formatted();
     int _ = formatOf(files(dir, ".sst").getFirst(), Trouble.TABLE_FORMAT ^ 8);
     assertRefused(StateRefused.Reason.DAMAGED, () -> open(dir, RandomSlots.OWNER), "is damaged");
+  }
+
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aWrongBitInTheTypeOfAnyRecordOfTheManifestIsRefused() throws IOException {
+    Path dir = formatted();
+    Path manifest = dir.resolve(Files.readString(dir.resolve("CURRENT")).strip());
+    byte[] sound = Files.readAllBytes(manifest);
+    assertThat(sound.length).as("one block").isBetween(1, 32 << 10);
+    ByteBuffer records = ByteBuffer.wrap(sound).order(ByteOrder.LITTLE_ENDIAN);
+    for (int at = 0; at < sound.length; at += 7 + records.getShort(at + 4)) {
+      for (int bit = 0; bit < Byte.SIZE; bit++) {
+        byte[] rotten = sound.clone();
+        rotten[at + 6] ^= (byte) (1 << bit);
+        Files.write(manifest, rotten);
+        // RocksDB lists only the families before the damage. A replica repairs both cases.
+        assertThatThrownBy(() -> open(dir, RandomSlots.OWNER))
+            .isInstanceOfSatisfying(
+                StateRefused.class,
+                refused ->
+                    assertThat(refused.reason())
+                        .isIn(StateRefused.Reason.DAMAGED, StateRefused.Reason.UNFORMATTED));
+      }
+    }
   }
 
   /** Replaces it by {@code next}: it stands right before the last 8 bytes. */
