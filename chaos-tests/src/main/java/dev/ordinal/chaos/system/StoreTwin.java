@@ -137,7 +137,7 @@ final class StoreTwin implements Application.State {
     };
   }
 
-  /** Saves, and collects a part, as upkeep does; subscribers are waited for most of the time. */
+  /** Saves, and collects a part; subscribers are waited for most of the time. */
   private void collect() {
     store.save();
     Head head = journal.head();
