@@ -21,6 +21,7 @@ final class House {
     "dev.ordinal.journal.outcome..",
     "dev.ordinal.journal.record..",
     "dev.ordinal.journal.retention..",
+    "dev.ordinal.journal.settings..",
     "dev.ordinal.journal.state..",
     "dev.ordinal.journal.transaction..",
     "dev.ordinal.journal.validation..",

@@ -108,7 +108,7 @@ class MixedVersionsTest {
           .untilAsserted(() -> {
             client.membership().transferLeadership(1);
             assertThatThrownBy(() -> makeRule(cluster))
-                .hasMessageContaining("without rules of access, or have not been here so far: [3]");
+                .hasMessageContaining("run an older one or have not connected: [3]");
           });
     }
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.journal;
 
 import dev.ordinal.journal.feed.Feed;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateStore;
 import java.time.Duration;
@@ -60,6 +61,9 @@ final class Upkeep implements AutoCloseable {
 
   private volatile long durableSlot;
 
+  /** A new level is flushed at once, so that an older program refuses the directory. */
+  private volatile FeatureLevel flushedLevel;
+
   /** The floor when the present span of {@link #PATIENCE} began, and one before. */
   private long spanFloor;
 
@@ -72,6 +76,7 @@ final class Upkeep implements AutoCloseable {
     this.policy = policy;
     this.failed = failed;
     this.durableSlot = store.head().slot().slot();
+    this.flushedLevel = store.head().settings().level();
   }
 
   void start() {
@@ -117,7 +122,7 @@ final class Upkeep implements AutoCloseable {
   }
 
   private void look() {
-    if (isFlushDue()) {
+    if (isFlushDue() || store.head().settings().level() != flushedLevel) {
       long slot = flush();
       LOG.atDebug().addKeyValue("slot", slot).log("state is durable");
     }
@@ -138,6 +143,7 @@ final class Upkeep implements AutoCloseable {
       pendingBytes = 0;
       pendingNanos = 0;
     }
+    flushedLevel = store.head().settings().level();
     long slot = store.flush();
     synchronized (this) {
       durableSlot = Math.max(durableSlot, slot);

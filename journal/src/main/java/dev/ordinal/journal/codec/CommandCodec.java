@@ -187,7 +187,8 @@ public final class CommandCodec {
         var tick = message.getTick();
         yield new Command.Tick(tick.getSince(), tick.getElapsedMillis(), tick.getGraceMillis());
       }
-      case RETENTION -> new Command.Retain(RetentionCodec.fromMessage(message.getRetention()));
+      case RETENTION -> RetentionCodec.fromMessage(message.getRetention());
+      case SETTINGS -> new Command.Configure(SettingsCodec.decode(message.getSettings()));
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("a command needs a kind that is known here");
     };

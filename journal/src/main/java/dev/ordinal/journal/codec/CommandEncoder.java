@@ -34,6 +34,7 @@ public final class CommandEncoder {
       case Command.OpenSession(long ttlMillis, String name, long nonce) ->
           message.getOpenSessionBuilder().setTtlMillis(ttlMillis).setName(name).setNonce(nonce);
       case Command.Retain(var change) -> message.setRetention(RetentionCodec.toMessage(change));
+      case Command.Configure(var change) -> SettingsCodec.encode(change, message);
       case Command.CloseSession(long session) ->
           message.getCloseSessionBuilder().setSession(session);
       case Command.GrantLease(long lease, long ttlMillis) ->

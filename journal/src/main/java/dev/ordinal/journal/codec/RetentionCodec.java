@@ -3,7 +3,9 @@ package dev.ordinal.journal.codec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
-import dev.ordinal.proto.store.v1.CountWrites;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.proto.store.v1.HoldRefused;
 import dev.ordinal.proto.store.v1.PlaceHold;
 
@@ -19,8 +21,7 @@ public final class RetentionCodec {
       case RetentionChange.MoveFloor(long order) -> message.getMoveFloorBuilder().setOrder(order);
       case RetentionChange.PlaceHold(String name, long order, long leaseMillis) ->
           message.getPlaceHoldBuilder().setName(name).setOrder(order).setLeaseMillis(leaseMillis);
-      case RetentionChange.CountWrites() ->
-          message.setCountWrites(CountWrites.getDefaultInstance());
+
       case RetentionChange.ReleaseHold(String name) ->
           message.getReleaseHoldBuilder().setName(name);
     }
@@ -36,22 +37,27 @@ public final class RetentionCodec {
   }
 
   /** Throws {@link IllegalArgumentException} if {@code message} is no change. */
-  static RetentionChange fromMessage(dev.ordinal.proto.store.v1.RetentionChange message) {
+  static Command fromMessage(dev.ordinal.proto.store.v1.RetentionChange message) {
     return switch (message.getKindCase()) {
       case POLICY ->
-          new RetentionChange.SetPolicy(
-              new RetentionPolicy(
-                  message.getPolicy().getOrdersMax(),
-                  message.getPolicy().getBytesMax(),
-                  message.getPolicy().getAgeMillisMax()));
-      case MOVE_FLOOR -> new RetentionChange.MoveFloor(order(message.getMoveFloor().getOrder()));
+          new Command.Retain(
+              new RetentionChange.SetPolicy(
+                  new RetentionPolicy(
+                      message.getPolicy().getOrdersMax(),
+                      message.getPolicy().getBytesMax(),
+                      message.getPolicy().getAgeMillisMax())));
+      case MOVE_FLOOR ->
+          new Command.Retain(
+              new RetentionChange.MoveFloor(order(message.getMoveFloor().getOrder())));
       case PLACE_HOLD -> {
         PlaceHold place = message.getPlaceHold();
-        yield new RetentionChange.PlaceHold(
-            name(place.getName()), place.getOrder(), place.getLeaseMillis());
+        yield new Command.Retain(
+            new RetentionChange.PlaceHold(
+                name(place.getName()), place.getOrder(), place.getLeaseMillis()));
       }
-      case RELEASE_HOLD -> new RetentionChange.ReleaseHold(message.getReleaseHold().getName());
-      case COUNT_WRITES -> new RetentionChange.CountWrites();
+      case RELEASE_HOLD ->
+          new Command.Retain(new RetentionChange.ReleaseHold(message.getReleaseHold().getName()));
+      case COUNT_WRITES -> new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_2));
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("a change of retention needs a kind known here");
     };

@@ -12,11 +12,8 @@ import java.util.List;
  * @param floor the oldest order ID that can be read at, and after which can be resumed
  * @param policy what moves the floor
  * @param holds ascending by name, each name once
- * @param countsWrites whether rows keep when their keys were created, and how often they were
- *     written since
  */
-public record Retention(
-    long floor, RetentionPolicy policy, List<Hold> holds, boolean countsWrites) {
+public record Retention(long floor, RetentionPolicy policy, List<Hold> holds) {
   /** Of holds: each is written with every slot. */
   public static final int HOLDS_MAX = 32;
 
@@ -36,17 +33,13 @@ public record Retention(
 
   /** Everything is retained, until {@code policy} says otherwise. */
   public static Retention initial(RetentionPolicy policy) {
-    return new Retention(0, policy, List.of(), false);
+    return new Retention(0, policy, List.of());
   }
 
   /** Without the holds that have ended when the clock stands at {@code clockMillis}. */
   public Retention at(long clockMillis) {
     List<Hold> live = holds.stream().filter(hold -> hold.untilMillis() > clockMillis).toList();
-    return live.size() == holds.size() ? this : new Retention(floor, policy, live, countsWrites);
-  }
-
-  public Retention countingWrites() {
-    return new Retention(floor, policy, holds, true);
+    return live.size() == holds.size() ? this : new Retention(floor, policy, live);
   }
 
   /** The highest floor that holds and {@code lastOrder} allow. */
@@ -59,13 +52,12 @@ public record Retention(
   }
 
   public Retention under(RetentionPolicy next) {
-    return new Retention(floor, next, holds, countsWrites);
+    return new Retention(floor, next, holds);
   }
 
   /** With the floor at {@code wanted}, or as near to it as is allowed; it never falls. */
   public Retention movedTo(long wanted, long lastOrder) {
-    return new Retention(
-        Math.max(floor, Math.min(wanted, floorMax(lastOrder))), policy, holds, countsWrites);
+    return new Retention(Math.max(floor, Math.min(wanted, floorMax(lastOrder))), policy, holds);
   }
 
   /**
@@ -94,15 +86,12 @@ public record Retention(
       place++;
     }
     next.add(place, hold);
-    return new Retention(floor, policy, next, countsWrites);
+    return new Retention(floor, policy, next);
   }
 
   /** Without the hold of this name. */
   public Retention released(String name) {
     return new Retention(
-        floor,
-        policy,
-        holds.stream().filter(hold -> !hold.name().equals(name)).toList(),
-        countsWrites);
+        floor, policy, holds.stream().filter(hold -> !hold.name().equals(name)).toList());
   }
 }

@@ -23,9 +23,6 @@ public sealed interface RetentionChange {
     }
   }
 
-  /** From now on rows keep when their keys were created, and how often they were written since. */
-  record CountWrites() implements RetentionChange {}
-
   /** Takes a hold away, if it is there. */
   record ReleaseHold(String name) implements RetentionChange {}
 }

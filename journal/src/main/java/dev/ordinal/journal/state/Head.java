@@ -5,6 +5,7 @@ import dev.ordinal.journal.retention.FloorDecision;
 import dev.ordinal.journal.retention.Mark;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.validation.Horizon;
 
 /**
@@ -16,6 +17,7 @@ import dev.ordinal.journal.validation.Horizon;
  * @param leasesMade how many leases the store has made for keys with a time to live
  * @param sessionsOpened how many sessions were ever opened; the last one has this number
  * @param retention what can still be read, and what moves that
+ * @param settings the feature level and the quota
  */
 public record Head(
     long history,
@@ -25,7 +27,8 @@ public record Head(
     Clock clock,
     long leasesMade,
     long sessionsOpened,
-    Retention retention) {
+    Retention retention,
+    StoreSettings settings) {
   private static final long SESSIONS_UNHEARD_MAX = 1L << 32;
 
   public Head {
@@ -46,7 +49,8 @@ public record Head(
         Clock.START,
         0,
         0,
-        Retention.initial(RetentionPolicy.STANDARD));
+        Retention.initial(RetentionPolicy.STANDARD),
+        StoreSettings.INITIAL);
   }
 
   /**
@@ -55,17 +59,19 @@ public record Head(
    */
   public Head in(long other) {
     long opened = sessionsOpened + SESSIONS_UNHEARD_MAX;
-    return new Head(other, slot, order, horizon, clock, leasesMade, opened, retention);
+    return new Head(other, slot, order, horizon, clock, leasesMade, opened, retention, settings);
   }
 
   /** The head after one more order ID. */
   Head at(OrderTip next) {
-    return new Head(history, slot, next, horizon, clock, leasesMade, sessionsOpened, retention);
+    return new Head(
+        history, slot, next, horizon, clock, leasesMade, sessionsOpened, retention, settings);
   }
 
   /** The head when the clock has moved. */
   Head at(Clock next) {
-    return new Head(history, slot, order, horizon, next, leasesMade, sessionsOpened, retention);
+    return new Head(
+        history, slot, order, horizon, next, leasesMade, sessionsOpened, retention, settings);
   }
 
   /** Where the floor should be by the policy, as this head sees it. */
@@ -76,7 +82,14 @@ public record Head(
 
   /** The head after a change of retention. */
   Head retaining(Retention next) {
-    return new Head(history, slot, order, horizon, clock, leasesMade, sessionsOpened, next);
+    return new Head(
+        history, slot, order, horizon, clock, leasesMade, sessionsOpened, next, settings);
+  }
+
+  /** The head after a change of settings. */
+  Head under(StoreSettings next) {
+    return new Head(
+        history, slot, order, horizon, clock, leasesMade, sessionsOpened, retention, next);
   }
 
   /**

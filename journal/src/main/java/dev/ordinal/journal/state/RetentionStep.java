@@ -19,7 +19,6 @@ record RetentionStep(Retention after, Outcome outcome) {
       case RetentionChange.MoveFloor(long order) -> done(before.movedTo(order, lastOrder));
       case RetentionChange.PlaceHold(String name, long order, long leaseMillis) ->
           place(before, new Hold(name, order, until(clock, leaseMillis)), lastOrder);
-      case RetentionChange.CountWrites() -> done(before.countingWrites());
       case RetentionChange.ReleaseHold(String name) -> done(before.released(name));
     };
   }

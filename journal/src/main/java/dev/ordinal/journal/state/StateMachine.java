@@ -9,7 +9,10 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
 import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -192,6 +195,7 @@ public final class StateMachine {
       case Command.Tick tick -> tick(tick, work);
       case Command.Barrier() -> move(head.clock().marked(work.slot()));
       case Command.Retain(RetentionChange change) -> retain(change);
+      case Command.Configure(SettingsChange change) -> configure(change);
       case Command.Malformed malformed -> new Outcome.Malformed(malformed.reason());
     };
   }
@@ -241,8 +245,27 @@ public final class StateMachine {
 
   private Outcome retain(RetentionChange change) {
     RetentionStep step = RetentionStep.of(head, change);
-    head = head.retaining(step.after());
+    keep(step.after());
     return step.outcome();
+  }
+
+  /** Also drops expired holds and answers the floor, as version 0.2 does for its own level. */
+  private Outcome configure(SettingsChange change) {
+    head = head.under(head.settings().after(change));
+    keep(RetentionStep.live(head));
+    return new Outcome.Retains(head.retention().floor());
+  }
+
+  /** The horizon follows the floor, or a replica could not remove the records between the two. */
+  private void keep(Retention retention) {
+    head = head.retaining(retention);
+    if (isInForce(FeatureLevel.V0_3)) {
+      index.raiseHorizon(retention.floor());
+    }
+  }
+
+  private boolean isInForce(FeatureLevel level) {
+    return head.settings().level().isAtLeast(level);
   }
 
   private Outcome submit(Transaction transaction, Work work) {
@@ -273,7 +296,7 @@ public final class StateMachine {
   /** What {@code writes} change: deleting what does not exist changes nothing. */
   private List<Effect> effects(NavigableMap<Key, Write> writes, SlotView present) {
     long order = head.order().order() + 1;
-    boolean counts = head.retention().countsWrites();
+    boolean counts = isInForce(FeatureLevel.V0_2);
     List<Effect> effects = new ArrayList<>(writes.size());
     for (Map.Entry<Key, Write> write : writes.entrySet()) {
       KeyState state = write.getValue().state();
@@ -318,6 +341,7 @@ public final class StateMachine {
         head.clock(),
         leases.madeCount(),
         sessions.openedCount(),
-        head.retention());
+        head.retention(),
+        head.settings());
   }
 }

@@ -22,13 +22,15 @@ record Generation(long first, long removable) {
   }
 
   /**
-   * Whether it has all order IDs that it should have.
+   * Whether it has all order IDs that it should have. It also ends when the floor enters it, so
+   * that it can be dropped even if nothing more is committed.
    *
    * @param start where this one began, or where its store was opened after that
    */
   boolean isFull(Head start, Head now) {
     RetentionPolicy policy = now.retention().policy();
-    return now.order().order() >= first + share(policy.ordersMax(), ORDERS_MAX) - 1
+    return now.retention().floor() >= first
+        || now.order().order() >= first + share(policy.ordersMax(), ORDERS_MAX) - 1
         || now.order().bytes() - start.order().bytes() >= share(policy.bytesMax(), BYTES_MAX)
         || now.clock().millis() - start.clock().millis()
             >= share(policy.ageMillisMax(), Long.MAX_VALUE);

@@ -4,6 +4,8 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.validation.Horizon;
@@ -24,20 +26,28 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** What this program writes, and the newest it can read. */
-  static final int FORMAT = 6;
+  /** The newest format that this program reads. It is written from feature level 0.3 on. */
+  static final int FORMAT = 7;
+
+  /** The format that is written at lower feature levels, so that version 0.2 can still read it. */
+  static final int FORMAT_0_2 = 6;
 
   private static final int OWNER_BYTES = Integer.BYTES + 2 * Long.BYTES;
   private static final int HEAD_BYTES_MIN = 17 * Long.BYTES + 3 * Digest.BYTES + Integer.BYTES;
 
   private MetaBytes() {}
 
-  static byte[] encode(StateOwner owner) {
+  static byte[] encode(StateOwner owner, FeatureLevel level) {
     return ByteBuffer.allocate(OWNER_BYTES)
-        .putInt(FORMAT)
+        .putInt(formatAt(level))
         .putLong(owner.cluster())
         .putLong(owner.history())
         .array();
+  }
+
+  /** The format of a state at {@code level}. */
+  static int formatAt(FeatureLevel level) {
+    return level.isAtLeast(FeatureLevel.V0_3) ? FORMAT : FORMAT_0_2;
   }
 
   /** The format of an owner row, whatever follows it in a newer one. */
@@ -67,7 +77,8 @@ final class MetaBytes {
   static byte[] encode(Head head) {
     Horizon horizon = head.horizon();
     byte[] holds = encode(head.retention().holds());
-    return ByteBuffer.allocate(HEAD_BYTES_MIN + holds.length + 1)
+    byte[] settings = encode(head.settings());
+    return ByteBuffer.allocate(HEAD_BYTES_MIN + holds.length + settings.length)
         .putLong(head.history())
         .putLong(head.slot().slot())
         .put(head.slot().entryHash().bytes())
@@ -90,8 +101,15 @@ final class MetaBytes {
         .putLong(head.retention().policy().ageMillisMax())
         .putInt(head.retention().holds().size())
         .put(holds)
-        .put((byte) (head.retention().countsWrites() ? 1 : 0))
+        .put(settings)
         .array();
+  }
+
+  private static byte[] encode(StoreSettings settings) {
+    byte level = (byte) settings.level().number();
+    return formatAt(settings.level()) == FORMAT_0_2
+        ? new byte[] {level}
+        : ByteBuffer.allocate(1 + Long.BYTES).put(level).putLong(settings.quotaBytes()).array();
   }
 
   private static byte[] encode(List<Hold> holds) {
@@ -116,7 +134,7 @@ final class MetaBytes {
       if (!buffer.hasRemaining()) {
         return head;
       }
-    } catch (BufferUnderflowException e) {
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
       // the same as too long
     }
     throw StorageFailure.unreadable("the head of the state", row.length + " bytes long");
@@ -134,9 +152,18 @@ final class MetaBytes {
         new Retention(
             buffer.getLong(),
             new RetentionPolicy(buffer.getLong(), buffer.getLong(), buffer.getLong()),
-            holds(buffer),
-            // Format 4 ends here.
-            buffer.hasRemaining() && buffer.get() != 0));
+            holds(buffer)),
+        settings(buffer));
+  }
+
+  /** Format 4 has no settings. Formats 5 and 6 have only the level. */
+  private static StoreSettings settings(ByteBuffer buffer) {
+    if (!buffer.hasRemaining()) {
+      return StoreSettings.INITIAL;
+    }
+    FeatureLevel level = FeatureLevel.of(buffer.get());
+    return new StoreSettings(
+        level, formatAt(level) == FORMAT_0_2 ? StoreSettings.AUTOMATIC_QUOTA : buffer.getLong());
   }
 
   private static List<Hold> holds(ByteBuffer buffer) {

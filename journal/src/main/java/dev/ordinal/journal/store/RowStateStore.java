@@ -86,7 +86,8 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
             .put(
                 StateFamily.META,
                 MetaBytes.OWNER_ROW,
-                MetaBytes.encode(new StateOwner(cluster, initial.history())))
+                MetaBytes.encode(
+                    new StateOwner(cluster, initial.history()), initial.settings().level()))
             .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, Generations.initial().encode())
             .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(initial)));
     empty.flush();

@@ -52,23 +52,27 @@ final class StateDirectory {
   }
 
   /**
-   * Makes it a state of the present format, before rows are written that a program of an older one
-   * would take for something else.
+   * Raises a state of format 4 or 5 to format 6, before rows are written that an older program
+   * would misread. Format 7 follows with the feature level.
    */
   static void raiseFormat(RocksDatabase database, StateOwner owner) {
-    if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) == MetaBytes.FORMAT) {
+    if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) >= MetaBytes.FORMAT_0_2) {
       return;
     }
     byte[] listed = database.get(StateFamily.META, MetaBytes.GENERATIONS_ROW);
     byte[] collected = database.get(StateFamily.META, MetaBytes.COLLECTED_ROW);
-    long last = MetaBytes.head(required(database, MetaBytes.HEAD_ROW)).order().order();
+    Head head = MetaBytes.head(required(database, MetaBytes.HEAD_ROW));
+    long last = head.order().order();
     Generations generations =
         listed != null
             ? Generations.decode(listed, last)
             : Generations.following(collected == null ? 0 : MetaBytes.collected(collected), last);
     database.write(
         new RowBatch()
-            .put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner))
+            .put(
+                StateFamily.META,
+                MetaBytes.OWNER_ROW,
+                MetaBytes.encode(owner, head.settings().level()))
             .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, generations.encode()));
     // An older program would take the new family for damage, if it did not see the new format.
     database.flush();
@@ -91,7 +95,10 @@ final class StateDirectory {
       Head head = MetaBytes.head(formatted(dir, database, MetaBytes.HEAD_ROW)).in(owner.history());
       database.write(
           new RowBatch()
-              .put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner))
+              .put(
+                  StateFamily.META,
+                  MetaBytes.OWNER_ROW,
+                  MetaBytes.encode(owner, head.settings().level()))
               .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(head)));
       database.flush();
     }

@@ -2,6 +2,7 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Key;
@@ -202,6 +203,12 @@ final class StateWriter {
     Unsaved present = unsaved;
     RowBatch rows = new RowBatch();
     present.sealedDelta().putInto(rows);
+    FeatureLevel level = through.settings().level();
+    if (level != saved.settings().level()) {
+      // The format rises in the same write as the head that needs it.
+      StateOwner owner = MetaBytes.owner(StateDirectory.required(database, MetaBytes.OWNER_ROW));
+      rows.put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner, level));
+    }
     database.write(rows.put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(through)));
     saved = through;
     if (checkpoint) {

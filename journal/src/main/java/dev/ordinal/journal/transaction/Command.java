@@ -1,6 +1,7 @@
 package dev.ordinal.journal.transaction;
 
 import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.settings.SettingsChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public sealed interface Command {
 
   /** Changes what is kept of the past. */
   record Retain(RetentionChange change) implements Command {}
+
+  /** Changes a replicated setting. */
+  record Configure(SettingsChange change) implements Command {}
 
   /**
    * Makes a lease, or renews the one that was made under the same number.

@@ -85,6 +85,7 @@ public record Limits(
       case Command.Tick tick -> {}
       case Command.Barrier barrier -> {}
       case Command.Retain(RetentionChange change) -> count(counts, change);
+      case Command.Configure configure -> {}
       case Command.Malformed malformed -> {}
     }
     return counts.breach;

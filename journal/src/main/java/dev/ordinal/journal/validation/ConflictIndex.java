@@ -82,4 +82,12 @@ public final class ConflictIndex implements Modifications {
       logBytes -= log.drop(horizon);
     }
   }
+
+  /** Raises the horizon to {@code order}, which is at most the last order ID. Never lowers it. */
+  public void raiseHorizon(long order) {
+    for (long next = horizon + 1; next <= order; next++) {
+      logBytes -= log.drop(next);
+    }
+    horizon = Math.max(horizon, order);
+  }
 }

@@ -7,6 +7,9 @@ import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Group;
@@ -43,6 +46,12 @@ public final class ModelJournal {
   private final ModelClock clock = new ModelClock();
 
   private final ModelRetention retention = new ModelRetention();
+
+  private FeatureLevel level = FeatureLevel.V0_1;
+  private long quotaBytes;
+
+  /** Later versions know their age. */
+  private long countsAfter = Long.MAX_VALUE;
 
   /** At index o, all existing keys at order ID o. */
   private final List<NavigableMap<Key, KeyState>> states =
@@ -92,7 +101,7 @@ public final class ModelJournal {
 
   /** Since when {@code key}, which {@code order} wrote, exists. */
   public KeyAge age(Key key, long order) {
-    if (order <= retention.countsAfter() || !state(order).containsKey(key)) {
+    if (order <= countsAfter || !state(order).containsKey(key)) {
       return KeyAge.UNKNOWN;
     }
     if (!state(order - 1).containsKey(key)) {
@@ -131,8 +140,28 @@ public final class ModelJournal {
       case Command.Tick tick -> tick(slot, tick);
       case Command.Barrier() -> clock.barrier(slot);
       case Command.Retain(RetentionChange change) -> retention.apply(change, lastOrder(), clock);
+      case Command.Configure(SettingsChange change) -> configure(change);
       case Command.Malformed(String reason, _) -> new Outcome.Malformed(reason);
     };
+  }
+
+  private Outcome configure(SettingsChange change) {
+    FeatureLevel needed =
+        switch (change) {
+          case SettingsChange.RaiseLevel(FeatureLevel wanted) -> wanted;
+          case SettingsChange.SetQuota(long bytes) -> {
+            quotaBytes = bytes;
+            yield FeatureLevel.V0_3;
+          }
+        };
+    level = level.isAtLeast(needed) ? level : needed;
+    countsAfter = Math.min(countsAfter, lastOrder());
+    retention.dropEndedHolds(clock);
+    return new Outcome.Retains(retention().floor());
+  }
+
+  public StoreSettings settings() {
+    return new StoreSettings(level, quotaBytes);
   }
 
   private boolean haveRules() {
@@ -319,7 +348,7 @@ public final class ModelJournal {
     return 0;
   }
 
-  /** How far back orders and bytes allow to look. */
+  /** How far back orders, bytes and the floor allow to look. */
   public long horizon() {
     long order = lastOrder();
     long bytes = bytesOf(order);
@@ -327,7 +356,7 @@ public final class ModelJournal {
       order--;
       bytes += bytesOf(order);
     }
-    return order;
+    return level.isAtLeast(FeatureLevel.V0_3) ? Math.max(order, retention().floor()) : order;
   }
 
   private long bytesOf(long order) {

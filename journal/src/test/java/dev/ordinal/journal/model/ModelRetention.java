@@ -11,17 +11,13 @@ import java.util.TreeMap;
 
 /** What is retained, written to be read. */
 final class ModelRetention {
-  private static final long NEVER = Long.MAX_VALUE;
 
   private final TreeMap<String, Hold> holds = new TreeMap<>();
   private RetentionPolicy policy = RetentionPolicy.STANDARD;
   private long floor;
 
-  /** Later versions know their age. */
-  private long countsAfter = NEVER;
-
   Outcome apply(RetentionChange change, long lastOrder, ModelClock clock) {
-    holds.values().removeIf(hold -> clock.hasEnded(hold.untilMillis()));
+    dropEndedHolds(clock);
     switch (change) {
       case RetentionChange.SetPolicy(RetentionPolicy next) -> policy = next;
       case RetentionChange.MoveFloor(long order) -> {
@@ -42,17 +38,16 @@ final class ModelRetention {
         holds.put(
             name, new Hold(name, order, lease == 0 ? Long.MAX_VALUE : clock.millis() + lease));
       }
-      case RetentionChange.CountWrites() -> countsAfter = Math.min(countsAfter, lastOrder);
       case RetentionChange.ReleaseHold(String name) -> holds.remove(name);
     }
     return new Outcome.Retains(floor);
   }
 
-  long countsAfter() {
-    return countsAfter;
+  void dropEndedHolds(ModelClock clock) {
+    holds.values().removeIf(hold -> clock.hasEnded(hold.untilMillis()));
   }
 
   Retention retention() {
-    return new Retention(floor, policy, List.copyOf(holds.values()), countsAfter != NEVER);
+    return new Retention(floor, policy, List.copyOf(holds.values()));
   }
 }

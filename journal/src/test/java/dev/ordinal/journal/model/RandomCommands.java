@@ -3,6 +3,8 @@ package dev.ordinal.journal.model;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Label;
@@ -97,7 +99,10 @@ public final class RandomCommands {
           case 8, 9, 10 -> new Command.GrantLease(groups.lease(), 1 + random.nextInt(1500));
           case 11 -> revocation(lastOrder);
           case 12, 13 -> keepAlive();
-          case 14, 15 -> new Command.Retain(retentionChange(lastOrder));
+          case 14, 15 ->
+              random.nextInt(4) == 0
+                  ? new Command.Configure(settingsChange())
+                  : new Command.Retain(retentionChange(lastOrder));
           default -> submit(lastOrder);
         };
     repeatable.add(command);
@@ -140,15 +145,22 @@ public final class RandomCommands {
   private RetentionChange retentionChange(long lastOrder) {
     long order = random.nextLong(lastOrder + 3);
     String name = "hold-" + random.nextInt(40);
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(11)) {
       case 0 ->
           new RetentionChange.SetPolicy(new RetentionPolicy(order, random.nextLong(1000), order));
       case 1, 2 ->
           new RetentionChange.PlaceHold(
               name, order, random.nextBoolean() ? 0 : random.nextInt(900));
       case 3, 4, 5, 6, 7 -> new RetentionChange.ReleaseHold(name);
-      case 8 -> new RetentionChange.CountWrites();
       default -> new RetentionChange.MoveFloor(order);
+    };
+  }
+
+  private SettingsChange settingsChange() {
+    return switch (random.nextInt(4)) {
+      case 0 -> new SettingsChange.RaiseLevel(FeatureLevel.V0_2);
+      case 1 -> new SettingsChange.SetQuota(random.nextInt(3) * SettingsChange.SetQuota.BYTES_MIN);
+      default -> new SettingsChange.RaiseLevel(FeatureLevel.V0_3);
     };
   }
 

@@ -16,7 +16,7 @@ class FloorDecisionTest {
   }
 
   private static OptionalLong proposal(long floor, RetentionPolicy policy, Hold... holds) {
-    Retention retention = new Retention(floor, policy, List.of(holds), false);
+    Retention retention = new Retention(floor, policy, List.of(holds));
     return new FloorDecision(retention, LAST, END)
         .propose(order -> {
           assertThat(order).as("a record that is kept").isBetween(floor + 1, LAST);

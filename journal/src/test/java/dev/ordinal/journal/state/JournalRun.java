@@ -198,6 +198,8 @@ final class JournalRun {
         .isEqualTo(model.apply(slot, batch));
     checkLeases();
     assertThat(store.head().retention()).isEqualTo(model.retention());
+    assertThat(store.head().settings()).isEqualTo(model.settings());
+    assertThat(store.head().horizon().order()).isEqualTo(model.horizon());
     if (floor() > 0) {
       coverage.saw("floor moved");
     }
@@ -225,7 +227,7 @@ final class JournalRun {
     assertThat(claimed).isEqualTo(leases.claims());
     assertThat(model.state(model.lastOrder()).keySet())
         .containsAll(found.values().stream().flatMap(List::stream).toList());
-    for (JournalRecord last : store.recordsAfter(Math.max(0, model.lastOrder() - 1), 1)) {
+    for (JournalRecord last : store.recordsAfter(Math.max(floor(), model.lastOrder() - 1), 1)) {
       if (last.labels().contains(new Label("cause", "lease-ended"))) {
         last.effects()
             .forEach(effect ->

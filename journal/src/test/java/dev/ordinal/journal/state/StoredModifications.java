@@ -2,6 +2,7 @@ package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -35,6 +36,12 @@ final class StoredModifications implements Modifications {
 
   @Override
   public long horizon() {
+    Head head = stored.head();
+    boolean followsFloor = head.settings().level().isAtLeast(FeatureLevel.V0_3);
+    return Math.max(horizonByLimits(), followsFloor ? head.retention().floor() : 0);
+  }
+
+  private long horizonByLimits() {
     Horizon.Limits limits = stored.head().horizon().limits();
     long bytes = 0;
     for (JournalRecord record : kept().reversed()) {

@@ -7,6 +7,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -266,7 +267,10 @@ class CheckpointTest {
       }
     }
     try (StateDatabase database = RocksDatabase.open(parent.resolve("state"), MEMORY)) {
-      byte[] owner = ByteBuffer.wrap(MetaBytes.encode(RandomSlots.OWNER)).putInt(0, 5).array();
+      byte[] owner =
+          ByteBuffer.wrap(MetaBytes.encode(RandomSlots.OWNER, FeatureLevel.V0_1))
+              .putInt(0, 5)
+              .array();
       byte[] generations = ByteBuffer.allocate(24).putLong(0).putLong(1).putLong(19).array();
       database.write(
           new RowBatch()

@@ -93,7 +93,8 @@ class ConcurrentReadsTest {
             head.clock(),
             0,
             0,
-            head.retention().under(POLICY).movedTo(slot - RETAINED, slot)),
+            head.retention().under(POLICY).movedTo(slot - RETAINED, slot),
+            head.settings()),
         List.of(new JournalRecord(slot, origin, List.of(), List.of(effect), Digest.START, 0)),
         List.of(),
         List.of());

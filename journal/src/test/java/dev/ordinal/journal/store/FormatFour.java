@@ -6,6 +6,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.LeaseChange;
 import dev.ordinal.journal.state.LeaseHeader;
@@ -23,7 +24,7 @@ final class FormatFour implements AutoCloseable {
 
   FormatFour(Path dir) throws RocksDBException {
     database = RocksDatabase.open(dir, StateMemory.SMALL);
-    byte[] owner = MetaBytes.encode(RandomSlots.OWNER);
+    byte[] owner = MetaBytes.encode(RandomSlots.OWNER, FeatureLevel.V0_1);
     database.write(
         new RowBatch()
             .put(StateFamily.META, MetaBytes.OWNER_ROW, ByteBuffer.wrap(owner).putInt(0, 4).array())

@@ -77,7 +77,8 @@ final class RandomSlots {
             new Clock(slot * 10, random.nextLong(slot), random.nextInt(99)),
             slot * 3,
             head.sessionsOpened() + random.nextInt(2),
-            retention(order));
+            retention(order),
+            head.settings());
     return new Changes(head, records, changed, leaseChanges());
   }
 

@@ -3,6 +3,11 @@ package dev.ordinal.journal.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.transaction.Command;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -85,12 +90,32 @@ class StateDirectoryTest {
   @Test
   void aStateOfAnOlderFormatIsOfThePresentOneOnceItWasOpen() throws RocksDBException {
     Path dir = formatted();
-    byte[] present = MetaBytes.encode(RandomSlots.OWNER);
-    rewriteOwner(dir, ByteBuffer.wrap(present.clone()).putInt(0, MetaBytes.FORMAT - 1).array());
+    byte[] present = MetaBytes.encode(RandomSlots.OWNER, FeatureLevel.V0_1);
+    rewriteOwner(dir, ByteBuffer.wrap(present.clone()).putInt(0, MetaBytes.FORMAT_0_2 - 1).array());
     open(dir, RandomSlots.OWNER).close();
 
     try (StateDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
       assertThat(database.get(StateFamily.META, MetaBytes.OWNER_ROW)).isEqualTo(present);
+    }
+  }
+
+  @Test
+  void theFormatRisesWithTheFeatureLevelAndNotBefore() throws RocksDBException {
+    Path dir = formatted();
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_2)).isEqualTo(6);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_3)).isEqualTo(7);
+    try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
+      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_3);
+    }
+  }
+
+  private static int formatAfterRaising(Path dir, FeatureLevel level) throws RocksDBException {
+    try (Journal journal = Journal.openStill(open(dir, RandomSlots.OWNER))) {
+      Command raise = new Command.Configure(new SettingsChange.RaiseLevel(level));
+      journal.apply(journal.head().slot().slot() + 1, Digest.START, List.of(raise), 0);
+    }
+    try (StateDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
+      return MetaBytes.format(StateDirectory.required(database, MetaBytes.OWNER_ROW));
     }
   }
 

@@ -140,7 +140,8 @@ class UnreadableBlockTest {
             before.clock(),
             before.leasesMade(),
             before.sessionsOpened(),
-            before.retention());
+            before.retention(),
+            before.settings());
     return new Changes(after, List.of(record), List.of(), List.of());
   }
 

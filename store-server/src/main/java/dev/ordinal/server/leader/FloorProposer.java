@@ -5,32 +5,25 @@ import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.replica.StoreReplica;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
- * Proposes to move the floor while this replica leads, as the policy asks for, and to count writes
- * once all replicas know how. Two leaders may both propose: the floor never falls.
+ * Proposes to move the floor while this replica leads, as the policy asks for. Two leaders may both
+ * propose: the floor never falls.
  */
 public final class FloorProposer {
   private final StoreReplica replica;
-  private final Supplier<List<Integer>> older;
   private final AtomicBoolean underWay = new AtomicBoolean();
 
-  /** {@code older}: nodes that may be of a version which does not count writes. */
-  public FloorProposer(StoreReplica replica, Supplier<List<Integer>> older) {
+  public FloorProposer(StoreReplica replica) {
     this.replica = replica;
-    this.older = older;
   }
 
   /** Reads the journal, so it may block. */
   public void look() {
     if (replica.consensus().role() == ReplicaView.Role.LEADER) {
-      if (!replica.journal().head().retention().countsWrites() && older.get().isEmpty()) {
-        propose(new RetentionChange.CountWrites());
-      }
+
       wanted().ifPresent(order -> propose(new RetentionChange.MoveFloor(order)));
     }
   }

@@ -101,7 +101,8 @@ final class PeerCodec {
       case READ_QUESTION -> new Message.ReadQuestion(decode(frame.getReadQuestion().getNonce()));
       case READ_ANSWER -> decode(frame.getReadAnswer());
       case HELLO -> throw new IllegalArgumentException("a second hello");
-      case STATE_DIGEST -> throw new IllegalArgumentException("what is not for consensus");
+      case STATE_DIGEST, DISK_REPORT ->
+          throw new IllegalArgumentException("what is not for consensus");
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("a message of a kind that this version lacks");
     };

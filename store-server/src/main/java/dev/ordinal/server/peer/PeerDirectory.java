@@ -2,6 +2,7 @@ package dev.ordinal.server.peer;
 
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.Known;
 import dev.ordinal.server.net.HostPort;
@@ -28,8 +29,8 @@ final class PeerDirectory {
   /** What members said of each other, for whoever is not one of them. */
   private final Map<Integer, NodeAddress> told = new TreeMap<>();
 
-  /** Whose last hello was that of the present version, or a later one. */
-  private final Set<Integer> modern = new TreeSet<>();
+  /** The feature level that each node supported in its last hello. */
+  private final Map<Integer, FeatureLevel> supported = new TreeMap<>();
 
   private Configuration configuration;
 
@@ -85,19 +86,20 @@ final class PeerDirectory {
   }
 
   private void noteVersion(Hello hello) {
-    if (PeerIdentity.isModern(hello)) {
-      modern.add(hello.getNode());
-    } else {
-      modern.remove(hello.getNode());
-    }
+    supported.put(hello.getNode(), PeerIdentity.supported(hello));
   }
 
-  /** Other members and guests that did not say that they are of this version, or a later one. */
-  synchronized List<Integer> olderNodes() {
+  /** Whether {@code node} has said that it supports {@code level}. */
+  synchronized boolean supports(int node, FeatureLevel level) {
+    return supported.getOrDefault(node, FeatureLevel.V0_1).isAtLeast(level);
+  }
+
+  /** Other members and guests that have not said that they support {@code level}. */
+  synchronized List<Integer> nodesBelow(FeatureLevel level) {
     Set<Integer> nodes = new TreeSet<>(configuration.nodes());
     nodes.addAll(present.keySet());
     nodes.remove(self.node());
-    nodes.removeAll(modern);
+    nodes.removeIf(node -> supports(node, level));
     return List.copyOf(nodes);
   }
 

@@ -1,12 +1,13 @@
 package dev.ordinal.server.peer;
 
 import dev.ordinal.consensus.quorum.Incarnation;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.Known;
 import dev.ordinal.server.net.NodeAddress;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param node this replica's number
  * @param disk what it remembers its votes with
  * @param address where it is found
- * @param needsModern whether the store has rules of access, or counts writes: what the version
- *     before does not know
+ * @param required the feature level that a peer must support
  */
 public record PeerIdentity(
     UUID cluster,
@@ -27,14 +27,11 @@ public record PeerIdentity(
     int node,
     Disk disk,
     NodeAddress address,
-    BooleanSupplier needsModern) {
-  /**
-   * Of {@code peer.proto}, and of the commands in entries: who knows fewer would judge otherwise.
-   */
-  private static final int VERSION = 9;
+    Supplier<FeatureLevel> required) {
+  /** The version of the peer protocol at the lowest feature level. Each level adds one. */
+  private static final int VERSION_FIRST = 8;
 
-  /** Knows neither rules of access nor how to count writes, and is as good without them. */
-  private static final int VERSION_BEFORE = 8;
+  private static final int VERSION = version(FeatureLevel.NEWEST);
 
   /** Stands for whoever listens at an address. */
   static final int ANYBODY = 0;
@@ -57,18 +54,23 @@ public record PeerIdentity(
     }
   }
 
-  /** One of a store that also the version before serves. */
+  /** The identity in a store at the lowest feature level. */
   public PeerIdentity(UUID cluster, UUID history, int node, Disk disk, NodeAddress address) {
-    this(cluster, history, node, disk, address, () -> false);
+    this(cluster, history, node, disk, address, () -> FeatureLevel.V0_1);
   }
 
   private int versionLow() {
-    return needsModern.getAsBoolean() ? VERSION : VERSION_BEFORE;
+    return version(required.get());
   }
 
-  /** Whether the sender of {@code hello} is of the present version, or a later one. */
-  public static boolean isModern(Hello hello) {
-    return hello.getVersionHigh() > VERSION_BEFORE;
+  private static int version(FeatureLevel level) {
+    return VERSION_FIRST + level.number();
+  }
+
+  /** The highest of this program's feature levels that the sender of {@code hello} supports. */
+  public static FeatureLevel supported(Hello hello) {
+    return FeatureLevel.of(
+        Math.clamp(hello.getVersionHigh(), VERSION_FIRST, VERSION) - VERSION_FIRST);
   }
 
   /** The disk of the sender of {@code hello}. */
@@ -129,8 +131,10 @@ public record PeerIdentity(
 
   /** Why nothing can be talked about with the sender of {@code hello}; null if all is well. */
   public @Nullable String refusalOf(Hello hello) {
-    if (hello.getVersionHigh() == VERSION_BEFORE && needsModern.getAsBoolean()) {
-      return "does not know all that this store has decided: start a newer version on it";
+    FeatureLevel level = required.get();
+    if (hello.getVersionHigh() >= VERSION_FIRST && !supported(hello).isAtLeast(level)) {
+      return "runs version %s, but the store is at feature level %s: start a newer version on it"
+          .formatted(supported(hello).version(), level.version());
     }
     if (hello.getVersionLow() > VERSION || hello.getVersionHigh() < versionLow()) {
       return "speaks peer protocol %d to %d, node %d speaks %d to %d"

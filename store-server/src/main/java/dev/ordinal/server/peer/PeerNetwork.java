@@ -5,6 +5,8 @@ import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.StateDigest;
@@ -53,6 +55,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
     /** The state of {@code node} after {@code slot} has {@code digest}. */
     void stateOf(int node, long slot, Digest digest);
+
+    /** {@code node} has measured its disk. */
+    void diskOf(int node, DiskReport report);
   }
 
   /** All lanes to one peer, where it was when they were opened. */
@@ -178,9 +183,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return book.guests();
   }
 
-  /** Nodes of which it is not certain that they judge by rules of access. */
-  public List<Integer> olderNodes() {
-    return book.olderNodes();
+  /** Other members and guests that are not known to support {@code level}. */
+  public List<Integer> nodesBelow(FeatureLevel level) {
+    return book.nodesBelow(level);
   }
 
   /** The answer to a hello of this node. */
@@ -297,6 +302,14 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             .build();
     PeerFrame frame = PeerFrame.newBuilder().setStateDigest(state).build();
     lines.keySet().forEach(peer -> send(peer, Lane.CONTROL, frame));
+  }
+
+  /** Tells the peers how full the disk here is. Version 0.2 would refuse the frame. */
+  public void tellDisk(DiskReport report) {
+    PeerFrame frame = PeerFrame.newBuilder().setDiskReport(report).build();
+    lines.keySet().stream()
+        .filter(peer -> book.supports(peer, FeatureLevel.V0_3))
+        .forEach(peer -> send(peer, Lane.CONTROL, frame));
   }
 
   @Override

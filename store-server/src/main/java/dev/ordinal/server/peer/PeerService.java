@@ -128,6 +128,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         ears.watch.stateOf(from, state.getSlot(), digest);
         return;
       }
+      if (frame.hasDiskReport()) {
+        ears.watch.diskOf(from, frame.getDiskReport());
+        return;
+      }
       Message message;
       try {
         message = PeerCodec.decode(frame);

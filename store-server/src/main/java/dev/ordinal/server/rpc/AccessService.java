@@ -2,6 +2,7 @@ package dev.ordinal.server.rpc;
 
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
@@ -56,9 +57,9 @@ final class AccessService {
     }
     Transaction change = Transaction.blind(operations);
     access.requireRightToRules(call.caller(), change);
-    List<Integer> older = access.heldUpBy();
+    List<Integer> older = access.heldUpBy(FeatureLevel.V0_2);
     if (!older.isEmpty()) {
-      throw Errors.olderNodes(older);
+      throw Errors.olderNodes(older, FeatureLevel.V0_2);
     }
     IdentityRights next = new IdentityRights(rules.keySet());
     if (next.areEnforced() && !next.haveAdministrator()) {

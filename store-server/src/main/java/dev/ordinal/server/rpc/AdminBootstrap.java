@@ -1,6 +1,7 @@
 package dev.ordinal.server.rpc;
 
 import dev.ordinal.consensus.core.ReplicaView;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
@@ -59,7 +60,7 @@ public final class AdminBootstrap {
 
   /** A store that is new has no older nodes, and is not open until its last one has come. */
   private boolean isHeldUp(AdminNomination wanted) {
-    List<Integer> older = wanted.first() ? List.of() : access.heldUpBy();
+    List<Integer> older = wanted.first() ? List.of() : access.heldUpBy(FeatureLevel.V0_2);
     if (!older.isEmpty() && !older.equals(heldUpBy)) {
       LOG.atWarn()
           .addKeyValue("nodes", older)

@@ -2,6 +2,7 @@ package dev.ordinal.server.rpc;
 
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Reserved;
@@ -15,6 +16,7 @@ import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rights;
 import dev.ordinal.server.access.Rule;
 import dev.ordinal.server.access.TransactionNeeds;
+import dev.ordinal.server.leader.FeatureGate;
 import dev.ordinal.server.replica.Progress;
 import dev.ordinal.server.wire.CommitFrames;
 import io.grpc.StatusRuntimeException;
@@ -25,7 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
   private final Journal journal;
-  private final Supplier<List<Integer>> olderNodes;
+  private final Function<FeatureLevel, List<Integer>> nodesLacking;
   private final Owners owners;
   private final Quotas shares = new Quotas();
   private final Set<AuthorizedCall> calls = ConcurrentHashMap.newKeySet();
@@ -46,11 +48,11 @@ public final class Authorizer {
   /**
    * Comes before anything is applied to {@code journal}.
    *
-   * @param olderNodes nodes of which it is not certain that they judge by rules
+   * @param nodesLacking see {@link FeatureGate#nodesLacking}
    */
-  public Authorizer(Journal journal, Supplier<List<Integer>> olderNodes) {
+  public Authorizer(Journal journal, Function<FeatureLevel, List<Integer>> nodesLacking) {
     this.journal = journal;
-    this.olderNodes = olderNodes;
+    this.nodesLacking = nodesLacking;
     this.owners = new Owners(journal);
     this.policy = AccessPolicy.of(journal);
     journal.onRules(this::reload);
@@ -82,12 +84,9 @@ public final class Authorizer {
     return !policy.isEmpty();
   }
 
-  /**
-   * The nodes for which the first rule has to wait: their state would differ from the others'. Once
-   * there are rules, no such node is let in.
-   */
-  List<Integer> heldUpBy() {
-    return hasRules() ? List.of() : olderNodes.get();
+  /** The nodes for which a rule that needs {@code level} has to wait. */
+  List<Integer> heldUpBy(FeatureLevel level) {
+    return nodesLacking.apply(level);
   }
 
   void expectRules(boolean expected) {

@@ -157,6 +157,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
           Command.Tick _,
           Command.Barrier _,
           Command.Judged _,
+          Command.Configure _,
           Command.Retain _ ->
           throw new IllegalStateException("a frame holds transactions");
     }

@@ -65,6 +65,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
           Command.Tick _,
           Command.Barrier _,
           Command.Judged _,
+          Command.Configure _,
           Command.Retain _ ->
           throw new IllegalStateException("a commit is a transaction");
     }

@@ -14,6 +14,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.Retention;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
@@ -291,14 +292,14 @@ final class Errors {
     return error(Code.UNAUTHENTICATED, "BAD_TOKEN", "the token does not count: " + why);
   }
 
-  /** {@code nodes} might go on as if there were no rules. */
-  static StatusRuntimeException olderNodes(List<Integer> nodes) {
+  /** The request needs {@code level}, and {@code nodes} keep the store below it. */
+  static StatusRuntimeException olderNodes(List<Integer> nodes, FeatureLevel level) {
     return error(
         Code.FAILED_PRECONDITION,
         "OLDER_NODES",
-        "these nodes run a version without rules of access, or have not been here so far: %s;"
-                .formatted(nodes)
-            + " start this version on all, or remove them");
+        "this needs version %s on all nodes, but these run an older one or have not connected: %s;"
+                .formatted(level.version(), nodes)
+            + " upgrade and start them, or remove them");
   }
 
   static StatusRuntimeException noAdministrator() {

@@ -25,7 +25,7 @@ final class RetentionService {
 
   void change(ChangeRetentionRequest request, Exchange<RetentionReply> call) {
     if (request.getChange().hasCountWrites()) {
-      throw Errors.malformed("a store begins to count writes by itself");
+      throw Errors.malformed("the leader raises the feature level by itself");
     }
     call.propose(
         List.of(Command.newBuilder().setRetention(request.getChange())),

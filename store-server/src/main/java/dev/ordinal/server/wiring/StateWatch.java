@@ -5,6 +5,7 @@ import dev.ordinal.consensus.driver.Halt;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.server.data.Part;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.DigestQuorum;
@@ -43,6 +44,9 @@ final class StateWatch implements PeerNetwork.Watch {
       peers.tellState(tip.slot(), tip.digest());
     }
   }
+
+  @Override
+  public void diskOf(int from, DiskReport report) {}
 
   @Override
   public void doubted(String why) {

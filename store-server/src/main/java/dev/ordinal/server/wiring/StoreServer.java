@@ -9,6 +9,7 @@ import dev.ordinal.consensus.driver.ReplicaDriver;
 import dev.ordinal.consensus.driver.Surroundings;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.clock.Pace;
 import dev.ordinal.server.clock.TickProposer;
 import dev.ordinal.server.config.Addressing;
@@ -16,6 +17,7 @@ import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.data.Scrubber;
 import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.leader.FeatureGate;
 import dev.ordinal.server.leader.FloorProposer;
 import dev.ordinal.server.metrics.MetricsEndpoint;
 import dev.ordinal.server.metrics.ServerMetrics;
@@ -88,6 +90,7 @@ public final class StoreServer implements AutoCloseable {
   private final PeerNetwork peers;
   private final Authorizer access;
   private final StoreReplica replica;
+  private final FeatureGate features;
   private final Listener door;
 
   /**
@@ -115,13 +118,14 @@ public final class StoreServer implements AutoCloseable {
       loops = opened(config.loops("clients", doorThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE));
       ClientServices.Means means = means();
-      access = new Authorizer(folder.journal(), this::olderNodes);
+      access = new Authorizer(folder.journal(), this::nodesLacking);
       PeerIdentity identity = identity();
       snapshots =
           opened(new SnapshotExchange(folder, identity, config, this::peerAddress, restarter));
       states = new StateWatch(config.node().number(), folder.configuration(), restarter, halt);
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
       replica = opened(startReplica());
+      features = new FeatureGate(replica, peers::nodesBelow, this::requiredLevel);
       ReplicaFacts facts = new ReplicaFacts(config, folder, peers, leaderChanges::get);
       metrics.serve(replica, facts, outbound);
       open.push(metrics::stop);
@@ -152,7 +156,8 @@ public final class StoreServer implements AutoCloseable {
     Duration second = Duration.ofSeconds(1);
     every(Pace.DEFAULT.look(), loops.timer(), new TickProposer(replica)::look);
     every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::look);
-    every(second, blocking, new FloorProposer(replica, peers::olderNodes)::look);
+    every(Duration.ofMillis(100), loops.timer(), features::look);
+    every(second, blocking, new FloorProposer(replica)::look);
     every(second, blocking, new AdminBootstrap(access, replica, config.node().dir())::look);
     every(second, blocking, access::review);
     every(Duration.ofHours(1), blocking, this::warnOfExpiry);
@@ -204,7 +209,13 @@ public final class StoreServer implements AutoCloseable {
         config.node().number(),
         disk,
         doors.address(),
-        () -> access.hasRules() || folder.journal().head().retention().countsWrites());
+        this::requiredLevel);
+  }
+
+  /** A store that was formatted with an administrator has rules before its level is raised. */
+  private FeatureLevel requiredLevel() {
+    FeatureLevel level = folder.journal().head().settings().level();
+    return level == FeatureLevel.V0_1 && access.hasRules() ? FeatureLevel.V0_2 : level;
   }
 
   private PeerNetwork.Start networkStart() {
@@ -223,8 +234,8 @@ public final class StoreServer implements AutoCloseable {
     return peers.address(node);
   }
 
-  private List<Integer> olderNodes() {
-    return peers.olderNodes();
+  private List<Integer> nodesLacking(FeatureLevel level) {
+    return features.nodesLacking(level);
   }
 
   private StoreReplica startReplica() {

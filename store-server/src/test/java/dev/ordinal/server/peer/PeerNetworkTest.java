@@ -14,6 +14,8 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.net.EventLoops;
@@ -57,6 +59,9 @@ class PeerNetworkTest {
   private final Queue<Long> states = new ConcurrentLinkedQueue<>();
   private final PeerNetwork.Watch watch =
       new PeerNetwork.Watch() {
+        @Override
+        public void diskOf(int node, DiskReport report) {}
+
         @Override
         public void doubted(String why) {
           doubts.add(why);
@@ -193,14 +198,14 @@ class PeerNetworkTest {
         .isEqualTo(
             "was formatted with profile large, node 2 with profile small: format it like the"
                 + " others");
-    assertThat(two.refusalOf(identity(1).hello(2, Lane.LOG).toBuilder().setVersionLow(10).build()))
-        .contains("speaks peer protocol 10");
+    assertThat(two.refusalOf(identity(1).hello(2, Lane.LOG).toBuilder().setVersionLow(11).build()))
+        .contains("speaks peer protocol 11");
   }
 
   @Test
   void whoWouldIgnoreRulesIsRefusedWhereThereAreSome() {
     PeerIdentity ruled =
-        new PeerIdentity(CLUSTER, new UUID(2, 2), 2, DISK, at(NOWHERE), () -> true);
+        new PeerIdentity(CLUSTER, new UUID(2, 2), 2, DISK, at(NOWHERE), () -> FeatureLevel.V0_2);
     Hello old = identity(1).hello(2, Lane.LOG).toBuilder().setVersionHigh(8).build();
     assertThat(identity(2).refusalOf(old)).isNull();
     assertThat(ruled.refusalOf(old)).contains("start a newer version");

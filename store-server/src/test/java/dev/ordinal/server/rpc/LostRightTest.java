@@ -235,7 +235,7 @@ class LostRightTest {
       Exchange.Backend backend =
           new Exchange.Backend(
               server.replica(),
-              new Authorizer(unruled, List::of),
+              new Authorizer(unruled, _ -> List.of()),
               leaders,
               new ReadCoordinator(server.replica(), leaders, loops.timer()),
               new ReadPool(0, 1, outbound),

@@ -247,7 +247,7 @@ class QuotasTest {
   /** Rules do not change any more, so that it does not matter who hears of them. */
   @Test
   void connections() throws NoSuchAlgorithmException {
-    Authorizer access = new Authorizer(cluster.server(1).replica().journal(), List::of);
+    Authorizer access = new Authorizer(cluster.server(1).replica().journal(), _ -> List.of());
     ServerTransportFilter arrivals = new ConnectionQuota(access);
     SSLSession nobody = SSLContext.getDefault().createSSLEngine().getSession();
     Attributes encrypted =

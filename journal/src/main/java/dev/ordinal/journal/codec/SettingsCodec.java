@@ -1,0 +1,33 @@
+package dev.ordinal.journal.codec;
+
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.proto.store.v1.CountWrites;
+
+/** Changes of settings as the log holds them. */
+final class SettingsCodec {
+  private SettingsCodec() {}
+
+  static void encode(SettingsChange change, Command.Builder message) {
+    switch (change) {
+      // Version 0.2 knows this level under another name.
+      case SettingsChange.RaiseLevel(FeatureLevel level) when level == FeatureLevel.V0_2 ->
+          message.getRetentionBuilder().setCountWrites(CountWrites.getDefaultInstance());
+      case SettingsChange.RaiseLevel(FeatureLevel level) ->
+          message.getSettingsBuilder().setFeatureLevel(level.number());
+      case SettingsChange.SetQuota(long bytes) -> message.getSettingsBuilder().setQuotaBytes(bytes);
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if {@code message} is no change. */
+  static SettingsChange decode(dev.ordinal.proto.store.v1.SettingsChange message) {
+    return switch (message.getKindCase()) {
+      case FEATURE_LEVEL ->
+          new SettingsChange.RaiseLevel(FeatureLevel.of(message.getFeatureLevel()));
+      case QUOTA_BYTES -> new SettingsChange.SetQuota(message.getQuotaBytes());
+      case KIND_NOT_SET ->
+          throw new IllegalArgumentException("a change of settings needs a kind known here");
+    };
+  }
+}
