@@ -66,16 +66,20 @@ final class Stopwatch {
   }
 
   /**
-   * At once if something ends, or much was renewed; once a second if anything was, or something was
-   * committed. Else: silence.
+   * A tick is due at once if something ends, or much was renewed. It is due once a second after a
+   * commit or a renewal, and while anything has a deadline: a restart loses the time that was only
+   * measured. An idle store ticks rarely while its past ages, and not at all after that.
    */
   private boolean isDue(ClockState now) {
     boolean ends = now.clock().millis() + measuredMillis() >= now.dues().nextMillis();
     if (ends || now.dues().unsettled() >= UNSETTLED_MAX) {
       return true;
     }
-    boolean moved = now.order() != tickedOrder || now.dues().unsettled() > 0;
-    return moved && measuredNanos >= pace.idle().toNanos();
+    return measuredNanos >= pace.idle().toNanos()
+        && (now.order() != tickedOrder
+            || now.dues().unsettled() > 0
+            || now.hasDeadline()
+            || measuredMillis() >= now.ageStepMillis());
   }
 
   private Command.Tick propose() {

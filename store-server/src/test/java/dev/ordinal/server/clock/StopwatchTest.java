@@ -3,6 +3,9 @@ package dev.ordinal.server.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.retention.Hold;
+import dev.ordinal.journal.retention.Retention;
+import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Dues;
 import dev.ordinal.journal.transaction.Command;
@@ -24,6 +27,7 @@ final class StopwatchTest {
   private long order = 1;
   private long clock = 40;
   private Dues dues = new Dues(Long.MAX_VALUE, 0);
+  private Retention retention = Retention.initial(new RetentionPolicy(0, 0, 0));
 
   @Test
   void whatIsCommittedIsFollowedByATickWithinASecond() {
@@ -39,6 +43,37 @@ final class StopwatchTest {
 
     order++;
     assertThat(look()).isEqualTo(new Command.Tick(8, 60_100, 0));
+  }
+
+  /** A restart loses what was measured and not proposed. */
+  @Test
+  void aDistantDeadlineKeepsAnIdleStoreTicking() {
+    order = 0;
+    dues = new Dues(clock + 3_600_000, 0);
+    lookFor(1000);
+    count(look());
+    lookFor(900);
+    assertThat(look()).isEqualTo(new Command.Tick(8, 1000, 0));
+  }
+
+  @Test
+  void aHoldWithALeaseKeepsAnIdleStoreTickingUntilItEnds() {
+    order = 0;
+    retention = retention.holding(new Hold("backup", 0, clock + 1000));
+    lookFor(1000);
+    count(look());
+    lookFor(60_000);
+  }
+
+  @Test
+  void thePastOfAnIdleStoreAgesUntilTheFloorHasPassedIt() {
+    retention = Retention.initial(RetentionPolicy.STANDARD);
+    lookFor(1000);
+    count(look());
+    lookFor(59_900);
+    count(look());
+    retention = retention.movedTo(order, order);
+    lookFor(120_000);
   }
 
   @Test
@@ -171,7 +206,7 @@ final class StopwatchTest {
   }
 
   private ClockState situation() {
-    return new ClockState(new Clock(clock, mark, 0), order, dues);
+    return new ClockState(new Clock(clock, mark, 0), order, dues, retention);
   }
 
   private long nanos() {
