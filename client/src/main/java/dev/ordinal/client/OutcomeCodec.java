@@ -55,6 +55,7 @@ final class OutcomeCodec {
           LEASE_REVOKED,
           KEPT_ALIVE,
           RULES_CHANGED,
+          SLOT_FULL,
           CLOCK_MARKED,
           TICK_OUTDATED,
           RETAINS,

@@ -11,6 +11,7 @@ import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Dues;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.CollectionFigures;
@@ -43,12 +44,14 @@ public final class Journal implements AutoCloseable {
   private final ReentrantLock turn = new ReentrantLock();
 
   private volatile Dues dues;
+  private volatile HeapUse heapUse;
   private volatile Runnable reload = () -> {};
 
   private Journal(StateStore store, FlushPolicy policy, Consumer<RuntimeException> failed) {
     this.store = store;
     this.machine = StateMachine.open(store);
     this.dues = machine.dues();
+    this.heapUse = machine.heapUse();
     this.reader = new SnapshotReader(store);
     this.feed = new Feed(store);
     this.upkeep = new Upkeep(store, feed, policy, failed);
@@ -105,6 +108,7 @@ public final class Journal implements AutoCloseable {
       applied = machine.apply(slot, entryHash, commands);
       store.write(applied.changes());
       dues = machine.dues();
+      heapUse = machine.heapUse();
       ruled = machine.hasChanged(Reserved.RULES, before);
     } finally {
       turn.unlock();
@@ -174,6 +178,11 @@ public final class Journal implements AutoCloseable {
   /** What waits for a tick after the last slot that was applied. Never waits for the next one. */
   public Dues dues() {
     return dues;
+  }
+
+  /** The heap that leases and sessions take after the last slot. Never waits. */
+  public HeapUse heapUse() {
+    return heapUse;
   }
 
   /** Where readers stand: the last slot and the last order ID that they can see. */

@@ -11,6 +11,7 @@ import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.proto.store.v1.Committed;
 import dev.ordinal.proto.store.v1.Refusal.Kind;
 import dev.ordinal.proto.store.v1.SessionClosed;
+import dev.ordinal.proto.store.v1.SlotFull;
 import java.util.List;
 
 /** Outcomes as clients receive them, and as sessions keep them. */
@@ -70,6 +71,7 @@ public final class OutcomeCodec {
       case Outcome.ClockMarked(long mark, long clockMillis) ->
           message.getClockMarkedBuilder().setMark(mark).setClockMillis(clockMillis);
       case Outcome.TickOutdated(long mark) -> message.getTickOutdatedBuilder().setMark(mark);
+      case Outcome.SlotFull() -> message.setSlotFull(SlotFull.getDefaultInstance());
       case Outcome.Retains(long floor) -> message.getRetainsBuilder().setFloor(floor);
       case Outcome.HoldRefused refused -> message.setHoldRefused(RetentionCodec.toMessage(refused));
     }
@@ -179,6 +181,7 @@ public final class OutcomeCodec {
               message.getClockMarked().getMark(), message.getClockMarked().getClockMillis());
       case RULES_CHANGED -> new Outcome.RulesChanged(message.getRulesChanged().getCurrentOrder());
       case TICK_OUTDATED -> new Outcome.TickOutdated(message.getTickOutdated().getMark());
+      case SLOT_FULL -> new Outcome.SlotFull();
       case RETAINS -> new Outcome.Retains(message.getRetains().getFloor());
       case HOLD_REFUSED -> RetentionCodec.fromMessage(message.getHoldRefused());
       case KIND_NOT_SET -> throw new IllegalArgumentException("an outcome without a kind");

@@ -47,6 +47,12 @@ public sealed interface Outcome {
    */
   record RulesChanged(long currentOrder) implements Outcome {}
 
+  /**
+   * The transaction deletes a range, and its slot has changed too many keys already. It was not
+   * validated, no session records it, and it can be sent again.
+   */
+  record SlotFull() implements Outcome {}
+
   record Malformed(String reason) implements Outcome {}
 
   record SessionOpened(long session) implements Outcome {}
@@ -55,7 +61,7 @@ public sealed interface Outcome {
 
   record LeaseGranted(long lease, long ttlMillis) implements Outcome {}
 
-  /** No lease was made: there are {@code leasesMax} already. */
+  /** No lease was made: the {@code leasesMax} leases that exist fill the store's bounds. */
   record LeasesFull(int leasesMax) implements Outcome {}
 
   /** The lease has ended, or never was. */

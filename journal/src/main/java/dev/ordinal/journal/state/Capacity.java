@@ -9,7 +9,8 @@ import dev.ordinal.journal.transaction.Limits;
  * @param outcomesMax kept a session; one more forgets the lowest sequence
  * @param deletedKeysMax how many keys delete-ranges may bring a transaction to write
  */
-record Capacity(int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing leasing) {
+record Capacity(
+    int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing leasing, Bytes bytes) {
   /** Sessions that one tick ends at most; each drops its outcomes. */
   static final int SESSIONS_ENDED_MAX = 64;
 
@@ -18,7 +19,8 @@ record Capacity(int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing le
           100_000,
           256,
           Limits.STANDARD.operationsMax(),
-          new Leasing(100_000, 200_000, Limits.STANDARD.operationsMax(), 1 << 20, 1024));
+          new Leasing(100_000, 200_000, Limits.STANDARD.operationsMax(), 1 << 20, 1024),
+          new Bytes(48L << 20, 32L << 20, 4L << 20));
 
   /**
    * Bounds of leases. What one tick ends has one order ID, so it is bounded like one lease.
@@ -31,4 +33,15 @@ record Capacity(int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing le
    */
   record Leasing(
       int leasesMax, int keysMax, int leaseKeysMax, long leaseKeyBytesMax, int endsMax) {}
+
+  /**
+   * Bounds on the heap, in force from feature level 0.3. They count by fixed weights, so that all
+   * replicas count the same. A state that is already over a bound stays, but cannot grow.
+   *
+   * @param leasesMax of all leases with their keys and claims; more is refused
+   * @param sessionsMax of all sessions; more closes those that were touched longest ago
+   * @param slotMax of the keys that a slot has changed; beyond it, range deletions wait for another
+   *     slot, because a short command can delete megabytes of keys
+   */
+  record Bytes(long leasesMax, long sessionsMax, long slotMax) {}
 }

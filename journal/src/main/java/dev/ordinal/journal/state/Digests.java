@@ -106,6 +106,7 @@ final class Digests {
       }
       case Outcome.TickOutdated(long mark) -> bytes.add((byte) 11).add(mark);
       case Outcome.RulesChanged(long currentOrder) -> bytes.add((byte) 22).add(currentOrder);
+      case Outcome.SlotFull() -> bytes.add((byte) 23);
       case Outcome.Retains(long floor) -> bytes.add((byte) 20).add(floor);
       case Outcome.HoldRefused(var reason, long floor, long currentOrder) ->
           bytes.add((byte) 21).add(code(reason)).add(floor).add(currentOrder);

@@ -1,7 +1,6 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.transaction.Key;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -16,11 +15,10 @@ final class Lease {
   private long ttlMillis;
   private long deadlineMillis;
 
-  Lease(LeaseHeader header, List<Key> attached) {
+  Lease(LeaseHeader header) {
     this.id = header.id();
     this.ttlMillis = header.ttlMillis();
     this.deadlineMillis = header.deadlineMillis();
-    attached.forEach(this::attach);
   }
 
   LeaseHeader header() {

@@ -37,6 +37,11 @@ final class Leases implements LeasePresence {
   /** How many leases the store has made of its own; the last one has this number, negated. */
   private long madeCount;
 
+  /** What all leases and their keys count towards {@link #bytesMax}. */
+  private long bytes;
+
+  private long bytesMax = Long.MAX_VALUE;
+
   private final NavigableMap<Long, Lease> touchedInSlot = new TreeMap<>();
   private List<LeaseChange> changes = new ArrayList<>();
 
@@ -44,17 +49,30 @@ final class Leases implements LeasePresence {
     this.capacity = capacity;
     this.madeCount = stored.head().leasesMade();
     for (LeaseImage image : stored.leases()) {
-      Lease lease = new Lease(image.header(), image.keys());
+      Lease lease = new Lease(image.header());
+      bytes += LEASE_BYTES;
       byId.put(lease.id(), lease);
       deadlines.add(lease.id(), lease.deadlineMillis());
-      image.keys().forEach(key -> byKey.put(key, lease));
+      for (Key key : image.keys()) {
+        link(lease, key);
+        byKey.put(key, lease);
+      }
       image
           .claims()
           .forEach((counter, amount) -> {
-            lease.attach(counter);
+            link(lease, counter);
             claims.set(lease.id(), counter, amount);
           });
     }
+  }
+
+  /** From now on nothing is added that would take the leases beyond {@code max} bytes. */
+  void boundBytes(long max) {
+    bytesMax = max;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   long madeCount() {
@@ -90,8 +108,8 @@ final class Leases implements LeasePresence {
       known.setTtl(command.ttlMillis());
       touchedInSlot.put(known.id(), known);
       renew(known);
-    } else if (byId.size() >= capacity.leasesMax()) {
-      return new Outcome.LeasesFull(capacity.leasesMax());
+    } else if (byId.size() >= capacity.leasesMax() || LEASE_BYTES > bytesMax - bytes) {
+      return new Outcome.LeasesFull(byId.size());
     } else {
       add(command.lease(), command.ttlMillis());
     }
@@ -99,7 +117,8 @@ final class Leases implements LeasePresence {
   }
 
   private Lease add(long id, long ttlMillis) {
-    Lease lease = new Lease(new LeaseHeader(id, ttlMillis, Deadlines.UNSETTLED), List.of());
+    Lease lease = new Lease(new LeaseHeader(id, ttlMillis, Deadlines.UNSETTLED));
+    bytes += LEASE_BYTES;
     byId.put(id, lease);
     deadlines.add(id, lease.deadlineMillis());
     touchedInSlot.put(id, lease);
@@ -143,18 +162,18 @@ final class Leases implements LeasePresence {
   Ending expire(long clockMillis) {
     Ending ending = new Ending();
     int keys = 0;
-    long bytes = 0;
+    long keyBytes = 0;
     for (int ended = 0; ended < capacity.endsMax(); ended++) {
       Lease lease = deadlines.first() <= clockMillis ? byId.get(deadlines.firstId()) : null;
       boolean fits =
           lease != null
               && keys + lease.keys().size() <= capacity.leaseKeysMax()
-              && bytes + lease.keyBytes() <= capacity.leaseKeyBytesMax();
+              && keyBytes + lease.keyBytes() <= capacity.leaseKeyBytesMax();
       if (lease == null || (!fits && ended > 0)) {
         break;
       }
       keys += lease.keys().size();
-      bytes += lease.keyBytes();
+      keyBytes += lease.keyBytes();
       end(lease, ending);
     }
     return ending;
@@ -191,6 +210,7 @@ final class Leases implements LeasePresence {
 
   private void remove(Lease lease) {
     byId.remove(lease.id());
+    bytes -= LEASE_BYTES;
     deadlines.remove(lease.id(), lease.deadlineMillis());
     touchedInSlot.remove(lease.id());
     changes.add(new LeaseChange.Removed(lease.id()));
@@ -214,7 +234,7 @@ final class Leases implements LeasePresence {
         release(last, key);
       }
       if (next != null && last != next) {
-        next.attach(key);
+        link(next, key);
         byKey.put(key, next);
         changes.add(new LeaseChange.Attached(next.id(), key));
       }
@@ -227,12 +247,12 @@ final class Leases implements LeasePresence {
     long before = claims.of(lease.id(), counter);
     claims.set(lease.id(), counter, amount);
     if (before == 0 && amount != 0) {
-      lease.attach(counter);
+      link(lease, counter);
     }
     if (amount != 0) {
       changes.add(new LeaseChange.Claimed(lease.id(), counter, amount));
     } else if (before != 0) {
-      lease.detach(counter);
+      unlink(lease, counter);
       changes.add(new LeaseChange.Detached(lease.id(), counter));
     }
   }
@@ -251,9 +271,19 @@ final class Leases implements LeasePresence {
   }
 
   private void detach(Lease lease, Key key) {
-    lease.detach(key);
+    unlink(lease, key);
     byKey.remove(key);
     changes.add(new LeaseChange.Detached(lease.id(), key));
+  }
+
+  private void link(Lease lease, Key key) {
+    lease.attach(key);
+    bytes += LeasePresence.bytesOf(key);
+  }
+
+  private void unlink(Lease lease, Key key) {
+    lease.detach(key);
+    bytes -= LeasePresence.bytesOf(key);
   }
 
   @Override
@@ -288,6 +318,7 @@ final class Leases implements LeasePresence {
   @Override
   public StoreRoom room() {
     int keys = byKey.size() + claims.size();
-    return new StoreRoom(capacity.keysMax() - keys, capacity.leasesMax() - byId.size());
+    return new StoreRoom(
+        capacity.keysMax() - keys, capacity.leasesMax() - byId.size(), bytesMax - bytes);
   }
 }

@@ -1,20 +1,23 @@
 package dev.ordinal.journal.state;
 
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 
 /** A session while it is open. Owned by {@link Sessions}. */
 final class Session {
+  /** The weights by which sessions count towards their bound. Outcomes depend on them. */
+  private static final long SESSION_BYTES = 448;
+
+  static final long SEQUENCE_BYTES = 16;
+
   private final SessionHeader opened;
-  private final NavigableSet<Long> recorded = new TreeSet<>();
+  private final SequenceSet recorded = new SequenceSet();
   private long acknowledgedThrough;
   private long touchedSlot;
   private long deadlineMillis;
 
   Session(SessionHeader header, List<Long> recorded) {
     this.opened = header;
-    this.recorded.addAll(recorded);
+    recorded.forEach(this.recorded::add);
     this.acknowledgedThrough = header.acknowledgedThrough();
     this.touchedSlot = header.touchedSlot();
     this.deadlineMillis = header.deadlineMillis();
@@ -68,8 +71,13 @@ final class Session {
     acknowledgedThrough = Math.max(acknowledgedThrough, through);
   }
 
-  /** The sequences whose outcome is kept, ascending. */
-  NavigableSet<Long> recorded() {
+  /** What it counts towards the bound on the heap. */
+  long bytes() {
+    return SESSION_BYTES + name().length() + SEQUENCE_BYTES * recorded.size();
+  }
+
+  /** The sequences whose outcome is kept. */
+  SequenceSet recorded() {
     return recorded;
   }
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * the log, and a bound that refused the first may pass for the second.
  *
  * <p>Bounded twice by its {@link Capacity}: the session with too many outcomes forgets its lowest
- * sequence, which then counts as acknowledged; and of too many sessions the one that was touched
- * longest ago is closed.
+ * sequence, which then counts as acknowledged; and when sessions are too many or too large, those
+ * that were touched longest ago are closed.
  */
 final class Sessions {
   private final StateView stored;
@@ -35,6 +35,11 @@ final class Sessions {
 
   /** The last number that was given to a session. */
   private long openedCount;
+
+  /** What all sessions count towards {@link #bytesMax}. */
+  private long bytes;
+
+  private long bytesMax = Long.MAX_VALUE;
 
   private long slot;
   private final Map<Recorded, Outcome> recordedInSlot = new HashMap<>();
@@ -50,6 +55,15 @@ final class Sessions {
     for (SessionImage image : stored.sessions()) {
       add(new Session(image.header(), image.recorded()));
     }
+  }
+
+  /** From now on the least recently used sessions are closed to stay within {@code max} bytes. */
+  void boundBytes(long max) {
+    bytesMax = max;
+  }
+
+  long bytes() {
+    return bytes;
   }
 
   long openedCount() {
@@ -93,7 +107,19 @@ final class Sessions {
     if (byId.size() > capacity.sessionsMax()) {
       remove(byTouch.getFirst());
     }
+    evictFor(session);
     return new Outcome.SessionOpened(session.id());
+  }
+
+  /** Closes other sessions while all take too much. A state far over the bound shrinks in steps. */
+  private void evictFor(Session grown) {
+    for (int left = Capacity.SESSIONS_ENDED_MAX; left > 0 && bytes > bytesMax; left--) {
+      Session oldest = byTouch.getFirst() == grown ? byTouch.higher(grown) : byTouch.getFirst();
+      if (oldest == null) {
+        return;
+      }
+      remove(oldest);
+    }
   }
 
   Outcome close(Command.CloseSession command) {
@@ -161,7 +187,7 @@ final class Sessions {
     }
     touch(session);
     session.acknowledge(origin.acknowledgedThrough());
-    forget(session, session.recorded().headSet(session.acknowledgedThrough(), true));
+    forget(session, session.acknowledgedThrough());
     return answer(session, origin.sequence());
   }
 
@@ -234,12 +260,14 @@ final class Sessions {
     if (!session.recorded().add(origin.sequence())) {
       throw new IllegalStateException("judged twice: " + origin);
     }
+    bytes += Session.SEQUENCE_BYTES;
     recordedInSlot.put(new Recorded(session.id(), origin.sequence()), outcome);
     changes.add(new SessionChange.Recorded(session.id(), origin.sequence(), outcome));
     if (session.recorded().size() > capacity.outcomesMax()) {
-      session.acknowledge(session.recorded().getFirst());
-      forget(session, session.recorded().headSet(session.acknowledgedThrough(), true));
+      session.acknowledge(session.recorded().first());
+      forget(session, session.acknowledgedThrough());
     }
+    evictFor(session);
   }
 
   private Session required(long id) {
@@ -253,6 +281,7 @@ final class Sessions {
   private void add(Session session) {
     byId.put(session.id(), session);
     byNonce.put(session.nonce(), session);
+    bytes += session.bytes();
     byTouch.add(session);
     deadlines.add(session.id(), session.deadlineMillis());
   }
@@ -268,11 +297,13 @@ final class Sessions {
     }
   }
 
-  private void forget(Session session, NavigableSet<Long> sequences) {
-    for (long sequence : sequences) {
-      changes.add(new SessionChange.Forgotten(session.id(), sequence));
-    }
-    sequences.clear();
+  private void forget(Session session, long through) {
+    bytes -= session.bytes();
+    session
+        .recorded()
+        .removeThrough(
+            through, sequence -> changes.add(new SessionChange.Forgotten(session.id(), sequence)));
+    bytes += session.bytes();
   }
 
   private void remove(Session session) {
@@ -281,7 +312,8 @@ final class Sessions {
     byTouch.remove(session);
     deadlines.remove(session.id(), session.deadlineMillis());
     touchedInSlot.remove(session.id());
-    forget(session, session.recorded());
+    forget(session, Long.MAX_VALUE);
+    bytes -= session.bytes();
     changes.add(new SessionChange.Removed(session.id()));
   }
 }

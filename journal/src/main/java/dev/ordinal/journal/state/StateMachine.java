@@ -18,6 +18,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
 import dev.ordinal.journal.transaction.Mode;
+import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
@@ -54,6 +55,7 @@ public final class StateMachine {
   private final Validator validator;
   private final Sessions sessions;
   private final Leases leases;
+  private final Capacity.Bytes bounds;
   private final Digests digests = new Digests();
 
   /** After the last slot that was applied. */
@@ -61,6 +63,9 @@ public final class StateMachine {
 
   /** Whether there are any rules of access. */
   private boolean ruled;
+
+  /** The keys that the present slot has changed so far, as the horizon counts them. */
+  private long slotBytes;
 
   private StateMachine(
       StateView stored, Capacity capacity, ConflictIndex index, Validator validator) {
@@ -71,6 +76,15 @@ public final class StateMachine {
     this.leases = new Leases(stored, capacity.leasing());
     this.head = stored.head();
     this.ruled = !stored.existingIn(Reserved.RULES, 1).isEmpty();
+    this.bounds = capacity.bytes();
+    followLevel();
+  }
+
+  private void followLevel() {
+    if (isInForce(FeatureLevel.V0_3)) {
+      leases.boundBytes(bounds.leasesMax());
+      sessions.boundBytes(bounds.sessionsMax());
+    }
   }
 
   /** Goes on from what {@code stored} holds; reads the records after its horizon. */
@@ -108,6 +122,10 @@ public final class StateMachine {
   /** After the last slot that was applied. */
   public Head head() {
     return head;
+  }
+
+  public HeapUse heapUse() {
+    return new HeapUse(leases.bytes(), bounds.leasesMax(), sessions.bytes(), bounds.sessionsMax());
   }
 
   /** What waits for a tick. */
@@ -166,6 +184,7 @@ public final class StateMachine {
     }
     sessions.begin(slot);
     leases.begin();
+    slotBytes = 0;
     Work work = new Work(slot, new SlotView(stored, leases), new ArrayList<>());
     List<Outcome> outcomes = new ArrayList<>(commands.size());
     for (Command command : commands) {
@@ -252,6 +271,7 @@ public final class StateMachine {
   /** Also drops expired holds and answers the floor, as version 0.2 does for its own level. */
   private Outcome configure(SettingsChange change) {
     head = head.under(head.settings().after(change));
+    followLevel();
     keep(RetentionStep.live(head));
     return new Outcome.Retains(head.retention().floor());
   }
@@ -269,6 +289,11 @@ public final class StateMachine {
   }
 
   private Outcome submit(Transaction transaction, Work work) {
+    if (slotBytes > bounds.slotMax()
+        && isInForce(FeatureLevel.V0_3)
+        && transaction.hasOperation(Operation.DeleteRange.class::isInstance)) {
+      return new Outcome.SlotFull();
+    }
     // Before its session forgets what this transaction acknowledges, perhaps the one before it.
     boolean isNext =
         transaction.mode() != Mode.AFTER_PREVIOUS
@@ -324,6 +349,7 @@ public final class StateMachine {
         new RecordOrigin(work.slot(), origin.session(), origin.sequence(), head.clock().millis());
     work.present().committed(order, effects);
     for (Effect effect : effects) {
+      slotBytes += Horizon.Limits.bytesOf(effect.key().length());
       if (Reserved.RULES.contains(effect.key())) {
         ruled = !work.present().existing(Reserved.RULES, 1).isEmpty();
       }

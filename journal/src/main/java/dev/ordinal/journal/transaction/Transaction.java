@@ -1,6 +1,7 @@
 package dev.ordinal.journal.transaction;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,5 +55,13 @@ public record Transaction(
         throw new IllegalArgumentException("a transaction with reads needs a read_order, was none");
       }
     }
+  }
+
+  /** Whether any alternative of any group has an operation that {@code wanted} accepts. */
+  public boolean hasOperation(Predicate<Operation> wanted) {
+    return groups.stream()
+        .flatMap(group -> group.alternatives().stream())
+        .flatMap(alternative -> alternative.operations().stream())
+        .anyMatch(wanted);
   }
 }

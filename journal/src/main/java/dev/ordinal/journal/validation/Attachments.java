@@ -16,6 +16,7 @@ final class Attachments {
   private final Map<Long, Load> loads = new HashMap<>();
   private int keys;
   private int ownLeases;
+  private long bytes;
 
   private record Load(int keys, long keyBytes) {
     private static final Load NONE = new Load(0, 0);
@@ -30,7 +31,7 @@ final class Attachments {
     return switch (tenure) {
       case Tenure.Forever() -> null;
       case Tenure.Limited limited ->
-          keys < leases.room().keys() && ownLeases < leases.room().leases()
+          hasRoomFor(key, LeasePresence.LEASE_BYTES) && ownLeases < leases.room().leases()
               ? null
               : new Refusal.LeaseFull(0);
       case Tenure.Leased(long lease) -> check(key, lease);
@@ -49,7 +50,13 @@ final class Attachments {
     if (load.keys() >= room.keys() || load.keyBytes() + key.length() > room.keyBytes()) {
       return new Refusal.LeaseFull(lease);
     }
-    return keys < leases.room().keys() ? null : new Refusal.LeaseFull(0);
+    return hasRoomFor(key, 0) ? null : new Refusal.LeaseFull(0);
+  }
+
+  /** Whether all leases together have room for {@code key}, and for {@code moreBytes} beside it. */
+  private boolean hasRoomFor(Key key, long moreBytes) {
+    LeasePresence.StoreRoom room = leases.room();
+    return keys < room.keys() && bytes + LeasePresence.bytesOf(key) + moreBytes <= room.bytes();
   }
 
   /** The draft has {@code write} of {@code key} from now on. */
@@ -68,6 +75,7 @@ final class Attachments {
       case Tenure.Limited limited -> {
         keys += sign;
         ownLeases += sign;
+        bytes += sign * (LeasePresence.LEASE_BYTES + LeasePresence.bytesOf(key));
       }
       case Tenure.Leased(long lease) -> count(key, lease, sign);
     }
@@ -84,6 +92,7 @@ final class Attachments {
   private void count(Key key, long lease, int sign) {
     if (!leases.isAttached(lease, key)) {
       keys += sign;
+      bytes += sign * LeasePresence.bytesOf(key);
       Load load = loads.getOrDefault(lease, Load.NONE);
       loads.put(lease, new Load(load.keys() + sign, load.keyBytes() + (long) sign * key.length()));
     }

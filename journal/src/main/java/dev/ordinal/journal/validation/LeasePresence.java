@@ -4,6 +4,14 @@ import dev.ordinal.journal.transaction.Key;
 
 /** The leases that operations and guards meet: as they were before the transaction. */
 public interface LeasePresence {
+  /** What a lease without keys counts towards the bound on the heap. Verdicts depend on it. */
+  long LEASE_BYTES = 200;
+
+  /** What an attached key or a claim counts towards that bound. Verdicts depend on it. */
+  static long bytesOf(Key key) {
+    return 112L + key.length();
+  }
+
   boolean isAlive(long lease);
 
   /** Whether {@code key} ends with {@code lease}, or is a counter of which that has claimed. */
@@ -25,5 +33,5 @@ public interface LeasePresence {
   record LeaseRoom(int keys, long keyBytes) {}
 
   /** Room of all. */
-  record StoreRoom(int keys, int leases) {}
+  record StoreRoom(int keys, int leases, long bytes) {}
 }

@@ -32,6 +32,7 @@ public final class JournalCoverage {
       case Outcome.RulesChanged none -> {}
       case Outcome.TickOutdated none -> {}
       case Outcome.Retains none -> {}
+      case Outcome.SlotFull none -> {}
       case Outcome.HoldRefused refused -> seen.add("hold refused: " + refused.reason());
     }
   }

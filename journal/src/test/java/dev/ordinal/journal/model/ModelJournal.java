@@ -30,6 +30,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,12 @@ import org.jspecify.annotations.Nullable;
  * everything that ever happened to find what changed; it has no index, no cache and no storage.
  */
 public final class ModelJournal {
+  /** The bound on sessions from feature level 0.3 on: four of them, with a few outcomes. */
+  public static final long SESSION_BYTES_MAX = 1860;
+
+  /** The bound on the keys of one slot from feature level 0.3 on: one key. */
+  public static final long SLOT_BYTES_MAX = 200;
+
   private final long history;
   private final Horizon.Limits limits;
   private final int deletedKeysMax;
@@ -49,6 +56,7 @@ public final class ModelJournal {
 
   private FeatureLevel level = FeatureLevel.V0_1;
   private long quotaBytes;
+  private long orderBeforeSlot;
 
   /** Later versions know their age. */
   private long countsAfter = Long.MAX_VALUE;
@@ -115,6 +123,7 @@ public final class ModelJournal {
   }
 
   public List<Outcome> apply(long slot, List<Command> commands) {
+    orderBeforeSlot = lastOrder();
     return commands.stream().map(command -> apply(slot, command)).toList();
   }
 
@@ -155,6 +164,10 @@ public final class ModelJournal {
           }
         };
     level = level.isAtLeast(needed) ? level : needed;
+    if (level.isAtLeast(FeatureLevel.V0_3)) {
+      leases.boundBytes();
+      sessions.boundBytes(SESSION_BYTES_MAX);
+    }
     countsAfter = Math.min(countsAfter, lastOrder());
     retention.dropEndedHolds(clock);
     return new Outcome.Retains(retention().floor());
@@ -209,6 +222,13 @@ public final class ModelJournal {
   }
 
   private Outcome submit(long slot, Transaction transaction) {
+    long slotBytes =
+        LongStream.rangeClosed(orderBeforeSlot + 1, lastOrder()).map(this::bytesOf).sum();
+    if (level.isAtLeast(FeatureLevel.V0_3)
+        && slotBytes > SLOT_BYTES_MAX
+        && transaction.hasOperation(operation -> operation instanceof Operation.DeleteRange)) {
+      return new Outcome.SlotFull();
+    }
     Outcome previous = sessions.previous(transaction.origin());
     Outcome known = sessions.known(slot, transaction.origin());
     if (known != null) {

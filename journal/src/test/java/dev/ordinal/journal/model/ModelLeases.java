@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Leases as the contract tells them: every question is answered by looking at all of them. */
 public final class ModelLeases {
+  /** The bound in bytes from feature level 0.3 on: small enough to be met before the counts. */
+  public static final long BYTES_MAX = 1300;
+
+  private long bytesMax = Long.MAX_VALUE;
   private final int leasesMax;
   private final int keysMax;
   private final int leaseKeysMax;
@@ -78,8 +82,8 @@ public final class ModelLeases {
 
   Outcome grant(Command.GrantLease command) {
     ModelLease lease = alive.get(command.lease());
-    if (lease == null && alive.size() == leasesMax) {
-      return new Outcome.LeasesFull(leasesMax);
+    if (lease == null && (alive.size() == leasesMax || weight(List.of()) + 200 > bytesMax)) {
+      return new Outcome.LeasesFull(alive.size());
     }
     if (lease == null) {
       lease = new ModelLease(command.lease(), command.ttlMillis());
@@ -170,7 +174,8 @@ public final class ModelLeases {
         toSame.add(other.key());
       }
     }
-    boolean roomForKeys = attached() + fresh <= keysMax;
+    long weight = weight(others) + weight(new Attachment(key, tenure));
+    boolean roomForKeys = attached() + fresh <= keysMax && weight <= bytesMax;
     return switch (tenure) {
       case Tenure.Forever() -> null;
       case Tenure.Limited limited ->
@@ -198,6 +203,24 @@ public final class ModelLeases {
       case Tenure.Limited limited -> true;
       case Tenure.Leased(long id) -> !attachedTo(id).contains(attachment.key());
     };
+  }
+
+  void boundBytes() {
+    bytesMax = BYTES_MAX;
+  }
+
+  /** The bytes that all leases count with, after a transaction has attached {@code more}. */
+  private long weight(List<Attachment> more) {
+    long weight = more.stream().filter(this::isNew).mapToLong(ModelLeases::weight).sum();
+    for (long id : alive.keySet()) {
+      weight += 200 + 112L * attachedTo(id).size() + bytes(attachedTo(id));
+    }
+    return weight;
+  }
+
+  private static long weight(Attachment attachment) {
+    long lease = attachment.tenure() instanceof Tenure.Limited ? 200 : 0;
+    return lease + 112 + attachment.key().length();
   }
 
   private long attached() {

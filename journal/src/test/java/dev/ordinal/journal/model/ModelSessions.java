@@ -16,10 +16,12 @@ final class ModelSessions {
   private final int outcomesMax;
   private final Map<Long, ModelSession> open = new TreeMap<>();
   private long opened;
+  private long bytesMax = Long.MAX_VALUE;
 
   private static final class ModelSession {
     private final long id;
     private final long nonce;
+    private final String name;
     private final TreeMap<Long, Outcome> outcomes = new TreeMap<>();
     private long acknowledgedThrough;
     private final long ttl;
@@ -31,6 +33,7 @@ final class ModelSessions {
     private ModelSession(long id, Command.OpenSession command, long slot) {
       this.id = id;
       this.nonce = command.nonce();
+      this.name = command.name();
       this.ttl = command.ttlMillis();
       this.touchedSlot = slot;
     }
@@ -61,15 +64,37 @@ final class ModelSessions {
     opened++;
     open.put(opened, new ModelSession(opened, command, slot));
     if (open.size() > sessionsMax) {
-      ModelSession oldest =
-          open.values().stream()
-              .min(
-                  Comparator.<ModelSession>comparingLong(session -> session.touchedSlot)
-                      .thenComparingLong(session -> session.id))
-              .orElseThrow();
-      open.remove(oldest.id);
+      closeOldestBut(opened);
     }
+    makeRoomFor(opened);
     return new Outcome.SessionOpened(opened);
+  }
+
+  void boundBytes(long max) {
+    bytesMax = max;
+  }
+
+  private void makeRoomFor(long id) {
+    while (open.size() > 1 && bytes() > bytesMax) {
+      closeOldestBut(id);
+    }
+  }
+
+  private long bytes() {
+    return open.values().stream()
+        .mapToLong(session -> 448 + session.name.length() + 16L * session.outcomes.size())
+        .sum();
+  }
+
+  private void closeOldestBut(long id) {
+    ModelSession oldest =
+        open.values().stream()
+            .filter(session -> session.id != id)
+            .min(
+                Comparator.<ModelSession>comparingLong(session -> session.touchedSlot)
+                    .thenComparingLong(session -> session.id))
+            .orElseThrow();
+    open.remove(oldest.id);
   }
 
   Outcome close(Command.CloseSession command) {
@@ -127,6 +152,7 @@ final class ModelSessions {
       if (session.outcomes.size() > outcomesMax) {
         session.acknowledge(session.outcomes.firstKey());
       }
+      makeRoomFor(session.id);
     }
   }
 }

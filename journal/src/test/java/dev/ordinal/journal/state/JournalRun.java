@@ -44,7 +44,13 @@ import org.jspecify.annotations.Nullable;
 final class JournalRun {
   static final Horizon.Limits HORIZON = new Horizon.Limits(16, 4000);
   private static final Capacity CAPACITY =
-      new Capacity(4, 6, 3, new Capacity.Leasing(5, 7, 3, 8, 2));
+      new Capacity(
+          4,
+          6,
+          3,
+          new Capacity.Leasing(5, 7, 3, 8, 2),
+          new Capacity.Bytes(
+              ModelLeases.BYTES_MAX, ModelJournal.SESSION_BYTES_MAX, ModelJournal.SLOT_BYTES_MAX));
   private static final long HISTORY = 0x0123_4567_89ab_cdefL;
   private static final int SLOTS = 40;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class LeasesTest {
   private static final long HISTORY = 1;
   private static final Capacity CAPACITY =
-      new Capacity(100, 256, 100, new Capacity.Leasing(5, 8, 4, 100, 2));
+      new Capacity(100, 256, 100, new Capacity.Leasing(5, 8, 4, 100, 2), Capacity.STANDARD.bytes());
 
   private final MemoryStateStore store =
       new MemoryStateStore(Head.initial(HISTORY, Horizon.Limits.SMALL));

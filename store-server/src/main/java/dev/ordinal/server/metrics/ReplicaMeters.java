@@ -199,6 +199,11 @@ final class ReplicaMeters {
   private void room(LogStore log) {
     bytes("ordinal.rocksdb.memory", "log", log::nativeBytes);
     bytes("ordinal.rocksdb.memory", "state", replica.journal()::nativeBytes);
+    Journal journal = replica.journal();
+    bytes("ordinal.heap.used", "leases", () -> journal.heapUse().leaseBytes());
+    bytes("ordinal.heap.used", "sessions", () -> journal.heapUse().sessionBytes());
+    bytes("ordinal.heap.max", "leases", () -> journal.heapUse().leaseBytesMax());
+    bytes("ordinal.heap.max", "sessions", () -> journal.heapUse().sessionBytesMax());
     for (var part : facts.folder().parts().entrySet()) {
       bytes("ordinal.disk.used", part.getKey(), () -> diskBytes(part.getValue()));
       bytes("ordinal.disk.free", part.getKey(), part.getValue().toFile()::getUsableSpace);

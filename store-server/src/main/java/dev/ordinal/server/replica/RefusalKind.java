@@ -29,7 +29,8 @@ public enum RefusalKind {
   SEQUENCE_FORGOTTEN,
   RULES_CHANGED,
   MALFORMED,
-  HOLD_REFUSED;
+  HOLD_REFUSED,
+  SLOT_FULL;
 
   /** As metrics and documents have it: {@code guard_failed}. */
   public String label() {
@@ -57,6 +58,7 @@ public enum RefusalKind {
       case Outcome.SessionUnknown _ -> SESSION_UNKNOWN;
       case Outcome.SequenceForgotten _ -> SEQUENCE_FORGOTTEN;
       case Outcome.RulesChanged _ -> RULES_CHANGED;
+      case Outcome.SlotFull _ -> SLOT_FULL;
       case Outcome.Malformed _ -> MALFORMED;
       case Outcome.HoldRefused _ -> HOLD_REFUSED;
     };

@@ -172,6 +172,10 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
       gather(later(sender.tag(), Errors.RULES_CHANGED));
       return;
     }
+    if (outcome instanceof Outcome.SlotFull) {
+      gather(later(sender.tag(), Errors.SLOT_FULL));
+      return;
+    }
     TaggedOutcome.Builder told =
         TaggedOutcome.newBuilder().setTag(sender.tag()).setOutcome(OutcomeCodec.toMessage(outcome));
     Transaction repeated = sender.repeated();

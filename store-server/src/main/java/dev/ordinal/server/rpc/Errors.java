@@ -56,6 +56,9 @@ final class Errors {
   static final String RULES_CHANGED =
       "the rules of access changed while this was under way; nothing happened, ask again";
 
+  static final String SLOT_FULL =
+      "other transactions are deleting many keys; nothing happened, send this one again";
+
   private Errors() {}
 
   static StatusRuntimeException invalid(String reason, String message) {
@@ -237,13 +240,15 @@ final class Errors {
               origin);
       case Outcome.Malformed(String reason) -> malformed(reason);
       case Outcome.RulesChanged _ -> rulesChanged();
+      case Outcome.SlotFull _ -> again("OVERLOADED", SLOT_FULL);
       case Outcome.HoldRefused refused -> holdRefused(refused, history);
       case Outcome.LeaseUnknown(long lease) -> leaseUnknown(lease);
       case Outcome.LeasesFull(int leasesMax) ->
           error(
               Code.RESOURCE_EXHAUSTED,
               "LEASES_FULL",
-              "the store has %d leases, no more are allowed; end some first".formatted(leasesMax));
+              "the store has %d leases, and they or their keys fill its bound; end some first"
+                  .formatted(leasesMax));
       case Outcome.Committed _,
           Outcome.SessionOpened _,
           Outcome.SessionClosed _,

@@ -1,0 +1,5 @@
+package dev.ordinal.journal.state;
+
+/** The heap that leases and sessions take, by the fixed weights that their bounds count. */
+public record HeapUse(
+    long leaseBytes, long leaseBytesMax, long sessionBytes, long sessionBytesMax) {}
