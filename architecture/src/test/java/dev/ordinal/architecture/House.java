@@ -18,6 +18,7 @@ final class House {
     "dev.ordinal.consensus.quorum..",
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.experiment.cell..",
+    "dev.ordinal.journal.merging..",
     "dev.ordinal.journal.outcome..",
     "dev.ordinal.journal.record..",
     "dev.ordinal.journal.retention..",

@@ -6,7 +6,7 @@ import org.rocksdb.RocksDBException;
 
 /**
  * The thread that drops what lies at or below the base of a log, once the base is durable. It waits
- * for reads, which began when the base was lower.
+ * for reads, which began when the base was lower. At its start it merges small tables.
  */
 final class LogCleaner implements AutoCloseable {
   private final LogDatabase database;
@@ -48,6 +48,7 @@ final class LogCleaner implements AutoCloseable {
 
   private void run() {
     try {
+      database.mergeSmallTables();
       long done = 0;
       while (true) {
         long slot = next(done);

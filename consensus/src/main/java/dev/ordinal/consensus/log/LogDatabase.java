@@ -9,17 +9,21 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.ConfigOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.OptionsUtil;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -47,6 +51,9 @@ final class LogDatabase implements AutoCloseable {
 
   /** A file goes to the disk in such pieces while it is written, not all at its end. */
   private static final long WRITTEN_BACK_BYTES = 256L << 10;
+
+  /** RocksDB starts a new manifest or info log at this size; a manifest of many files later. */
+  private static final long BOOKKEEPING_BYTES = 1L << 20;
 
   private static final long CACHE_BYTES = 32L << 20;
   private static final long READAHEAD_BYTES = 1L << 20;
@@ -79,6 +86,8 @@ final class LogDatabase implements AutoCloseable {
         .setMaxOpenFiles(256)
         .setBytesPerSync(WRITTEN_BACK_BYTES)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+        .setMaxManifestFileSize(BOOKKEEPING_BYTES)
+        .setMaxLogFileSize(BOOKKEEPING_BYTES)
         .setKeepLogFileNum(4);
     familyOptions
         .setWriteBufferSize(MEMTABLE_BYTES)
@@ -171,6 +180,29 @@ final class LogDatabase implements AutoCloseable {
   void dropFilesThrough(long slot) throws RocksDBException {
     List<byte[]> range = List.of(EntryCodec.key(0), EntryCodec.key(slot));
     database.deleteFilesInRanges(families.get(0), range, true);
+  }
+
+  /** Merges the small tables of entries that earlier starts left. */
+  void mergeSmallTables() throws RocksDBException {
+    List<LevelMetaData> levels = database.getColumnFamilyMetaData(families.get(0)).levels();
+    for (LevelMetaData level : levels.subList(1, levels.size())) {
+      for (List<SstFileMetaData> run : SmallTables.runs(level.files(), SstFileMetaData::size)) {
+        merge(run.stream().map(SstFileMetaData::fileName).toList(), level.level());
+      }
+    }
+  }
+
+  /** Tables that RocksDB has moved or is compacting meanwhile wait for the next start. */
+  private void merge(List<String> tables, int level) throws RocksDBException {
+    try (CompactionOptions merging =
+        new CompactionOptions().setCompression(CompressionType.NO_COMPRESSION)) {
+      database.compactFiles(merging, families.get(0), tables, level, 0, null);
+    } catch (RocksDBException e) {
+      Status.Code code = e.getStatus() == null ? Status.Code.Undefined : e.getStatus().getCode();
+      if (code != Status.Code.Aborted && code != Status.Code.InvalidArgument) {
+        throw e;
+      }
+    }
   }
 
   /** About what the entries take, in files and in memory. */

@@ -44,6 +44,7 @@ final class RocksDatabase implements StateDatabase {
   private final FlushOptions waiting = new FlushOptions().setWaitForFlush(true);
   private final ReadOptions reading = new ReadOptions();
   private final Lifetime lifetime = new Lifetime();
+  private final TableMerger merger;
 
   /** Fails with what RocksDB says; a failed open leaves nothing behind. */
   private RocksDatabase(Path dir, StateMemory memory, Mode mode, List<String> present)
@@ -84,6 +85,7 @@ final class RocksDatabase implements StateDatabase {
     for (StateFamily family : known) {
       families.put(family, opened.next());
     }
+    merger = new TableMerger(database, families);
   }
 
   static RocksDatabase create(Path dir, StateMemory memory) throws RocksDBException {
@@ -253,12 +255,12 @@ final class RocksDatabase implements StateDatabase {
     }
   }
 
-  /** RocksDB drops no file of level 0. */
+  /** Files of level 0 go a moment later. */
   @Override
   public void dropFiles(StateFamily family, byte[] first, byte[] last) {
     lifetime.enter();
     try {
-      database.deleteFilesInRanges(handle(family), List.of(first, last), true);
+      merger.drop(family, first, last);
     } catch (RocksDBException e) {
       throw failed("dropping files of", e);
     } finally {
@@ -273,6 +275,20 @@ final class RocksDatabase implements StateDatabase {
       database.flush(waiting, List.copyOf(families.values()));
     } catch (RocksDBException e) {
       throw failed("flushing", e);
+    } finally {
+      lifetime.leave();
+    }
+    mergeSoon();
+  }
+
+  /** Has small files merged in the background. Throws if an earlier merge failed. */
+  void mergeSoon() {
+    lifetime.enter();
+    try {
+      merger.requireSound();
+      merger.request();
+    } catch (RocksDBException e) {
+      throw failed("merging files of", e);
     } finally {
       lifetime.leave();
     }
@@ -327,6 +343,7 @@ final class RocksDatabase implements StateDatabase {
   @Override
   public void close() {
     if (lifetime.end()) {
+      merger.close();
       handles.forEach(ColumnFamilyHandle::close);
       database.close();
       closeOptions();

@@ -40,7 +40,9 @@ public final class RocksStateStore extends RowStateStore {
     RocksDatabase files = StateDirectory.open(dir, owner, memory);
     try {
       StateDirectory.raiseFormat(files, owner);
-      return new RocksStateStore(files, between.apply(files), memory);
+      RocksStateStore store = new RocksStateStore(files, between.apply(files), memory);
+      files.mergeSoon();
+      return store;
     } catch (RuntimeException e) {
       files.close();
       throw e;

@@ -13,6 +13,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.WriteBufferManager;
 
 /** How RocksDB is set up for the state. Owns the native objects behind the options. */
@@ -47,6 +48,12 @@ final class StateOptions implements AutoCloseable {
 
   private static final int LEVEL0_FILES_MAX = 60;
 
+  /** RocksDB starts a new manifest or info log at this size; a manifest of many files later. */
+  private static final long BOOKKEEPING_BYTES = MIB;
+
+  /** With this share of garbage in the oldest blob files, RocksDB compacts for them alone. */
+  private static final double BLOB_GARBAGE_MAX = 0.5;
+
   private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
   private final StateMemory memory;
   private final Cache cache;
@@ -72,6 +79,8 @@ final class StateOptions implements AutoCloseable {
             .setBytesPerSync(MIB)
             .setStatsDumpPeriodSec(0)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+            .setMaxManifestFileSize(BOOKKEEPING_BYTES)
+            .setMaxLogFileSize(BOOKKEEPING_BYTES)
             .setKeepLogFileNum(4);
   }
 
@@ -87,7 +96,10 @@ final class StateOptions implements AutoCloseable {
                   List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
               .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
               .setMemtableWholeKeyFiltering(true);
-      case SUPERSEDED -> droppedByFile(versions(table()));
+      // Compaction ends a table with each generation, or the newest would keep all others alive.
+      case SUPERSEDED ->
+          droppedByFile(versions(table()))
+              .setSstPartitionerFactory(own(new SstPartitionerFixedPrefixFactory(Long.BYTES)));
       case HISTORY -> versions(table());
       // Small flushes: syncs of the log wait while the disk takes one.
       case JOURNAL ->
@@ -117,12 +129,15 @@ final class StateOptions implements AutoCloseable {
             .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION));
   }
 
+  /** No compaction copies values until {@link FamilyFiles} raises the cutoff. */
   private static ColumnFamilyOptions blobs(ColumnFamilyOptions options) {
     return options
         .setEnableBlobFiles(true)
         .setMinBlobSize(BLOB_BYTES_MIN)
         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setEnableBlobGarbageCollection(true);
+        .setEnableBlobGarbageCollection(true)
+        .setBlobGarbageCollectionAgeCutoff(0)
+        .setBlobGarbageCollectionForceThreshold(BLOB_GARBAGE_MAX);
   }
 
   private ColumnFamilyOptions common(BlockBasedTableConfig table) {

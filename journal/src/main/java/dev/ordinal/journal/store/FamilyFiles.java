@@ -1,0 +1,204 @@
+package dev.ordinal.journal.store;
+
+import dev.ordinal.journal.merging.Footprint;
+import dev.ordinal.journal.merging.MergePolicy;
+import dev.ordinal.journal.merging.StoredTable;
+import java.io.File;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.LevelMetaData;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.Status;
+
+/** The files of one column family: drops them, and rewrites what {@link MergePolicy} chooses. */
+final class FamilyFiles {
+  /** The share of the blob files, the oldest first, whose values a compaction copies. */
+  private static final double NO_BLOBS = 0;
+
+  private static final double OLDEST_BLOBS = 0.25;
+  private static final double ALL_BLOBS = 1;
+
+  private static final long TABLE_BYTES_MAX = 64L << 20;
+
+  /** A rewrite leaves this much of the disk free: a full disk would end the replica. */
+  private static final long FREE_BYTES_MIN = 16L << 20;
+
+  private final RocksDB database;
+  private final ColumnFamilyHandle family;
+
+  /** Its first and last row; null: nothing was dropped since the start. */
+  private volatile @Nullable List<byte[]> dropped;
+
+  private double copiedBlobs = NO_BLOBS;
+
+  FamilyFiles(RocksDB database, ColumnFamilyHandle family) {
+    this.database = database;
+    this.family = family;
+  }
+
+  /** See {@link StateDatabase#dropFiles}. The only method that any thread may call. */
+  void drop(byte[] first, byte[] last) throws RocksDBException {
+    List<byte[]> range = List.of(first, last);
+    database.deleteFilesInRanges(family, range, true);
+    dropped = range;
+  }
+
+  /** Drops what {@link #drop} had to leave: tables of level 0, and those in a compaction. */
+  void dropLeftovers() throws RocksDBException {
+    List<byte[]> range = dropped;
+    if (range == null || !hasTableIn(range)) {
+      return;
+    }
+    database.deleteFilesInRanges(family, range, true);
+    if (hasTableIn(range) && hasRoomFor(TABLE_BYTES_MAX)) {
+      compact(range.getFirst(), range.getLast(), BottommostLevelCompaction.kSkip);
+      database.deleteFilesInRanges(family, range, true);
+    }
+  }
+
+  private boolean hasTableIn(List<byte[]> range) {
+    return tables().stream()
+        .anyMatch(table ->
+            Arrays.compareUnsigned(table.smallestKey(), range.getFirst()) >= 0
+                && Arrays.compareUnsigned(table.largestKey(), range.getLast()) <= 0);
+  }
+
+  /**
+   * Merges small tables, with their blob files, until that gains nothing more.
+   *
+   * @param generationOf the generation of a row
+   */
+  void merge(ToLongFunction<byte[]> generationOf) throws RocksDBException {
+    long before = Long.MAX_VALUE;
+    long files = fileCount();
+    while (files < before) {
+      mergeOnce(generationOf);
+      before = files;
+      files = fileCount();
+    }
+  }
+
+  /** RocksDB itself bounds the number of tables in level 0. */
+  private void mergeOnce(ToLongFunction<byte[]> generationOf) throws RocksDBException {
+    BlobListing blobs = blobs();
+    List<LevelMetaData> levels = database.getColumnFamilyMetaData(family).levels();
+    for (LevelMetaData level : levels.subList(1, levels.size())) {
+      List<StoredTable> tables =
+          level.files().stream()
+              .map(table ->
+                  new StoredTable(
+                      table.fileName(),
+                      generationOf.applyAsLong(table.largestKey()),
+                      Footprint.ofFile(table.size()).plus(blobs.of(table.fileName()))))
+              .toList();
+      for (List<StoredTable> run : MergePolicy.runs(tables)) {
+        merge(run, level.level());
+      }
+    }
+  }
+
+  private void merge(List<StoredTable> run, int level) throws RocksDBException {
+    Footprint all =
+        run.stream().map(StoredTable::footprint).reduce(Footprint.NONE, Footprint::plus);
+    if (!hasRoomFor(all.bytes())) {
+      return;
+    }
+    double usual = copiedBlobs;
+    copyBlobs(all.files() > run.size() ? ALL_BLOBS : usual);
+    try (CompactionOptions options =
+        new CompactionOptions()
+            .setCompression(CompressionType.DISABLE_COMPRESSION_OPTION)
+            .setOutputFileSizeLimit(TABLE_BYTES_MAX)) {
+      List<String> names = run.stream().map(StoredTable::name).toList();
+      database.compactFiles(options, family, names, level, 0, null);
+    } catch (RocksDBException e) {
+      if (!isOvertaken(e)) {
+        throw e;
+      }
+    }
+    copyBlobs(usual);
+  }
+
+  /** Whether a table was dropped, or taken by another compaction, since it was listed. */
+  private static boolean isOvertaken(RocksDBException error) {
+    Status status = error.getStatus();
+    return status != null
+        && (status.getCode() == Status.Code.Aborted
+            || status.getCode() == Status.Code.InvalidArgument);
+  }
+
+  /** Frees the space of deleted rows and of overwritten large values, if there are many. */
+  void reclaim() throws RocksDBException {
+    List<SstFileMetaData> tables = tables();
+    long tableBytes = tables.stream().mapToLong(SstFileMetaData::size).sum();
+    long rows = tables.stream().mapToLong(SstFileMetaData::numEntries).sum();
+    long deletions = tables.stream().mapToLong(SstFileMetaData::numDeletions).sum();
+    // After a start, RocksDB reads these figures only for a few tables at a time.
+    boolean counted = tables.stream().allMatch(table -> table.numEntries() > 0);
+    BlobListing blobs = blobs();
+    if (counted
+        && MergePolicy.purges(rows, deletions, tableBytes + blobs.all().bytes())
+        && hasRoomFor(tableBytes)) {
+      compact(null, null, BottommostLevelCompaction.kForceOptimized);
+      blobs = blobs();
+    }
+    copyBlobs(
+        MergePolicy.collectsBlobs(blobs.all(), blobs.garbageBytes()) ? OLDEST_BLOBS : NO_BLOBS);
+  }
+
+  private void compact(
+      byte @Nullable [] first, byte @Nullable [] last, BottommostLevelCompaction lastLevel)
+      throws RocksDBException {
+    try (CompactRangeOptions options =
+        new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setAllowWriteStall(true)
+            .setBottommostLevelCompaction(lastLevel)) {
+      database.compactRange(family, first, last, options);
+    }
+  }
+
+  /** Holds for all compactions that begin from now on: Java cannot set it for a single one. */
+  private void copyBlobs(double share) throws RocksDBException {
+    if (share != copiedBlobs) {
+      database.setOptions(
+          family,
+          MutableColumnFamilyOptions.builder().setBlobGarbageCollectionAgeCutoff(share).build());
+      copiedBlobs = share;
+    }
+  }
+
+  private boolean hasRoomFor(long bytes) {
+    return new File(database.getName()).getUsableSpace() >= bytes + FREE_BYTES_MIN;
+  }
+
+  private List<SstFileMetaData> tables() {
+    return database.getColumnFamilyMetaData(family).levels().stream()
+        .flatMap(level -> level.files().stream())
+        .toList();
+  }
+
+  private BlobListing blobs() throws RocksDBException {
+    return blobCount() == 0
+        ? BlobListing.EMPTY
+        : BlobListing.parse(database.getProperty(family, "rocksdb.sstables"));
+  }
+
+  private long fileCount() throws RocksDBException {
+    return database.getColumnFamilyMetaData(family).fileCount() + blobCount();
+  }
+
+  private long blobCount() throws RocksDBException {
+    return database.getLongProperty(family, "rocksdb.num-blob-files");
+  }
+}

@@ -1,0 +1,120 @@
+package dev.ordinal.journal.store;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Keeps the files of the state few, on a thread of its own: no flush and no start waits for it. It
+ * changes no row, so a crash may come at any time.
+ */
+final class TableMerger implements AutoCloseable {
+  private final RocksDB database;
+  private final Map<StateFamily, ColumnFamilyHandle> handles;
+  private final Map<StateFamily, FamilyFiles> families = new EnumMap<>(StateFamily.class);
+
+  /** One round runs and one waits; that one covers all later requests. */
+  private final ExecutorService thread =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(1),
+          Thread.ofPlatform().name("journal-merge").daemon().factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private volatile @Nullable Exception failure;
+
+  TableMerger(RocksDB database, Map<StateFamily, ColumnFamilyHandle> handles) {
+    this.database = database;
+    this.handles = handles;
+    handles.forEach((family, handle) -> families.put(family, new FamilyFiles(database, handle)));
+  }
+
+  /** See {@link StateDatabase#dropFiles}. */
+  void drop(StateFamily family, byte[] first, byte[] last) throws RocksDBException {
+    FamilyFiles files = families.get(family);
+    if (files == null) {
+      throw new IllegalStateException("no handle of " + family);
+    }
+    files.drop(first, last);
+    request();
+  }
+
+  /** Starts a round through all families, and returns at once. */
+  void request() {
+    thread.execute(this::round);
+  }
+
+  /** Throws what ended an earlier round. */
+  void requireSound() throws RocksDBException {
+    switch (failure) {
+      case null -> {}
+      case RocksDBException refused -> throw refused;
+      case StorageFailure unreadable -> throw unreadable;
+      case Exception other -> throw new IllegalStateException("merging tables failed", other);
+    }
+  }
+
+  private void round() {
+    if (failure != null) {
+      return;
+    }
+    try {
+      for (Map.Entry<StateFamily, FamilyFiles> family : families.entrySet()) {
+        FamilyFiles files = family.getValue();
+        files.dropLeftovers();
+        files.merge(generationOf(family.getKey()));
+        files.reclaim();
+      }
+    } catch (RocksDBException | RuntimeException e) {
+      failure = e;
+    }
+  }
+
+  /** Maps a row of {@code family} to the first order ID of its generation. */
+  private ToLongFunction<byte[]> generationOf(StateFamily family) throws RocksDBException {
+    return switch (family) {
+      case JOURNAL -> generationOfRecords();
+      case SUPERSEDED -> TableMerger::leadingOrder;
+      case NEWEST, HISTORY, SESSION, LEASE, META -> _ -> 0;
+    };
+  }
+
+  /** A record before the first generation is in none, and maps to 0. */
+  private ToLongFunction<byte[]> generationOfRecords() throws RocksDBException {
+    byte[] listed = database.get(handles.get(StateFamily.META), MetaBytes.GENERATIONS_ROW);
+    if (listed == null) {
+      return _ -> 0;
+    }
+    long[] firsts =
+        Generations.decode(listed, 0).all().stream().mapToLong(Generation::first).toArray();
+    return row -> {
+      int found = Arrays.binarySearch(firsts, leadingOrder(row));
+      int index = found >= 0 ? found : -found - 2;
+      return index < 0 ? 0 : firsts[index];
+    };
+  }
+
+  private static long leadingOrder(byte[] row) {
+    return ByteBuffer.wrap(Arrays.copyOf(row, Long.BYTES)).getLong();
+  }
+
+  /** Aborts the merge that is under way. The database must be closed next. */
+  @Override
+  public void close() {
+    database.cancelAllBackgroundWork(false);
+    thread.close();
+  }
+}
