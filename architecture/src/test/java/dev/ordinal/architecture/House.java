@@ -36,6 +36,7 @@ final class House {
     "dev.ordinal.scheduler.query..",
     "dev.ordinal.server.access..",
     "dev.ordinal.server.membership..",
+    "dev.ordinal.server.quota..",
     "dev.ordinal.services.plan..",
   };
 

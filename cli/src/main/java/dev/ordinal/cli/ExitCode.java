@@ -19,6 +19,8 @@ public enum ExitCode {
   NOT_VERIFIED(6),
   /** The order ID is not kept any more, or has not been reached. */
   OUT_OF_RANGE(7),
+  /** The store has reached its quota. Nothing was changed. */
+  STORE_FULL(8),
   /** A fault of this program. */
   INTERNAL(70),
   /** The result could not be written, as on a full disk. */

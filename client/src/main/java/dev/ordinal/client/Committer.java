@@ -298,8 +298,9 @@ final class Committer implements CommitPath.Events {
     backoff.reset();
     allowance.taken();
     replicas.answered();
-    if (outcome instanceof Outcome.Invalid invalid && commit.mayHaveHappened()) {
-      commit.reason(invalid.reason());
+    String unjudged = OutcomeCodec.whyNotJudged(outcome);
+    if (unjudged != null && commit.mayHaveHappened()) {
+      commit.reason(unjudged);
       finish(commit, unknown(commit));
     } else {
       finish(commit, outcome);

@@ -239,6 +239,14 @@ public interface OrdinalClient extends AutoCloseable {
   /** {@link #status(String)} with the digest at {@code digestAt}. */
   ReplicaStatus status(String address, OrderId digestAt);
 
+  /**
+   * The feature level, and how full the store is, as the replica at {@code address} (host:port)
+   * sees them. Empty if that replica runs version 0.2 or older.
+   */
+  default Optional<ReplicaHealth> health(String address) {
+    return Optional.empty();
+  }
+
   /** How much of the past is kept, and how to change that. */
   Retention retention();
 

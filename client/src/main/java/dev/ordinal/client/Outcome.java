@@ -101,8 +101,19 @@ public sealed interface Outcome {
     }
   }
 
-  /** It never entered the store's log before its deadline: no leader, overload, or closed. */
+  /**
+   * It never entered the store's log: there was no leader or too much load until its deadline, the
+   * store is full, or the client was closed.
+   */
   record NotAccepted(String reason) implements Outcome {
+    /**
+     * Whether the store has reached its quota. Sending the transaction again helps only after an
+     * operator has made room; {@link #reason} says how.
+     */
+    public boolean isStoreFull() {
+      return reason.startsWith("the store is full");
+    }
+
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.notAccepted(this);

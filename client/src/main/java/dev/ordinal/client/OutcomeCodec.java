@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what the store says about a transaction. */
 final class OutcomeCodec {
@@ -30,7 +31,10 @@ final class OutcomeCodec {
         message.getMessage().isEmpty() ? message.getReason().name() : message.getMessage();
     return switch (message.getReason()) {
       case INVALID -> new CommitAnswer.Final(new Outcome.Invalid(reason));
-      case OVERLOADED -> new CommitAnswer.Overloaded(reason, message.getRetryAfterMillis());
+      case OVERLOADED ->
+          message.getStoreFull()
+              ? new CommitAnswer.Final(new Outcome.NotAccepted(reason))
+              : new CommitAnswer.Overloaded(reason, message.getRetryAfterMillis());
       case NOT_LEADER, REASON_UNSPECIFIED, UNRECOGNIZED ->
           new CommitAnswer.NotLeader(
               reason, RpcStatus.address(message.getLeader()), message.getRetryAfterMillis());
@@ -136,5 +140,16 @@ final class OutcomeCodec {
       case LEASE_FULL -> Refusal.Kind.LEASE_FULL;
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
+  }
+
+  /**
+   * Why this copy of a transaction did not enter the log; null if it did. Such an outcome says
+   * nothing about an earlier copy.
+   */
+  static @Nullable String whyNotJudged(Outcome outcome) {
+    if (outcome instanceof Outcome.Invalid invalid) {
+      return invalid.reason();
+    }
+    return outcome instanceof Outcome.NotAccepted refused ? refused.reason() : null;
   }
 }

@@ -18,6 +18,16 @@ public interface Retention {
   /** Keeps so much from now on. */
   RetentionStatus setPolicy(RetentionPolicy policy);
 
+  /**
+   * Limits the size of the state on each member's disk. The disks may limit it further; {@link
+   * OrdinalClient#health} shows the quota in force.
+   *
+   * @param bytes at least 16 MiB; 0: only the disks limit it
+   */
+  default void setQuota(long bytes) {
+    throw new UnsupportedOperationException("this implementation cannot set a quota");
+  }
+
   /** Raises the floor to {@code order}, or as far as holds allow. */
   RetentionStatus moveFloor(OrderId order);
 

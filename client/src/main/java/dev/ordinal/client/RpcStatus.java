@@ -112,10 +112,7 @@ final class RpcStatus {
           hasExpired()
               ? new CommitAnswer.Overloaded(text(address), 0)
               : new CommitAnswer.Final(new Outcome.Invalid(text(address)));
-      case RESOURCE_EXHAUSTED ->
-          detail(Overloaded.class) == null
-              ? new CommitAnswer.Lost(text(address))
-              : new CommitAnswer.Overloaded(text(address), retryAfterMillis());
+      case RESOURCE_EXHAUSTED -> exhausted(address);
       case UNAVAILABLE -> {
         NotLeader notLeader = detail(NotLeader.class);
         yield notLeader == null
@@ -125,6 +122,15 @@ final class RpcStatus {
       }
       default -> new CommitAnswer.Lost(text(address));
     };
+  }
+
+  private CommitAnswer exhausted(String address) {
+    if (reason().equals("STORE_FULL")) {
+      return new CommitAnswer.Final(new Outcome.NotAccepted(text("")));
+    }
+    return detail(Overloaded.class) == null
+        ? new CommitAnswer.Lost(text(address))
+        : new CommitAnswer.Overloaded(text(address), retryAfterMillis());
   }
 
   private CommitAnswer refusedOrUndetermined() {

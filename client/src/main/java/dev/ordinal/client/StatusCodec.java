@@ -2,7 +2,9 @@ package dev.ordinal.client;
 
 import dev.ordinal.proto.store.v1.Figures;
 import dev.ordinal.proto.store.v1.Member;
+import dev.ordinal.proto.store.v1.Space;
 import dev.ordinal.proto.store.v1.StatusReply;
+import java.util.Optional;
 
 /** Reads what a replica says about itself. */
 final class StatusCodec {
@@ -28,6 +30,30 @@ final class StatusCodec {
             reply.getLogDiskBytes()),
         reply.getMembersList().stream().map(StatusCodec::member).toList(),
         figures(reply.getFigures()));
+  }
+
+  static Optional<ReplicaHealth> health(StatusReply reply) {
+    return reply.hasSpace()
+        ? Optional.of(new ReplicaHealth(reply.getFeatureLevel(), space(reply.getSpace())))
+        : Optional.empty();
+  }
+
+  private static StoreSpace space(Space space) {
+    StoreSpace.Level level =
+        switch (space.getLevel()) {
+          case OK -> StoreSpace.Level.OK;
+          case NEARLY_FULL -> StoreSpace.Level.NEARLY_FULL;
+          case FULL -> StoreSpace.Level.FULL;
+          case LEVEL_UNSPECIFIED, UNRECOGNIZED -> StoreSpace.Level.UNRECOGNIZED;
+        };
+    return new StoreSpace(
+        level,
+        space.getUsedBytes(),
+        space.getQuotaBytes(),
+        space.getLimitingNode(),
+        space.getQuotaSettingBytes(),
+        space.getDiskFreeBytes(),
+        space.getAdvice());
   }
 
   private static ReplicaStatus.Role role(StatusReply.Role role) {

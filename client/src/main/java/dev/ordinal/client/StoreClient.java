@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import dev.ordinal.proto.store.v1.QueryOutcomeRequest;
 import dev.ordinal.proto.store.v1.ReadReply;
+import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
@@ -292,21 +293,23 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public ReplicaStatus status(String address) {
-    return status(address, StatusRequest.getDefaultInstance());
+    return StatusCodec.status(askStatus(address, StatusRequest.getDefaultInstance()));
   }
 
   @Override
   public ReplicaStatus status(String address, OrderId digestAt) {
-    return status(address, StatusRequest.newBuilder().setDigestAt(digestAt.value()).build());
+    return StatusCodec.status(
+        askStatus(address, StatusRequest.newBuilder().setDigestAt(digestAt.value()).build()));
   }
 
-  private ReplicaStatus status(String address, StatusRequest request) {
-    return StatusCodec.status(
-        calls.askAt(
-            Address.checked(address),
-            StoreGrpc.getStatusMethod(),
-            request,
-            settings.readTimeout()));
+  @Override
+  public Optional<ReplicaHealth> health(String address) {
+    return StatusCodec.health(askStatus(address, StatusRequest.getDefaultInstance()));
+  }
+
+  private StatusReply askStatus(String address, StatusRequest request) {
+    return calls.askAt(
+        Address.checked(address), StoreGrpc.getStatusMethod(), request, settings.readTimeout());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordinal.proto.store.v1.ReleaseHold;
 import dev.ordinal.proto.store.v1.RetentionChange;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
 import dev.ordinal.proto.store.v1.RetentionReply;
+import dev.ordinal.proto.store.v1.SetQuota;
 import dev.ordinal.proto.store.v1.ShowRetentionRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,6 +49,15 @@ final class StoreRetention implements Retention {
                     .setOrdersMax(policy.ordersMax())
                     .setBytesMax(policy.bytesMax())
                     .setAgeMillisMax(policy.ageMax().toMillis())));
+  }
+
+  @Override
+  public void setQuota(long bytes) {
+    ChangeRetentionRequest request =
+        ChangeRetentionRequest.newBuilder()
+            .setSetQuota(SetQuota.newBuilder().setBytes(bytes))
+            .build();
+    calls.ask(RetentionGrpc.getChangeMethod(), request, Calls.Route.LEADER);
   }
 
   @Override

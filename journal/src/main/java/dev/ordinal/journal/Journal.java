@@ -247,6 +247,21 @@ public final class Journal implements AutoCloseable {
     return upkeep.flush();
   }
 
+  /** The bytes of applied commands that are not in the files of the state yet. */
+  public long unflushedBytes() {
+    return upkeep.unflushedBytes();
+  }
+
+  /** Asks for a {@link #flush} within a second, and returns at once. */
+  public void flushSoon() {
+    upkeep.flushSoon();
+  }
+
+  /** Asks for a {@linkplain StateStore#compact compaction}, and returns at once. */
+  public void compactSoon() {
+    upkeep.compactSoon();
+  }
+
   /** The floor that the policy asks for, if moving it is worth a command. */
   public OptionalLong wantedFloor() {
     return store.head().floorDecision().propose(this::mark);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,11 +56,17 @@ final class Upkeep implements AutoCloseable {
   /** Applied since the last flush began. Guarded by this. */
   private long pendingBytes;
 
-  private long pendingSlots;
+  private long pendingChanges;
   private long pendingNanos;
   private long oldestNanos;
 
   private volatile long durableSlot;
+
+  /** Of the commands in the flush that is under way. Guarded by this. */
+  private long flushingBytes;
+
+  private final AtomicBoolean flushWanted = new AtomicBoolean();
+  private final AtomicBoolean compactionWanted = new AtomicBoolean();
 
   /** A new level is flushed at once, so that an older program refuses the directory. */
   private volatile FeatureLevel flushedLevel;
@@ -107,10 +114,7 @@ final class Upkeep implements AutoCloseable {
   /** One more slot was written, for commands of so many bytes, and that took so long. */
   void applied(long bytes, long nanos) {
     synchronized (this) {
-      if (pendingSlots == 0) {
-        oldestNanos = System.nanoTime();
-      }
-      pendingSlots++;
+      changed();
       pendingBytes += bytes;
       pendingNanos += nanos;
     }
@@ -121,16 +125,44 @@ final class Upkeep implements AutoCloseable {
     }
   }
 
+  /** The state has a change that the next flush makes durable. */
+  private synchronized void changed() {
+    if (pendingChanges == 0) {
+      oldestNanos = System.nanoTime();
+    }
+    pendingChanges++;
+  }
+
+  /** The bytes of applied commands that are not in the files of the state yet. */
+  synchronized long unflushedBytes() {
+    return pendingBytes + flushingBytes;
+  }
+
+  void flushSoon() {
+    flushWanted.set(true);
+  }
+
+  void compactSoon() {
+    compactionWanted.set(true);
+  }
+
   private void look() {
-    if (isFlushDue() || store.head().settings().level() != flushedLevel) {
+    if (flushWanted.getAndSet(false)
+        || isFlushDue()
+        || store.head().settings().level() != flushedLevel) {
       long slot = flush();
       LOG.atDebug().addKeyValue("slot", slot).log("state is durable");
     }
-    boolean _ = store.collect(dispensable(System.nanoTime()));
+    if (store.collect(dispensable(System.nanoTime()))) {
+      changed(); // the files go after a flush, also if nothing more is committed
+    }
+    if (compactionWanted.getAndSet(false)) {
+      store.compact();
+    }
   }
 
   private synchronized boolean isFlushDue() {
-    return pendingSlots > 0
+    return pendingChanges > 0
         && (pendingBytes >= policy.bytesMax()
             || pendingNanos >= REPLAY_MAX.toNanos()
             || System.nanoTime() - oldestNanos >= policy.ageMax().toNanos());
@@ -139,7 +171,8 @@ final class Upkeep implements AutoCloseable {
   /** Makes durable what was written before the call; answers the slot through which it is. */
   long flush() {
     synchronized (this) {
-      pendingSlots = 0;
+      pendingChanges = 0;
+      flushingBytes = pendingBytes;
       pendingBytes = 0;
       pendingNanos = 0;
     }
@@ -147,6 +180,7 @@ final class Upkeep implements AutoCloseable {
     long slot = store.flush();
     synchronized (this) {
       durableSlot = Math.max(durableSlot, slot);
+      flushingBytes = 0;
     }
     return slot;
   }

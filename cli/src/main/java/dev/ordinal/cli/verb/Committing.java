@@ -42,7 +42,8 @@ final class Committing {
       case Outcome.Refused _ -> ExitCode.REFUSED;
       case Outcome.TooOld _, Outcome.OutOfRange _ -> ExitCode.OUT_OF_RANGE;
       case Outcome.Invalid _ -> ExitCode.USAGE;
-      case Outcome.NotAccepted _ -> ExitCode.UNAVAILABLE;
+      case Outcome.NotAccepted refused ->
+          refused.isStoreFull() ? ExitCode.STORE_FULL : ExitCode.UNAVAILABLE;
       case Outcome.Unknown _ -> ExitCode.UNKNOWN;
     };
   }
@@ -149,7 +150,8 @@ final class Committing {
       case RefusalReason.RangeTooLarge(KeyRange range) ->
           "the range " + range + " holds more keys than one transaction may write";
       case RefusalReason.LeaseEnded() -> "the lease that it needs has ended";
-      case RefusalReason.LeaseFull() -> "no more can be attached to the lease or claimed with it";
+      case RefusalReason.LeaseFull() ->
+          "the lease, or all leases and keys with a time to live together, can take no more keys or claims; delete some, or wait until they expire";
       case RefusalReason.Unrecognized() ->
           "the store refused " + what(why) + " for a reason this program does not know";
     };

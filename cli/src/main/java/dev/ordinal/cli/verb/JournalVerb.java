@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code ordinal journal}: the transactions themselves, as they stand in the journal. */
 @Command(
@@ -81,16 +83,58 @@ public final class JournalVerb extends StoreVerb {
           @Option(
               names = "--set",
               paramLabel = "ORDER",
-              description = "Raise the floor to this order ID, or as far as holds allow, first.")
+              converter = LastOrder.class,
+              description =
+                  "First raise the floor to this order ID, or as far as holds allow. 'last' drops all of the past, which frees its disk space.")
           @Nullable Long wanted) {
     return store.run((client, out) -> {
       if (wanted != null) {
-        OrderId floor = client.retention().moveFloor(OrderId.of(wanted)).range().floor();
-        if (floor.value() < wanted) {
-          store.say("the floor is %s: a hold or the last order ID keeps it".formatted(floor));
+        RetainedRange kept = client.retention().moveFloor(OrderId.of(wanted)).range();
+        if (kept.floor().value() < (wanted == LastOrder.VALUE ? kept.current().value() : wanted)) {
+          store.say(
+              "the floor is %s: a hold or the last order ID keeps it".formatted(kept.floor()));
         }
       }
       return RetentionView.show(client, out);
+    });
+  }
+
+  /** Reads the word {@code last} as an order ID that no floor reaches. */
+  static final class LastOrder implements ITypeConverter<Long> {
+    static final long VALUE = Long.MAX_VALUE;
+
+    @Override
+    public Long convert(String word) {
+      try {
+        return word.equals("last") ? VALUE : Long.parseLong(word);
+      } catch (NumberFormatException _) {
+        throw new TypeConversionException(
+            "'%s' must be an order ID in digits only, or the word 'last'".formatted(word));
+      }
+    }
+  }
+
+  @Command(
+      name = "quota",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Shows how full the store is, and sets its quota.",
+        "A full store refuses writes that add data. By default the smallest disk of the members gives the quota."
+      })
+  int quota(
+      @Mixin Store store,
+      @Within(min = 0, max = Long.MAX_VALUE / MIB)
+          @Option(
+              names = "--mib",
+              paramLabel = "N",
+              description =
+                  "The state takes at most so many MiB on each disk: 16 or more. 0: only the disks limit it.")
+          @Nullable Long mebibytes) {
+    return store.run((client, out) -> {
+      if (mebibytes != null) {
+        client.retention().setQuota(mebibytes * MIB);
+      }
+      return SpaceView.show(client, out, store);
     });
   }
 

@@ -1,17 +1,23 @@
 package dev.ordinal.cli.verb;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Screen;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.StoreSpace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -34,10 +40,18 @@ public final class StatusVerb extends StoreVerb {
 
   @Option(
       names = {"-v", "--verbose"},
-      description = "Also show the slots and the size of each replica's log.")
+      description = "Also show each replica's log, its free disk and feature level, and the quota.")
   private boolean verbose;
 
+  /** {@code health} is null for a replica of version 0.2 or older. */
+  private record Answer(ReplicaStatus status, @Nullable ReplicaHealth health) {
+    static Answer of(OrdinalClient client, String address) {
+      return new Answer(client.status(address), client.health(address).orElse(null));
+    }
+  }
+
   /** The JSON form of an answer. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Standing(
       int node,
       String role,
@@ -47,8 +61,12 @@ public final class StatusVerb extends StoreVerb {
       long order,
       long floor,
       String digest,
-      ReplicaStatus.Figures figures) {
-    static Standing of(ReplicaStatus status) {
+      ReplicaStatus.Figures figures,
+      @Nullable String featureLevel,
+      SpaceView.@Nullable Json space) {
+    static Standing of(Answer answer) {
+      ReplicaStatus status = answer.status();
+      ReplicaHealth health = answer.health();
       return new Standing(
           status.node(),
           roleName(status),
@@ -58,46 +76,62 @@ public final class StatusVerb extends StoreVerb {
           status.current().value(),
           status.floor().value(),
           Shown.hex(status.digest()),
-          status.figures());
+          status.figures(),
+          health == null ? null : health.featureLevel(),
+          health == null ? null : SpaceView.Json.of(health.space()));
     }
   }
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
-    List<Reply<ReplicaStatus>> replies =
+    List<Reply<Answer>> replies =
         Reply.ofAll(
-            client, client::status, StatusVerb::leads, strict ? store.timeout() : AFTER_THE_LEADER);
+            client,
+            address -> Answer.of(client, address),
+            StatusVerb::leads,
+            strict ? store.timeout() : AFTER_THE_LEADER);
     out.print(replies.stream().map(reply -> reply.as(Standing::of)).toList(), () -> text(replies));
-    List<ReplicaStatus> up = answers(replies);
+    List<Answer> up = answers(replies);
     if (up.stream().noneMatch(StatusVerb::leads)) {
       return ExitCode.UNAVAILABLE;
     }
     return strict && up.size() < replies.size() ? ExitCode.REPLICA_DOWN : ExitCode.OK;
   }
 
-  private static List<ReplicaStatus> answers(List<Reply<ReplicaStatus>> replies) {
+  private static List<Answer> answers(List<Reply<Answer>> replies) {
     return replies.stream().map(Reply::answer).filter(Objects::nonNull).toList();
   }
 
-  private static boolean leads(ReplicaStatus status) {
-    return status.role() == ReplicaStatus.Role.LEADER;
+  private static boolean leads(Answer answer) {
+    return answer.status().role() == ReplicaStatus.Role.LEADER;
   }
 
   private static String roleName(ReplicaStatus status) {
     return status.role().name().toLowerCase(Locale.ROOT);
   }
 
-  private String text(List<Reply<ReplicaStatus>> replies) {
+  private String text(List<Reply<Answer>> replies) {
     Table table = new Table("NODE", "ADDRESS", "ROLE", "ORDER ID", "DIGEST", "MEMORY MIB");
-    Table logs = new Table("NODE", "BALLOT", "FIRST SLOT", "DECIDED", "APPLIED", "LOG MIB");
+    Table logs =
+        new Table(
+            "NODE",
+            "BALLOT",
+            "FIRST SLOT",
+            "DECIDED",
+            "APPLIED",
+            "LOG MIB",
+            "DISK FREE MIB",
+            "FEATURE LEVEL");
     List<String> lines = new ArrayList<>();
-    for (Reply<ReplicaStatus> reply : replies) {
-      ReplicaStatus status = reply.answer();
-      if (status == null) {
+    for (Reply<Answer> reply : replies) {
+      Answer answer = reply.answer();
+      if (answer == null) {
         table.row("-", reply.address(), "down", "-", "-", "-");
         lines.add(Screen.alarm("%s is down: %s".formatted(reply.address(), reply.reason())));
         continue;
       }
+      ReplicaStatus status = answer.status();
+      ReplicaHealth health = answer.health();
       table.row(
           status.node(),
           reply.address(),
@@ -112,11 +146,20 @@ public final class StatusVerb extends StoreVerb {
           log.base() + 1,
           log.decidedSlot(),
           log.appliedSlot(),
-          log.diskBytes() >> 20);
+          log.diskBytes() >> 20,
+          health == null ? "-" : health.space().diskFreeBytes() >> 20,
+          health == null ? "-" : health.featureLevel());
     }
     if (answers(replies).stream().noneMatch(StatusVerb::leads)) {
       lines.add(Screen.alarm("no replica leads, so nothing can be written"));
     }
+    answers(replies).stream()
+        .sorted(Comparator.comparing(answer -> !leads(answer)))
+        .flatMap(answer -> Stream.ofNullable(answer.health()))
+        .map(ReplicaHealth::space)
+        .findFirst()
+        .filter(space -> verbose || space.level() != StoreSpace.Level.OK)
+        .ifPresent(space -> lines.add(SpaceView.text(space)));
     lines.addFirst(table.text());
     if (verbose) {
       lines.add(1, System.lineSeparator() + logs.text());

@@ -74,4 +74,17 @@ public record Settings(
         unappliedBytesMax,
         logBytesMax);
   }
+
+  public Settings withLogBytesMax(long changed) {
+    return new Settings(
+        timing,
+        commandBytesMax,
+        batch,
+        queue,
+        window,
+        recentBytesMax,
+        pipeline,
+        unappliedBytesMax,
+        changed);
+  }
 }

@@ -156,6 +156,23 @@ final class FamilyFiles {
         MergePolicy.collectsBlobs(blobs.all(), blobs.garbageBytes()) ? OLDEST_BLOBS : NO_BLOBS);
   }
 
+  /** Frees the space of all deleted rows and overwritten values, however few they are. */
+  void purge() throws RocksDBException {
+    long tableBytes = tables().stream().mapToLong(SstFileMetaData::size).sum();
+    if (tableBytes == 0 || !hasRoomFor(tableBytes)) {
+      return;
+    }
+    double usual = copiedBlobs;
+    copyBlobs(NO_BLOBS);
+    compact(null, null, BottommostLevelCompaction.kForceOptimized);
+    BlobListing blobs = blobs();
+    if (blobs.garbageBytes() > 0 && hasRoomFor(blobs.all().bytes() - blobs.garbageBytes())) {
+      copyBlobs(ALL_BLOBS);
+      compact(null, null, BottommostLevelCompaction.kForceOptimized);
+    }
+    copyBlobs(usual);
+  }
+
   private void compact(
       byte @Nullable [] first, byte @Nullable [] last, BottommostLevelCompaction lastLevel)
       throws RocksDBException {

@@ -12,7 +12,7 @@ import dev.ordinal.journal.state.Head;
  */
 record Generation(long first, long removable) {
   private static final long ORDERS_MAX = 1 << 17;
-  private static final long BYTES_MAX = 64L << 20;
+  static final long BYTES_MAX = 64L << 20;
 
   /** Of what the policy keeps, a generation takes this share at most: so much is kept too long. */
   private static final long SHARE = 8;
@@ -26,12 +26,13 @@ record Generation(long first, long removable) {
    * that it can be dropped even if nothing more is committed.
    *
    * @param start where this one began, or where its store was opened after that
+   * @param bytesMax of its records, whatever the policy keeps
    */
-  boolean isFull(Head start, Head now) {
+  boolean isFull(Head start, Head now, long bytesMax) {
     RetentionPolicy policy = now.retention().policy();
     return now.retention().floor() >= first
         || now.order().order() >= first + share(policy.ordersMax(), ORDERS_MAX) - 1
-        || now.order().bytes() - start.order().bytes() >= share(policy.bytesMax(), BYTES_MAX)
+        || now.order().bytes() - start.order().bytes() >= share(policy.bytesMax(), bytesMax)
         || now.clock().millis() - start.clock().millis()
             >= share(policy.ageMillisMax(), Long.MAX_VALUE);
   }

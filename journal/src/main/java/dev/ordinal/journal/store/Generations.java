@@ -49,16 +49,15 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
   }
 
   /**
-   * Whether the order ID after {@code now} should begin another one. Not before the last one has a
-   * fair part of what is kept, whatever the policy says: a hold can keep much for long, and each
-   * reader of the past looks into every generation since.
-   *
-   * @param start see {@link Generation#isFull}
+   * Whether the order ID after {@code now} should begin another one, see {@link Generation#isFull}.
+   * Where there are many, the last one must first have a fair part of what is kept: a hold can keep
+   * much for long, and each reader of the past looks into every generation since.
    */
-  boolean isLastFull(Head start, Head now) {
+  boolean isLastFull(Head start, Head now, long bytesMax) {
     long orders = now.order().order() - last().first() + 1;
     long kept = now.order().order() - collectedThrough();
-    return orders > 0 && orders >= kept / COUNT_FAIR && last().isFull(start, now);
+    boolean isFair = all.size() < COUNT_FAIR || orders >= kept / COUNT_FAIR;
+    return orders > 0 && isFair && last().isFull(start, now, bytesMax);
   }
 
   Generation last() {

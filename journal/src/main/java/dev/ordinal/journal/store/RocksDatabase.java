@@ -38,6 +38,7 @@ final class RocksDatabase implements StateDatabase {
 
   private final StateOptions options;
   private final RocksDB database;
+  private final SizeMeter meter;
   private final List<ColumnFamilyHandle> handles = new ArrayList<>();
   private final Map<StateFamily, ColumnFamilyHandle> families = new EnumMap<>(StateFamily.class);
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
@@ -80,6 +81,7 @@ final class RocksDatabase implements StateDatabase {
       closeOptions();
       throw e;
     }
+    meter = new SizeMeter(database, families);
     Iterator<ColumnFamilyHandle> opened = handles.iterator();
     opened.next();
     for (StateFamily family : known) {
@@ -124,6 +126,22 @@ final class RocksDatabase implements StateDatabase {
           .toList();
     } catch (RocksDBException e) {
       throw failed("listing the files of", e);
+    } finally {
+      lifetime.leave();
+    }
+  }
+
+  /** Has the space of all deleted rows freed in the background. */
+  void purgeSoon() {
+    merger.requestPurge();
+  }
+
+  StateSize size() {
+    lifetime.enter();
+    try {
+      return meter.measure();
+    } catch (RocksDBException e) {
+      throw unread(e);
     } finally {
       lifetime.leave();
     }

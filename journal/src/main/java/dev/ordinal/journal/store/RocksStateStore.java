@@ -89,4 +89,16 @@ public final class RocksStateStore extends RowStateStore {
   public List<Path> tables() {
     return files.tables();
   }
+
+  /** What it takes on disk now. Changes that are not flushed do not count. */
+  public StateSize size() {
+    return files.size();
+  }
+
+  @Override
+  public void compact() {
+    checkpoint();
+    long _ = flush();
+    files.purgeSoon();
+  }
 }

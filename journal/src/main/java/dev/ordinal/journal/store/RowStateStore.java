@@ -256,6 +256,14 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     return writer.collection();
   }
 
+  /**
+   * Keeps generations small beside {@code quotaBytes}. The past is dropped in whole generations, so
+   * a store that a single one fills could not free a part of it.
+   */
+  public final void fitTo(long quotaBytes) {
+    writer.fitTo(quotaBytes);
+  }
+
   /** Flushes and closes; after a failed write it only closes. */
   @Override
   public void close() {

@@ -62,6 +62,12 @@ public interface StateStore extends StateView, AutoCloseable {
    */
   long flush();
 
+  /**
+   * Flushes everything, and starts a compaction that frees the disk space of all deleted and
+   * overwritten values. It rewrites all live data. For the thread that flushes.
+   */
+  default void compact() {}
+
   /** Memory outside the Java heap that it takes now, in bytes; not after {@link #close}. */
   default long nativeBytes() {
     return 0;

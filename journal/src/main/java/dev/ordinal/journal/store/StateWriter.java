@@ -24,6 +24,9 @@ final class StateWriter {
   /** A delta is worth a save when it takes this fraction of a full checkpoint. */
   private static final int DELTAS = 4;
 
+  /** A generation takes at most this fraction of the quota. */
+  private static final int QUOTA_GENERATIONS = 16;
+
   private final StateDatabase database;
   private final FormerRows former;
   private final long checkpointBytes;
@@ -36,6 +39,8 @@ final class StateWriter {
 
   /** Where the last generation began. Changed with {@link #saving} held. */
   private volatile Head generationStart;
+
+  private volatile long generationBytesMax = Generation.BYTES_MAX;
 
   /** Whether a checkpoint was written since the last flush. Used with {@link #saving} held. */
   private boolean hasFreshCheckpoint;
@@ -99,6 +104,11 @@ final class StateWriter {
 
   Generations generations() {
     return generations;
+  }
+
+  /** See {@link RowStateStore#fitTo}. */
+  void fitTo(long quotaBytes) {
+    generationBytesMax = Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
   }
 
   /** Takes in a slot; {@code addVersions} calls {@link #add} for each of its effects. */
@@ -178,7 +188,8 @@ final class StateWriter {
   }
 
   private synchronized boolean isCheckpointDue() {
-    return unsaved.keys().isFull(checkpointBytes) || generations.isLastFull(generationStart, head);
+    return unsaved.keys().isFull(checkpointBytes)
+        || generations.isLastFull(generationStart, head, generationBytesMax);
   }
 
   private void sealAndWrite(boolean withCheckpoint) {
@@ -190,7 +201,7 @@ final class StateWriter {
       checkpoint =
           withCheckpoint
               && (generations.writtenThrough() < through.order().order()
-                  || generations.isLastFull(generationStart, through));
+                  || generations.isLastFull(generationStart, through, generationBytesMax));
       if (!checkpoint && through.slot().slot() == saved.slot().slot()) {
         return;
       }
@@ -221,7 +232,7 @@ final class StateWriter {
     keys.writeSuperseded(generations, database, checkpointBytes / PIECES);
     long order = saved.order().order();
     Generations after = generations.writing(order, keys.removable());
-    if (after.isLastFull(generationStart, saved)) {
+    if (after.isLastFull(generationStart, saved, generationBytesMax)) {
       after = after.beginning(order + 1);
       generationStart = saved;
     }

@@ -3,11 +3,13 @@ package dev.ordinal.journal.store;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -19,6 +21,10 @@ import org.rocksdb.RocksDBException;
  * changes no row, so a crash may come at any time.
  */
 final class TableMerger implements AutoCloseable {
+  /** The families whose rows are overwritten and deleted. The others are dropped by file. */
+  private static final List<StateFamily> OVERWRITTEN =
+      List.of(StateFamily.NEWEST, StateFamily.SESSION, StateFamily.LEASE);
+
   private final RocksDB database;
   private final Map<StateFamily, ColumnFamilyHandle> handles;
   private final Map<StateFamily, FamilyFiles> families = new EnumMap<>(StateFamily.class);
@@ -34,6 +40,7 @@ final class TableMerger implements AutoCloseable {
           Thread.ofPlatform().name("journal-merge").daemon().factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
+  private final AtomicBoolean purgeWanted = new AtomicBoolean();
   private volatile @Nullable Exception failure;
 
   TableMerger(RocksDB database, Map<StateFamily, ColumnFamilyHandle> handles) {
@@ -44,17 +51,27 @@ final class TableMerger implements AutoCloseable {
 
   /** See {@link StateDatabase#dropFiles}. */
   void drop(StateFamily family, byte[] first, byte[] last) throws RocksDBException {
+    files(family).drop(first, last);
+    request();
+  }
+
+  private FamilyFiles files(StateFamily family) {
     FamilyFiles files = families.get(family);
     if (files == null) {
       throw new IllegalStateException("no handle of " + family);
     }
-    files.drop(first, last);
-    request();
+    return files;
   }
 
   /** Starts a round through all families, and returns at once. */
   void request() {
     thread.execute(this::round);
+  }
+
+  /** Starts a round that also frees all deleted rows, and returns at once. */
+  void requestPurge() {
+    purgeWanted.set(true);
+    request();
   }
 
   /** Throws what ended an earlier round. */
@@ -77,6 +94,11 @@ final class TableMerger implements AutoCloseable {
         files.dropLeftovers();
         files.merge(generationOf(family.getKey()));
         files.reclaim();
+      }
+      if (purgeWanted.getAndSet(false)) {
+        for (StateFamily family : OVERWRITTEN) {
+          files(family).purge();
+        }
       }
     } catch (RocksDBException | RuntimeException e) {
       failure = e;

@@ -32,6 +32,7 @@ public final class DataFolder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
 
   private final Path dir;
+  private final Stores stores;
   private final Identity identity;
   private final RocksStateStore state;
   private final Journal journal;
@@ -50,6 +51,7 @@ public final class DataFolder implements AutoCloseable {
       Stores stores,
       Consumer<RuntimeException> failed) {
     dir = node.dir();
+    this.stores = stores;
     identity = identify(node);
     install(stores);
     try {
@@ -118,6 +120,11 @@ public final class DataFolder implements AutoCloseable {
   /** The parts that grow, by name. */
   public Map<String, Path> parts() {
     return Map.of("log", DataDirectory.log(dir), Formatting.STATE, dir.resolve(Formatting.STATE));
+  }
+
+  /** The file system that holds it, as it is now. */
+  public Volume volume() {
+    return stores.volume(dir);
   }
 
   public Path dir() {

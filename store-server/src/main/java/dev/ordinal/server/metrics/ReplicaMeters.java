@@ -7,7 +7,9 @@ import dev.ordinal.consensus.driver.DriverFigures;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.outbound.Outbound;
+import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.replica.Counts;
 import dev.ordinal.server.replica.RefusalKind;
 import dev.ordinal.server.replica.StoreReplica;
@@ -58,6 +60,7 @@ final class ReplicaMeters {
     stages(log);
     outbound(outbound);
     room(log);
+    quota(facts.gate());
   }
 
   /** Members come and go, so their gauges are made anew each time. */
@@ -208,6 +211,24 @@ final class ReplicaMeters {
       bytes("ordinal.disk.used", part.getKey(), () -> diskBytes(part.getValue()));
       bytes("ordinal.disk.free", part.getKey(), part.getValue().toFile()::getUsableSpace);
     }
+  }
+
+  private void quota(WriteGate gate) {
+    gauge("ordinal.quota.bytes", "The store is full at this size", () -> gate.space().quotaBytes());
+    gauge(
+        "ordinal.quota.used.bytes",
+        "The largest state of any member",
+        () -> gate.space().usedBytes());
+    gauge(
+        "ordinal.store.full",
+        "1 while writes that add data are refused",
+        () -> gate.space().level() == DiskSpace.Level.FULL ? 1 : 0);
+    counter(
+        "ordinal.store.full.refusals", "Transactions refused by a full store", gate::refusedCount);
+    ofHead(
+        "ordinal.feature.level",
+        "The replicated feature level",
+        it -> it.settings().level().number());
   }
 
   /** Files that vanish meanwhile do not count. */

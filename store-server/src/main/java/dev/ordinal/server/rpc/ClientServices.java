@@ -26,6 +26,7 @@ public final class ClientServices {
   private final Authorizer access;
   private final Means means;
   private final Leaders leaders;
+  private final QuotaCheck quota;
   private final Exchange.Backend backend;
 
   /**
@@ -46,6 +47,7 @@ public final class ClientServices {
     this.access = access;
     this.means = means;
     this.leaders = new Leaders(facts.peers()::address);
+    this.quota = new QuotaCheck(replica, facts.gate());
     ReadCoordinator reads = new ReadCoordinator(replica, leaders, means.timer);
     Replies replies = new Replies(means.failStop);
     this.backend = new Exchange.Backend(replica, access, leaders, reads, means.pool, replies);
@@ -53,7 +55,8 @@ public final class ClientServices {
 
   public List<ServerServiceDefinition> all() {
     LeaseService leases = new LeaseService(replica.journal(), access);
-    RetentionService retention = new RetentionService(replica.journal(), facts.node());
+    RetentionService retention =
+        new RetentionService(replica.journal(), facts.node(), access::heldUpBy);
     AdminService admin = new AdminService(replica, new Topology(facts), leaders);
     AccessService rules = new AccessService(access);
     return List.of(
@@ -88,7 +91,8 @@ public final class ClientServices {
         new Subscriptions(replica, backend.reads(), means.pool, means.feed, backend.replies());
     return service(
         StoreGrpc.getServiceDescriptor(),
-        single(inBytes(StoreGrpc.getCommitMethod()), new CommitUnary(replica, leaders, access)),
+        single(
+            inBytes(StoreGrpc.getCommitMethod()), new CommitUnary(replica, leaders, access, quota)),
         stream(inBytes(StoreGrpc.getCommitStreamMethod()), replies -> commitStream(pages, replies)),
         single(StoreGrpc.getSubscribeMethod(), subscriptions::subscribe),
         route(StoreGrpc.getReadMethod(), reads::read),
@@ -100,7 +104,8 @@ public final class ClientServices {
   }
 
   private CommitConnection commitStream(Pages pages, StreamObserver<CommitReplyFrame> replies) {
-    var door = new CommitConnection.Door(leaders, access, facts.config().door().streamCredit());
+    var door =
+        new CommitConnection.Door(leaders, access, quota, facts.config().door().streamCredit());
     var connection = new CommitConnection(replica, door, new PresentRows(pages), replies);
     connection.open();
     return connection;

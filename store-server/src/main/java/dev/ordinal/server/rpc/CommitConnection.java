@@ -60,7 +60,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
    *
    * @param creditMax transactions that may be unanswered on one
    */
-  record Door(Leaders leaders, Authorizer access, int creditMax) {}
+  record Door(Leaders leaders, Authorizer access, QuotaCheck quota, int creditMax) {}
 
   /** Made on the thread on which the call comes in. */
   CommitConnection(
@@ -139,14 +139,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
           gather(passes ? later(submission.tag(), why) : invalid(submission.tag(), why));
           return;
         }
-        Outcome foregone = replica.foregone(submit);
-        if (foregone != null) {
-          gather(sender, foregone);
-        } else if (cohort.hasShare()) {
-          cohort.add(sender, command, submit);
-        } else {
-          gather(later(submission.tag(), Quotas.Kind.TRANSACTIONS.tooMany()));
-        }
+        admit(sender, command, submit, cohort);
       }
       case Command.Malformed(String reason, _) -> gather(invalid(submission.tag(), reason));
       case Command.OpenSession _,
@@ -160,6 +153,24 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
           Command.Configure _,
           Command.Retain _ ->
           throw new IllegalStateException("a frame holds transactions");
+    }
+  }
+
+  private void admit(Sender sender, Payload command, Command.Submit submit, Cohort cohort) {
+    Outcome foregone = replica.foregone(submit);
+    if (foregone != null) {
+      gather(sender, foregone);
+      return;
+    }
+    QuotaCheck.Held held = door.quota().check(submit.transaction(), command);
+    if (held != null) {
+      TaggedOutcome.Builder refusal = later(sender.tag(), held.message());
+      refusal.getNotAcceptedBuilder().setStoreFull(held.isStoreFull());
+      gather(refusal);
+    } else if (cohort.hasShare()) {
+      cohort.add(sender, command, submit);
+    } else {
+      gather(later(sender.tag(), Quotas.Kind.TRANSACTIONS.tooMany()));
     }
   }
 

@@ -22,12 +22,14 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
   private final StoreReplica replica;
   private final Leaders leaders;
   private final Authorizer access;
+  private final QuotaCheck quota;
   private final long history;
 
-  CommitUnary(StoreReplica replica, Leaders leaders, Authorizer access) {
+  CommitUnary(StoreReplica replica, Leaders leaders, Authorizer access, QuotaCheck quota) {
     this.replica = replica;
     this.leaders = leaders;
     this.access = access;
+    this.quota = quota;
     this.history = replica.journal().head().history();
   }
 
@@ -54,7 +56,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
           reply.onError(e);
           return;
         }
-        replica.propose(encoded, submit, new Call(submit.transaction().origin(), reply));
+        propose(encoded, submit, reply);
       }
       case Command.Malformed malformed -> reply.onError(Errors.of(malformed));
       case Command.OpenSession _,
@@ -68,6 +70,22 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
           Command.Configure _,
           Command.Retain _ ->
           throw new IllegalStateException("a commit is a transaction");
+    }
+  }
+
+  private void propose(Payload encoded, Command.Submit submit, StreamObserver<CommitReply> reply) {
+    Call call = new Call(submit.transaction().origin(), reply);
+    QuotaCheck.Held held = quota.check(submit.transaction(), encoded);
+    if (held == null) {
+      replica.propose(encoded, submit, call);
+      return;
+    }
+    // The repeat of a transaction that has committed still gets its outcome.
+    Outcome known = replica.foregone(submit);
+    if (known != null) {
+      call.decided(known);
+    } else {
+      reply.onError(Errors.of(held));
     }
   }
 

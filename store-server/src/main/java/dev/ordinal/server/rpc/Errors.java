@@ -321,6 +321,10 @@ final class Errors {
     return error(Code.RESOURCE_EXHAUSTED, reason, message, detail, retryInfo());
   }
 
+  static StatusRuntimeException of(QuotaCheck.Held held) {
+    return again(held.isStoreFull() ? "STORE_FULL" : "OVERLOADED", held.message());
+  }
+
   static StatusRuntimeException rulesChanged() {
     return again("RULES_CHANGED", RULES_CHANGED);
   }

@@ -4,23 +4,28 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RetentionCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.retention.Hold;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.CollectionFigures;
 import dev.ordinal.proto.store.v1.ChangeRetentionRequest;
 import dev.ordinal.proto.store.v1.Collection;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.RetentionReply;
+import dev.ordinal.proto.store.v1.SettingsChange;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** The service {@code ordinal.store.v1.Retention}. */
 final class RetentionService {
   private final Journal journal;
   private final int node;
+  private final Function<FeatureLevel, List<Integer>> nodesLacking;
 
-  RetentionService(Journal journal, int node) {
+  RetentionService(Journal journal, int node, Function<FeatureLevel, List<Integer>> nodesLacking) {
     this.journal = journal;
     this.node = node;
+    this.nodesLacking = nodesLacking;
   }
 
   void change(ChangeRetentionRequest request, Exchange<RetentionReply> call) {
@@ -28,11 +33,26 @@ final class RetentionService {
       throw Errors.malformed("the leader raises the feature level by itself");
     }
     call.propose(
-        List.of(Command.newBuilder().setRetention(request.getChange())),
+        List.of(
+            request.hasSetQuota()
+                ? setQuota(request)
+                : Command.newBuilder().setRetention(request.getChange())),
         outcome -> {
           call.expect(Outcome.Retains.class, outcome);
           return present();
         });
+  }
+
+  private Command.Builder setQuota(ChangeRetentionRequest request) {
+    if (request.hasChange()) {
+      throw Errors.malformed("a request changes retention or sets the quota, not both");
+    }
+    List<Integer> older = nodesLacking.apply(FeatureLevel.V0_3);
+    if (!older.isEmpty()) {
+      throw Errors.olderNodes(older, FeatureLevel.V0_3);
+    }
+    return Command.newBuilder()
+        .setSettings(SettingsChange.newBuilder().setQuotaBytes(request.getSetQuota().getBytes()));
   }
 
   RetentionReply present() {

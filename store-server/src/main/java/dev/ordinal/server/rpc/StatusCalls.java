@@ -8,10 +8,12 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.proto.store.v1.Figures;
 import dev.ordinal.proto.store.v1.Member;
 import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.proto.store.v1.Space;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.net.NodeAddress;
+import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.replica.StoreReplica;
 import java.util.Objects;
 
@@ -57,6 +59,8 @@ final class StatusCalls {
             .setCurrentOrder(head.order().order())
             .setFloor(head.retention().floor())
             .setDigest(ByteString.copyFrom(digest(digestAt, head).bytes()))
+            .setFeatureLevel(head.settings().level().version())
+            .setSpace(space(head))
             .setFigures(figures());
     for (int node : view.configuration().nodes()) {
       NodeAddress address = facts.peers().address(node);
@@ -69,6 +73,19 @@ final class StatusCalls {
       }
     }
     return status.build();
+  }
+
+  private Space space(Head head) {
+    DiskSpace space = facts.gate().space();
+    return Space.newBuilder()
+        .setLevel(Space.Level.valueOf(space.level().name()))
+        .setUsedBytes(space.usedBytes())
+        .setQuotaBytes(space.quotaBytes())
+        .setLimitingNode(space.limitingNode())
+        .setQuotaSettingBytes(head.settings().quotaBytes())
+        .setDiskFreeBytes(facts.folder().volume().freeBytes())
+        .setAdvice(space.level() == DiskSpace.Level.OK ? "" : space.advice())
+        .build();
   }
 
   private Digest digest(long at, Head head) {

@@ -7,6 +7,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.server.data.Part;
+import dev.ordinal.server.disk.DiskReports;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.DigestQuorum;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ final class StateWatch implements PeerNetwork.Watch {
   private final DigestQuorum quorum;
   private final Restarter restarter;
   private final Halt halt;
+  private final DiskReports disks = new DiskReports();
   private volatile Configuration now;
 
   StateWatch(int node, Configuration now, Restarter restarter, Halt halt) {
@@ -30,6 +32,11 @@ final class StateWatch implements PeerNetwork.Watch {
     this.now = now;
     this.restarter = restarter;
     this.halt = halt;
+  }
+
+  /** What the peers have reported of their disks. */
+  DiskReports disks() {
+    return disks;
   }
 
   /** {@code next} is in force. */
@@ -46,7 +53,9 @@ final class StateWatch implements PeerNetwork.Watch {
   }
 
   @Override
-  public void diskOf(int from, DiskReport report) {}
+  public void diskOf(int from, DiskReport report) {
+    disks.heard(from, report);
+  }
 
   @Override
   public void doubted(String why) {

@@ -1,6 +1,7 @@
 package dev.ordinal.server.wiring;
 
 import dev.ordinal.consensus.core.Observation;
+import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.driver.Answers;
 import dev.ordinal.consensus.driver.Applier;
 import dev.ordinal.consensus.driver.Halt;
@@ -17,6 +18,8 @@ import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.data.Scrubber;
 import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.disk.DiskMonitor;
+import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.leader.FeatureGate;
 import dev.ordinal.server.leader.FloorProposer;
 import dev.ordinal.server.metrics.MetricsEndpoint;
@@ -126,7 +129,8 @@ public final class StoreServer implements AutoCloseable {
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
       replica = opened(startReplica());
       features = new FeatureGate(replica, peers::nodesBelow, this::requiredLevel);
-      ReplicaFacts facts = new ReplicaFacts(config, folder, peers, leaderChanges::get);
+      ReplicaFacts facts =
+          new ReplicaFacts(config, folder, peers, leaderChanges::get, monitorDisks());
       metrics.serve(replica, facts, outbound);
       open.push(metrics::stop);
       startUpkeep(facts);
@@ -147,6 +151,19 @@ public final class StoreServer implements AutoCloseable {
     return address == null
         ? null
         : opened(new MetricsEndpoint(address, config.tls().clients(), metrics));
+  }
+
+  /** On a thread of its own, so that no other work delays a report. */
+  private WriteGate monitorDisks() {
+    DiskMonitor monitor =
+        new DiskMonitor(
+            folder, states.disks(), peers::tellDisk, () -> replica.consensus().configuration());
+    ThreadFactory thread = Thread.ofPlatform().name("disk-monitor").daemon().factory();
+    every(
+        DiskMonitor.PERIOD,
+        opened(Executors.newSingleThreadScheduledExecutor(thread)),
+        monitor::look);
+    return monitor.gate();
   }
 
   /** What may block has a thread of its own; the rest runs beside the sockets. */
@@ -240,13 +257,23 @@ public final class StoreServer implements AutoCloseable {
 
   private StoreReplica startReplica() {
     Member member =
-        new Member(config.node().number(), folder.identity().disk(), config.driving().settings());
+        new Member(config.node().number(), folder.identity().disk(), consensusSettings());
     return new StoreReplica(
         folder.journal(),
         this::applied,
         (applier, answers) ->
             ReplicaDriver.start(
                 member, folder.image(), surroundings(applier, answers), config.driving().driver()));
+  }
+
+  private Settings consensusSettings() {
+    Settings wanted = config.driving().settings();
+    long logBytesMax = folder.volume().logBytesMax();
+    if (wanted.logBytesMax() <= logBytesMax) {
+      return wanted;
+    }
+    LOG.info("log-bytes-max is lowered to {} MiB, an eighth of the disk", logBytesMax >> 20);
+    return wanted.withLogBytesMax(logBytesMax);
   }
 
   private Surroundings surroundings(Applier applier, Answers answers) {

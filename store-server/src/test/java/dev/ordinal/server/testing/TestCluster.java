@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 
@@ -76,10 +77,16 @@ public final class TestCluster implements AutoCloseable {
 
   /** As {@link #start(Path, int)}, with replicas that are configured otherwise. */
   public static TestCluster start(Path folder, int replicas, UnaryOperator<ServerConfig> tuning) {
+    return start(folder, replicas, tuning, _ -> Stores.DIRECT);
+  }
+
+  /** The same, with each node's log and state reached through {@code stores}. */
+  public static TestCluster start(
+      Path folder, int replicas, UnaryOperator<ServerConfig> tuning, IntFunction<Stores> stores) {
     TestCluster cluster = new TestCluster(folder, loopback(replicas), tuning);
     for (int node : cluster.members.nodes()) {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
-      cluster.start(node);
+      cluster.start(node, stores.apply(node));
     }
     int _ = cluster.awaitLeader();
     return cluster;

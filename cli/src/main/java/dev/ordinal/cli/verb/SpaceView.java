@@ -1,0 +1,86 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.print.Screen;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Printable;
+import dev.ordinal.client.ReplicaHealth;
+import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.StoreSpace;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** How full the store is, as {@code status} and {@code journal quota} print it. */
+final class SpaceView {
+  private SpaceView() {}
+
+  /** The JSON form. */
+  record Json(
+      String level,
+      long usedBytes,
+      long quotaBytes,
+      int limitingNode,
+      long quotaSettingBytes,
+      long diskFreeBytes) {
+    static Json of(StoreSpace space) {
+      return new Json(
+          space.level().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          space.usedBytes(),
+          space.quotaBytes(),
+          space.limitingNode(),
+          space.quotaSettingBytes(),
+          space.diskFreeBytes());
+    }
+  }
+
+  /** Prints what the leader says, which has applied a quota that was just set. */
+  static ExitCode show(OrdinalClient client, Printer out, Store store) {
+    List<Reply<ReplicaStatus>> replies =
+        Reply.ofAll(client, client::status, SpaceView::leads, Duration.ZERO);
+    Optional<Reply<ReplicaStatus>> leader =
+        replies.stream().filter(reply -> reply.answer() != null && leads(reply.answer())).findAny();
+    if (leader.isEmpty()) {
+      store.say("no replica leads");
+      return ExitCode.UNAVAILABLE;
+    }
+    Optional<ReplicaHealth> health = client.health(leader.get().address());
+    if (health.isEmpty()) {
+      store.say("the leader runs a version without a quota: upgrade it to 0.3 or later");
+      return ExitCode.REFUSED;
+    }
+    StoreSpace space = health.get().space();
+    out.print(Json.of(space), () -> text(space));
+    return ExitCode.OK;
+  }
+
+  private static boolean leads(ReplicaStatus status) {
+    return status.role() == ReplicaStatus.Role.LEADER;
+  }
+
+  /** One line: the figures, or a warning with the commands that make room. */
+  static String text(StoreSpace space) {
+    return switch (space.level()) {
+      case FULL ->
+          Screen.alarm("the store is full and refuses writes: " + Printable.line(space.advice()));
+      case NEARLY_FULL ->
+          Screen.alarm("the store is nearly full: " + Printable.line(space.advice()));
+      case OK, UNRECOGNIZED ->
+          "disk: %,d MiB of a quota of %,d MiB, %s"
+              .formatted(space.usedBytes() >> 20, space.quotaBytes() >> 20, source(space));
+    };
+  }
+
+  private static String source(StoreSpace space) {
+    if (space.limitingNode() == 0) {
+      return "set by an operator";
+    }
+    String disk = "given by the disk of node " + space.limitingNode();
+    return space.quotaSettingBytes() == 0
+        ? disk
+        : "%s, which is too small for the %,d MiB that are set"
+            .formatted(disk, space.quotaSettingBytes() >> 20);
+  }
+}

@@ -1,0 +1,10 @@
+package dev.ordinal.journal.store;
+
+/**
+ * What a state takes on disk.
+ *
+ * @param fileBytes all its tables and blob files
+ * @param liveBytes the newest versions of all keys, uncompressed. Overwriting or deleting them
+ *     copies this much into the past. Versions that wait for a compaction count too
+ */
+public record StateSize(long fileBytes, long liveBytes) {}

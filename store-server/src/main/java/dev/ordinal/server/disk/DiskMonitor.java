@@ -1,0 +1,131 @@
+package dev.ordinal.server.disk;
+
+import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.store.StateSize;
+import dev.ordinal.proto.peer.v1.DiskReport;
+import dev.ordinal.server.data.DataFolder;
+import dev.ordinal.server.data.Volume;
+import dev.ordinal.server.quota.DiskSpace;
+import dev.ordinal.server.quota.MemberDisk;
+import dev.ordinal.server.quota.StoreDisks;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures this replica's disk, tells the peers, and keeps the {@link WriteGate} up to date. Every
+ * replica does so, which lets a new leader know at once how full the store is.
+ */
+public final class DiskMonitor {
+  /** How often {@link #look} is to be called. */
+  public static final Duration PERIOD = Duration.ofMillis(200);
+
+  private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+
+  /** A warning is repeated after so many looks: ten minutes. */
+  private static final int WARNING_LOOKS = 3000;
+
+  private final DataFolder folder;
+  private final DiskReports reports;
+  private final Consumer<DiskReport> peers;
+  private final Supplier<Configuration> members;
+  private final WriteGate gate;
+
+  private DiskSpace.Level announced = DiskSpace.Level.OK;
+  private boolean wasShort;
+  private long looks;
+
+  /** Where the journal stood at the last compaction of a full store. */
+  private @Nullable Position compacted;
+
+  private record Position(long order, long collected) {}
+
+  /** Measures the disk for the first time, so it may block. */
+  public DiskMonitor(
+      DataFolder folder,
+      DiskReports reports,
+      Consumer<DiskReport> peers,
+      Supplier<Configuration> members) {
+    this.folder = folder;
+    this.reports = reports;
+    this.peers = peers;
+    this.members = members;
+    this.gate =
+        new WriteGate(disks(measure()), () -> folder.journal().head().settings().quotaBytes());
+  }
+
+  public WriteGate gate() {
+    return gate;
+  }
+
+  /** For one thread; it may block. */
+  public void look() {
+    MemberDisk own = measure();
+    peers.accept(DiskReports.toReport(own));
+    gate.follow(disks(own));
+    DiskSpace space = gate.space();
+    folder.state().fitTo(space.quotaBytes());
+    announce(space, own);
+    relieve(space, own);
+  }
+
+  /** The unflushed bytes come first: a flush in between then counts twice, not never. */
+  private MemberDisk measure() {
+    long unflushed = folder.journal().unflushedBytes();
+    StateSize state = folder.state().size();
+    Volume volume = folder.volume();
+    return new MemberDisk(
+        volume.sizeBytes(),
+        volume.freeBytes(),
+        state.fileBytes(),
+        folder.log().bytes(),
+        state.liveBytes(),
+        unflushed);
+  }
+
+  private StoreDisks disks(MemberDisk own) {
+    return reports.of(members.get(), folder.identity().nodeId(), own);
+  }
+
+  private void announce(DiskSpace space, MemberDisk own) {
+    looks++;
+    boolean repeats = looks % WARNING_LOOKS == 0;
+    if (space.level() != announced || (repeats && announced != DiskSpace.Level.OK)) {
+      switch (space.level()) {
+        case FULL -> LOG.error("the store is full and refuses writes: {}", space.advice());
+        case NEARLY_FULL -> LOG.warn("the store is nearly full: {}", space.advice());
+        case OK -> LOG.info("the store has room again");
+      }
+      announced = space.level();
+    }
+    if (own.isShort() && (repeats || !wasShort)) {
+      LOG.warn(
+          "the disk of {} has only {} MiB free: make room, or this replica may end with code 74",
+          folder.dir(),
+          own.free() >> 20);
+    }
+    wasShort = own.isShort();
+  }
+
+  /**
+   * A flush turns an estimate into a measurement, and lets the log be truncated. A full store also
+   * compacts after each change, because no later write would cause that.
+   */
+  private void relieve(DiskSpace space, MemberDisk own) {
+    Journal journal = folder.journal();
+    boolean isFull = space.level() == DiskSpace.Level.FULL;
+    if (own.unflushed()
+        > Math.max(0, isFull ? space.room().forDeletes() : space.room().forWrites())) {
+      journal.flushSoon();
+    }
+    Position now = new Position(journal.head().order().order(), journal.collection().through());
+    if (isFull && !now.equals(compacted)) {
+      compacted = now;
+      journal.compactSoon();
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.ordinal.server.disk;
+
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.server.quota.DiskSpace;
+import dev.ordinal.server.quota.StoreDisks;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+/**
+ * Admits transactions to the log while the members' disks have room for them. It decides no
+ * verdict: a transaction that is held back never enters the log. Safe for use by several threads.
+ */
+public final class WriteGate {
+  /** What a transaction adds to the disk beside its encoding. */
+  private static final long RECORD_BYTES = 128;
+
+  /** What was admitted during so many looks may be missing from the members' reports. */
+  private static final int UNREPORTED_LOOKS = 5;
+
+  private final AtomicLong admittedBytes = new AtomicLong();
+  private final LongAdder refused = new LongAdder();
+
+  /** {@link #admittedBytes} at the last looks, the oldest first. Used by the thread that looks. */
+  private final Deque<Long> marks = new ArrayDeque<>();
+
+  private final LongSupplier quotaSetting;
+  private volatile Allowance allowance;
+
+  /** The room counts from {@code sinceBytes} of admitted commands. */
+  private record Allowance(StoreDisks disks, long quotaSetting, DiskSpace space, long sinceBytes) {
+    static Allowance of(StoreDisks disks, long setting, DiskSpace.Level before, long sinceBytes) {
+      return new Allowance(disks, setting, disks.space(setting, before), sinceBytes);
+    }
+  }
+
+  /** What becomes of a transaction. */
+  public enum Entry {
+    ADMITTED,
+    /** The disks may have no room once they have what is under way: it can be sent again soon. */
+    DELAYED,
+    STORE_FULL
+  }
+
+  WriteGate(StoreDisks disks, LongSupplier quotaSetting) {
+    this.quotaSetting = quotaSetting;
+    this.allowance = Allowance.of(disks, quotaSetting.getAsLong(), DiskSpace.Level.OK, 0);
+  }
+
+  /** A new quota holds from the command that sets it, not from the next look. */
+  private Allowance present() {
+    Allowance last = allowance;
+    long setting = quotaSetting.getAsLong();
+    return setting == last.quotaSetting()
+        ? last
+        : Allowance.of(last.disks(), setting, DiskSpace.Level.OK, last.sinceBytes());
+  }
+
+  /** How full the store was at the last look. */
+  public DiskSpace space() {
+    return present().space();
+  }
+
+  /** How many transactions were refused because the store was full. */
+  public long refusedCount() {
+    return refused.sum();
+  }
+
+  /** Takes the result of a look at the disks. For one thread. */
+  void follow(StoreDisks disks) {
+    marks.addLast(admittedBytes.get());
+    long since = marks.size() > UNREPORTED_LOOKS ? marks.removeFirst() : marks.getFirst();
+    Allowance last = present();
+    allowance = Allowance.of(disks, last.quotaSetting(), last.space().level(), since);
+  }
+
+  /** Counts {@code transaction}, which is encoded in {@code bytes}, if it may enter the log. */
+  public Entry admit(Transaction transaction, int bytes) {
+    Allowance now = present();
+    DiskSpace.Room room = now.space().room();
+    boolean isFull = now.space().level() == DiskSpace.Level.FULL;
+    long taken = admittedBytes.get() - now.sinceBytes();
+    if ((!isFull && taken < room.forWrites())
+        || (taken < room.forDeletes() && DiskSpace.isDelete(transaction))) {
+      admittedBytes.addAndGet(bytes + RECORD_BYTES);
+      return Entry.ADMITTED;
+    }
+    if (!isFull || (room.forDeletes() > 0 && DiskSpace.isDelete(transaction))) {
+      return Entry.DELAYED;
+    }
+    refused.increment();
+    return Entry.STORE_FULL;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.ordinal.server.quota;
+
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Transaction;
+
+/**
+ * How full a store is.
+ *
+ * @param usedBytes the largest state of any member
+ * @param quotaBytes the size of the state at which the store is full
+ * @param limitingNode the member whose disk gives the quota; 0: an operator's setting does
+ */
+public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limitingNode, Room room) {
+  /** A store that is {@code FULL} refuses transactions that add data. */
+  public enum Level {
+    OK,
+    NEARLY_FULL,
+    FULL
+  }
+
+  /** The bytes of commands that the disks can take for certain; negative if they can take none. */
+  public record Room(long forWrites, long forDeletes) {}
+
+  /**
+   * Whether {@code transaction} counts as a delete. Any other one adds data, if only its record in
+   * the journal. A delete may also change counters, to give back what the deleted keys had taken.
+   */
+  public static boolean isDelete(Transaction transaction) {
+    return transaction.hasOperation(
+            each -> each instanceof Operation.Delete || each instanceof Operation.DeleteRange)
+        && !transaction.hasOperation(
+            each -> each instanceof Operation.Put || each instanceof Operation.CreateCounter);
+  }
+
+  /** The figures, and the commands that make room. */
+  public String advice() {
+    boolean isSet = limitingNode == 0;
+    return "its state takes %d MiB of a quota of %d MiB, %s."
+            .formatted(
+                usedBytes >> 20,
+                quotaBytes >> 20,
+                isSet ? "set by an operator" : "given by the disk of node " + limitingNode)
+        + " To make room, delete keys ('ordinal delete --prefix PREFIX') and drop the past"
+        + " ('ordinal journal floor --set last'), keep less of the past ('ordinal journal"
+        + " retention --mib N'), or "
+        + (isSet
+            ? "raise the quota ('ordinal journal quota --mib N')"
+            : "free or enlarge that disk");
+  }
+}
