@@ -9,10 +9,12 @@ import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts the transactions out of requests without decoding them, and makes each a command of the log:
@@ -58,7 +60,7 @@ public final class CommitFrames {
         } else if (tag == RUNS_READ) {
           runsRead = in.readBool();
         } else {
-          in.skipField(tag);
+          skip(in, tag);
         }
       }
     } catch (InvalidProtocolBufferException e) {
@@ -71,38 +73,32 @@ public final class CommitFrames {
 
   private static Submission submission(CodedInputStream in, byte[] frame) throws IOException {
     long id = 0;
-    int start = 0;
-    int length = 0;
+    Pieces transaction = new Pieces(frame);
     boolean rowsWanted = false;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       if (tag == TAG) {
         id = in.readUInt64();
       } else if (tag == TRANSACTION) {
-        length = in.readRawVarint32();
-        start = in.getTotalBytesRead();
-        in.skipRawBytes(length);
+        transaction.read(in);
       } else if (tag == ROWS_WANTED) {
         rowsWanted = in.readBool();
       } else {
-        in.skipField(tag);
+        skip(in, tag);
       }
     }
-    return new Submission(id, command(frame, start, length), rowsWanted);
+    return new Submission(id, transaction.command(), rowsWanted);
   }
 
   /** The command of a {@link CommitRequest}: the very same bytes, where nothing else is in it. */
   public static Payload ofRequest(byte[] request) throws InvalidProtocolBufferException {
     CodedInputStream in = CodedInputStream.newInstance(request);
-    Payload command = command(request, 0, 0);
+    Pieces transaction = new Pieces(request);
     try {
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         if (tag == REQUESTED) {
-          int length = in.readRawVarint32();
-          int start = in.getTotalBytesRead();
-          in.skipRawBytes(length);
-          command = command(request, start, length);
+          transaction.read(in);
         } else {
-          in.skipField(tag);
+          skip(in, tag);
         }
       }
     } catch (InvalidProtocolBufferException e) {
@@ -110,7 +106,62 @@ public final class CommitFrames {
     } catch (IOException e) {
       throw new InvalidProtocolBufferException(e);
     }
-    return command;
+    return transaction.command();
+  }
+
+  private static void skip(CodedInputStream in, int tag) throws IOException {
+    if (!in.skipField(tag)) {
+      throw new InvalidProtocolBufferException("a group ends that never began");
+    }
+  }
+
+  /**
+   * The occurrences of one transaction field. Protobuf merges the occurrences of an embedded
+   * message, which gives the same as parsing their bytes one after the other.
+   */
+  private static final class Pieces {
+    private final byte[] message;
+
+    /** Where the last piece lies in the message. */
+    private int start;
+
+    private int length;
+
+    /** All pieces; null while there is at most one that is not empty, as is usual. */
+    private @Nullable ByteArrayOutputStream joined;
+
+    Pieces(byte[] message) {
+      this.message = message;
+    }
+
+    /** Takes the piece whose length {@code in} reads next. */
+    void read(CodedInputStream in) throws IOException {
+      if (joined == null && length > 0) {
+        joined = new ByteArrayOutputStream();
+        appendTo(joined);
+      }
+      length = in.readRawVarint32();
+      start = in.getTotalBytesRead();
+      in.skipRawBytes(length);
+      if (joined != null) {
+        appendTo(joined);
+      }
+    }
+
+    /** A piece must consist of whole fields: the next one must not complete its last. */
+    private void appendTo(ByteArrayOutputStream all) throws IOException {
+      CodedInputStream piece = CodedInputStream.newInstance(message, start, length);
+      for (int tag = piece.readTag(); tag != 0; tag = piece.readTag()) {
+        skip(piece, tag);
+      }
+      all.write(message, start, length);
+    }
+
+    Payload command() {
+      return joined == null
+          ? CommitFrames.command(message, start, length)
+          : CommitFrames.command(joined.toByteArray(), 0, joined.size());
+    }
   }
 
   private static Payload command(byte[] from, int start, int length) {
