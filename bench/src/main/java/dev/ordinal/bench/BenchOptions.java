@@ -2,15 +2,14 @@ package dev.ordinal.bench;
 
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.terminal.TlsOptions;
+import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** What is measured, and for how long. */
 final class BenchOptions extends TlsOptions {
-  private static final int IN_FLIGHT_MAX = 65_536;
   private static final int SECONDS_MAX = 3_600;
-  private static final int VALUE_BYTES_MAX = 1 << 20;
   private static final List<Integer> REPLICAS = List.of(1, 3, 5);
 
   @Option(names = "--tls", description = "Start replicas that speak TLS with each other and here.")
@@ -23,6 +22,7 @@ final class BenchOptions extends TlsOptions {
       description = "A store that runs; by default replicas are started, and deleted at the end.")
   private List<String> addresses = List.of();
 
+  @Within(min = 1, max = 5)
   @Option(
       names = "--replicas",
       defaultValue = "3",
@@ -35,6 +35,7 @@ final class BenchOptions extends TlsOptions {
   @Option(names = "--unary", description = "A call of its own for each transaction.")
   private boolean unary;
 
+  @Within(min = 1, max = 65_536)
   @Option(
       names = "--in-flight",
       paramLabel = "N",
@@ -42,6 +43,7 @@ final class BenchOptions extends TlsOptions {
       description = "Commits without an answer at any time (default: ${DEFAULT-VALUE}).")
   private int inFlight;
 
+  @Within(min = 1, max = SECONDS_MAX)
   @Option(
       names = "--seconds",
       paramLabel = "S",
@@ -49,6 +51,7 @@ final class BenchOptions extends TlsOptions {
       description = "Length of the measurement (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
+  @Within(min = 0, max = SECONDS_MAX)
   @Option(
       names = "--warm-up",
       paramLabel = "S",
@@ -56,6 +59,7 @@ final class BenchOptions extends TlsOptions {
       description = "Seconds of load before it (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
+  @Within(min = 1, max = RandomRows.KEYS_MAX)
   @Option(
       names = "--keys",
       paramLabel = "N",
@@ -63,6 +67,7 @@ final class BenchOptions extends TlsOptions {
       description = "Distinct keys, of 24 bytes (default: ${DEFAULT-VALUE}).")
   private int keys;
 
+  @Within(min = 0, max = 1 << 20)
   @Option(
       names = "--value-bytes",
       paramLabel = "N",
@@ -70,6 +75,7 @@ final class BenchOptions extends TlsOptions {
       description = "Size of each value (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--seed",
       paramLabel = "N",
@@ -86,18 +92,7 @@ final class BenchOptions extends TlsOptions {
     if (streamed && unary) {
       problems.add("--streamed and --unary exclude each other");
     }
-    within(problems, "--in-flight", inFlight, 1, IN_FLIGHT_MAX);
-    within(problems, "--seconds", seconds, 1, SECONDS_MAX);
-    within(problems, "--warm-up", warmUpSeconds, 0, SECONDS_MAX);
-    within(problems, "--keys", keys, 1, RandomRows.KEYS_MAX);
-    within(problems, "--value-bytes", valueBytes, 0, VALUE_BYTES_MAX);
     return problems;
-  }
-
-  private static void within(List<String> problems, String option, int value, int low, int high) {
-    if (value < low || value > high) {
-      problems.add("%s must be %,d to %,d, was %,d".formatted(option, low, high, value));
-    }
   }
 
   List<String> addresses() {

@@ -12,11 +12,11 @@ import picocli.CommandLine;
 class BenchOptionsTest {
   @ParameterizedTest
   @CsvSource({
-    "--in-flight, 0, '--in-flight must be 1 to 65,536, was 0'",
-    "--seconds, 0, '--seconds must be 1 to 3,600, was 0'",
-    "--warm-up, -1, '--warm-up must be 0 to 3,600, was -1'",
-    "--keys, 0, '--keys must be 1 to 1,000,000,000, was 0'",
-    "--value-bytes, 1048577, '--value-bytes must be 0 to 1,048,576, was 1,048,577'",
+    "--in-flight, 0, '--in-flight must be 1 to 65536, was 0'",
+    "--seconds, 0, '--seconds must be 1 to 3600, was 0'",
+    "--warm-up, -1, '--warm-up must be 0 to 3600, was -1'",
+    "--keys, 0, '--keys must be 1 to 1000000000, was 0'",
+    "--value-bytes, 1048577, '--value-bytes must be 0 to 1048576, was 1048577'",
     "--replicas, 2, '--replicas must be one of [1, 3, 5], was 2'",
   })
   void aWrongValueIsNamedWithWhatIsAllowed(String option, String value, String message) {

@@ -33,6 +33,7 @@ public final class UpVerb extends Verb {
       description = "1 to 7 (default: ${DEFAULT-VALUE}).")
   private int replicas = 3;
 
+  @Within(min = 1, max = LocalCluster.Layout.FIRST_PORT_MAX)
   @Option(
       names = "--port",
       paramLabel = "PORT",
@@ -53,6 +54,7 @@ public final class UpVerb extends Verb {
   @Override
   public Integer call() throws IOException, InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.from(data.toAbsolutePath(), port, replicas);
+    layout.requireUnused();
     Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
     Launcher launcher = tls ? LocalTls.switchOn(plain, data.resolve(CERTIFICATES)) : plain;

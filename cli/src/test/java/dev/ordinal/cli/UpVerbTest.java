@@ -2,6 +2,9 @@ package dev.ordinal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,17 @@ class UpVerbTest {
     assertThat(
             OrdinalMain.commandLine().execute("up", "--port", "83210", "--data", data.toString()))
         .isEqualTo(ExitCode.USAGE.code());
+    assertThat(data).doesNotExist();
+  }
+
+  @Test
+  void aPortInUseLeavesNoFolder(@TempDir Path folder) throws IOException {
+    Path data = folder.resolve("up");
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String port = "--port=" + taken.getLocalPort();
+      assertThat(OrdinalMain.commandLine().execute("up", port, "--data", data.toString()))
+          .isEqualTo(ExitCode.USAGE.code());
+    }
     assertThat(data).doesNotExist();
   }
 }

@@ -40,9 +40,11 @@ final class CloudLoad extends Verb {
   private static final int LOOK_MILLIS = 200;
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+  @Within(min = 1)
   @Option(names = "--agents", description = "Default: ${DEFAULT-VALUE}.")
   private int agents = 1000;
 
+  @Within(min = 1)
   @Option(names = "--tasks", description = "Default: ${DEFAULT-VALUE}.")
   private int tasks = 10_000;
 

@@ -27,13 +27,14 @@ import picocli.CommandLine.Option;
 final class CloudTogether extends Verb {
   private static final double PERCENT = 100;
 
-  @Within(min = 20)
+  @Within(min = 20, max = 1_000_000)
   @Option(
       names = "--agents",
       paramLabel = "N",
       description = "Instances, 20 or more (default: ${DEFAULT-VALUE}).")
   private int agents = 1000;
 
+  @Within(min = 1)
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",

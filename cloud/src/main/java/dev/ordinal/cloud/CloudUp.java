@@ -44,18 +44,21 @@ final class CloudUp extends Verb {
       description = "Run tasks in Docker: the engine of DOCKER_HOST, or of this machine.")
   private boolean docker;
 
+  @Within(min = 0, max = 65_535)
   @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "The manager's port on 127.0.0.1 (default: ${DEFAULT-VALUE}).")
   private int port = 7500;
 
+  @Within(min = 0, max = 65_535)
   @Option(
       names = "--blox-port",
       paramLabel = "PORT",
       description = "The port of Blox on 127.0.0.1 (default: ${DEFAULT-VALUE}).")
   private int bloxPort = 2000;
 
+  @Within(min = 1, max = LocalCluster.Layout.FIRST_PORT_MAX)
   @Option(
       names = "--store-port",
       paramLabel = "PORT",
@@ -83,6 +86,7 @@ final class CloudUp extends Verb {
     LocalCluster.Layout layout = LocalCluster.Layout.from(folder, storePort, REPLICAS);
     checkFree("--port", port, layout);
     checkFree("--blox-port", bloxPort, layout);
+    layout.requireUnused();
     Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
     Path certificates = folder.resolve("certs");

@@ -9,6 +9,7 @@ import dev.ordinal.terminal.FromFile;
 import dev.ordinal.terminal.RequireTlsOption;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
+import dev.ordinal.terminal.Within;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -37,12 +38,14 @@ public final class ManagerMain extends Verb {
 
   @Mixin private RealmOptions realm = new RealmOptions();
 
+  @Within(min = 1)
   @Option(
       names = "--instances-max",
       paramLabel = "N",
       description = "Limit of container instances in a new cluster (default: ${DEFAULT-VALUE}).")
   private long instancesMax = Manager.Settings.INSTANCES_MAX;
 
+  @Within(min = 0)
   @Option(
       names = "--keep-stopped",
       paramLabel = "HOURS",

@@ -3,6 +3,7 @@ package dev.ordinal.ecscli;
 import dev.ordinal.ecscli.compose.ComposeContext;
 import dev.ordinal.ecscli.compose.ComposeFile;
 import dev.ordinal.terminal.TextFile;
+import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ final class ComposeVerb {
   }
 
   @Command(name = "scale", description = "Changes the number of tasks.")
-  int scale(@Mixin Target target, @Parameters(paramLabel = "N") int count)
+  int scale(@Mixin Target target, @Within(min = 0) @Parameters(paramLabel = "N") int count)
       throws IOException, InterruptedException {
     return run(target, project -> new ProjectTasks(project).scale(count));
   }

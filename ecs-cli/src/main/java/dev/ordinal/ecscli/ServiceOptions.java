@@ -1,6 +1,7 @@
 package dev.ordinal.ecscli;
 
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.terminal.Within;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -8,12 +9,14 @@ import picocli.CommandLine.Option;
 
 /** The options for deployments and load balancers of a service. */
 final class ServiceOptions {
+  @Within(min = 0)
   @Option(
       names = "--deployment-max-percent",
       paramLabel = "N",
       description = "The most tasks during a deployment, in percent of the desired number.")
   private @Nullable Integer maximum;
 
+  @Within(min = 0)
   @Option(
       names = "--deployment-min-healthy-percent",
       paramLabel = "N",
@@ -36,6 +39,7 @@ final class ServiceOptions {
       description = "The container that gets its requests.")
   private @Nullable String container;
 
+  @Within(min = 1, max = 65_535)
   @Option(names = "--container-port", paramLabel = "PORT", description = "The container's port.")
   private @Nullable Integer port;
 

@@ -1,5 +1,6 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -48,7 +49,9 @@ final class ServiceVerb {
 
   @Command(name = "scale", description = "Changes the number of tasks.")
   int scale(
-      @Mixin Target target, @Mixin ServiceOptions options, @Parameters(paramLabel = "N") int count)
+      @Mixin Target target,
+      @Mixin ServiceOptions options,
+      @Within(min = 0) @Parameters(paramLabel = "N") int count)
       throws IOException, InterruptedException {
     return run(target, service -> service.scale(count, options.deployment()));
   }

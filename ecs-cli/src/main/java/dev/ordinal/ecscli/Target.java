@@ -2,6 +2,7 @@ package dev.ordinal.ecscli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,7 +25,7 @@ final class Target {
       names = "--endpoint-url",
       paramLabel = "URL",
       description = "The cluster manager. Default: the one saved by 'configure'.")
-  private @Nullable String endpoint;
+  private @Nullable URI endpoint;
 
   /** The original uses these to find Amazon and to rent machines. */
   @Option(
@@ -59,7 +60,7 @@ final class Target {
     Configuration usual = Configuration.read(((EcsCliMain) command.root().userObject()).home());
     return new Configuration(
         cluster == null ? usual.cluster() : cluster,
-        endpoint == null ? usual.endpoint() : endpoint);
+        endpoint == null ? usual.endpoint() : endpoint.toString());
   }
 
   ClusterApi connect() throws IOException {

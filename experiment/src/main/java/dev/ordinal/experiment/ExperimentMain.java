@@ -33,8 +33,6 @@ import picocli.CommandLine.Option;
     })
 public final class ExperimentMain extends Verb {
   private static final int UNUSABLE = 2;
-  private static final double HOURS_MIN = 0.1;
-  private static final double HOURS_MAX = 1_000;
 
   /** The longest runs need 600 MB each, and the launcher allows 3 GB. */
   private static final int THREADS_USUALLY_MAX = 4;
@@ -53,6 +51,7 @@ public final class ExperimentMain extends Verb {
       description = "Number of runs for each point; default is 1.")
   private @Nullable Integer seeds;
 
+  @Within.Decimal(min = 0.1, max = 1_000)
   @Option(
       names = "--hours",
       paramLabel = "H",
@@ -143,9 +142,6 @@ public final class ExperimentMain extends Verb {
     Extent extent = quick ? Extent.QUICK : Extent.FULL;
     int wanted = seeds == null ? extent.seeds() : seeds;
     double omegaHours = hours == null ? extent.omega().hours() : hours;
-    if (!(omegaHours >= HOURS_MIN && omegaHours <= HOURS_MAX)) {
-      throw usage("--hours must be %s to %s, was %s".formatted(HOURS_MIN, HOURS_MAX, omegaHours));
-    }
     return extent.withSeeds(wanted).withHours(omegaHours);
   }
 

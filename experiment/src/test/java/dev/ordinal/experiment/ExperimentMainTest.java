@@ -18,8 +18,8 @@ class ExperimentMainTest {
 
   @Test
   void aRunHasToLastForSomeTime() {
-    assertThat(run("--hours", "NaN")).isEqualTo(2);
-    assertThat(err.toString()).contains("--hours must be 0.1 to 1000.0, was NaN");
+    assertThat(run("--hours", "0")).isEqualTo(2);
+    assertThat(err.toString()).contains("--hours must be 0.1 to 1000, was 0");
   }
 
   @Test

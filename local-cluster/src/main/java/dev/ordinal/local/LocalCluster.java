@@ -58,6 +58,9 @@ public final class LocalCluster implements AutoCloseable {
    */
   public record Layout(
       Path data, List<Integer> clientPorts, List<Integer> peerPorts, List<Integer> metricsPorts) {
+    /** The highest {@code first} of {@link #from}: the ports for metrics lie 200 above it. */
+    public static final int FIRST_PORT_MAX = 65_335;
+
     public Layout {
       clientPorts = List.copyOf(clientPorts);
       peerPorts = List.copyOf(peerPorts);
@@ -92,6 +95,12 @@ public final class LocalCluster implements AutoCloseable {
 
     int nodes() {
       return clientPorts.size();
+    }
+
+    /** Throws {@link IllegalArgumentException} if a process uses the folder or one of the ports. */
+    public void requireUnused() {
+      requireNoLeftovers();
+      requireFreePorts();
     }
 
     private void requireNoLeftovers() {
@@ -173,8 +182,7 @@ public final class LocalCluster implements AutoCloseable {
   private static LocalCluster start(
       Launcher launcher, Layout layout, boolean temporary, @Nullable ReplicaProxy proxy)
       throws InterruptedException {
-    layout.requireNoLeftovers();
-    layout.requireFreePorts();
+    layout.requireUnused();
     LocalTls.follow(launcher);
     LocalCluster cluster = new LocalCluster(launcher, layout.data, temporary, proxy);
     try {

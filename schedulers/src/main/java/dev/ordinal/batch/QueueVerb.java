@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.terminal.Within;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -22,6 +23,7 @@ final class QueueVerb implements Callable<Integer> {
       description = "Whether other jobs may pass one that does not fit. Default: true.")
   private @Nullable Boolean backfill;
 
+  @Within(min = 0, max = Long.MAX_VALUE / 1000)
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
@@ -35,6 +37,7 @@ final class QueueVerb implements Callable<Integer> {
       description = "Whether tasks of less important jobs are stopped for it. Default: false.")
   private @Nullable Boolean preemption;
 
+  @Within(min = 1)
   @Option(
       names = "--weight",
       paramLabel = "SHARE=N",

@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.terminal.Within;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -17,6 +18,9 @@ import picocli.CommandLine.Parameters;
         "Adds a job to the queue of a cluster. Each task finds its number, from 0, in the"
             + " variable ORDINAL_TASK.")
 final class SubmitVerb implements Callable<Integer> {
+  /** In milliseconds and added to the present time, it still fits a {@code long}. */
+  private static final long DEADLINE_SECONDS_MAX = 1_000_000_000_000_000L;
+
   @Parameters(index = "0", paramLabel = "JOB", description = "A new name.")
   private String name = "";
 
@@ -32,6 +36,7 @@ final class SubmitVerb implements Callable<Integer> {
       description = "Replaces that of the definition; write it after -- if it has options.")
   private List<String> command = List.of();
 
+  @Within(min = 1, max = JobRequest.COUNT_MAX)
   @Option(
       names = "--count",
       paramLabel = "N",
@@ -42,6 +47,7 @@ final class SubmitVerb implements Callable<Integer> {
   @Option(names = "--gang", description = "Start all tasks together, or none.")
   private boolean gang;
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--priority",
       paramLabel = "N",
@@ -55,12 +61,14 @@ final class SubmitVerb implements Callable<Integer> {
           "The share of the cluster that the job counts towards (default: ${DEFAULT-VALUE}).")
   private String share = "default";
 
+  @Within(min = 0)
   @Option(
       names = "--retries",
       paramLabel = "N",
       description = "How often a task is started again when it fails (default: ${DEFAULT-VALUE}).")
   private int retries = 0;
 
+  @Within(min = 0, max = DEADLINE_SECONDS_MAX)
   @Option(
       names = "--deadline",
       paramLabel = "SECONDS",

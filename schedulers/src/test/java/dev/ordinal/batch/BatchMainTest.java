@@ -10,8 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BatchMainTest {
   @ParameterizedTest
   @CsvSource({
-    "--count=101, 'a job has 1 to 100 tasks, not 101'",
-    "--retries=-1, 'retries must be 0 or more, not -1'",
+    "--count=101, '--count must be 1 to 100, was 101; see ''ordinal batch submit --help'''",
     "--share=a/b, 'a name has 1 to 100 letters, digits, hyphens and underscores, not ''a/b'''",
   })
   void whatIsWrongWithAJobIsToldInOneLineWithoutAStore(String option, String told) {

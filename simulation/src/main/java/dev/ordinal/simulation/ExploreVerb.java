@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
 final class ExploreVerb extends Verb {
   private static final int PROGRESS_EVERY = 100_000;
 
+  @Within(min = 0)
   @Option(
       names = "--campaigns",
       paramLabel = "N",
@@ -35,24 +36,28 @@ final class ExploreVerb extends Verb {
               + "The options below shape it.")
   private @Nullable List<Integer> campaigns;
 
+  @Within(min = 0)
   @Option(
       names = "--commands",
       paramLabel = "N",
       description = "Number of commands from clients; default ${DEFAULT-VALUE}.")
   private int commands = 1;
 
+  @Within(min = 0)
   @Option(
       names = "--crashes",
       paramLabel = "N",
       description = "Number of crashes with restart; default ${DEFAULT-VALUE}.")
   private int crashes = 1;
 
+  @Within(min = 0)
   @Option(
       names = "--repeats",
       paramLabel = "N",
       description = "Number of messages that arrive twice; default ${DEFAULT-VALUE}.")
   private int repeats;
 
+  @Within(min = 0)
   @Option(
       names = "--beats",
       paramLabel = "N",
@@ -62,12 +67,14 @@ final class ExploreVerb extends Verb {
   @Option(names = "--slow-disks", description = "Let other events happen while writes are pending.")
   private boolean slowDisks;
 
+  @Within(min = 0)
   @Option(
       names = "--voters",
       paramLabel = "N",
       description = "Number of nodes, from node 1 on, that vote at first; default is all.")
   private int voters;
 
+  @Within(min = 1)
   @Option(
       names = "--next-voters",
       paramLabel = "NODE",
@@ -96,6 +103,11 @@ final class ExploreVerb extends Verb {
     List<Integer> given = campaigns;
     if (given == null) {
       return Scope.STANDARD;
+    }
+    if (voters > given.size() || nextVoters.stream().anyMatch(node -> node > given.size())) {
+      throw usage(
+          "--voters and --next-voters must be 1 to %d, the members of --campaigns; were %d and %s"
+              .formatted(given.size(), voters, nextVoters));
     }
     try {
       Scope.Faults faults = new Scope.Faults(crashes, repeats, slowDisks);

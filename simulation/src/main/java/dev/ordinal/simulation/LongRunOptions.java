@@ -1,5 +1,6 @@
 package dev.ordinal.simulation;
 
+import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Option;
 final class LongRunOptions {
   private static final double SECONDS_AN_HOUR = 3_600;
 
+  @Within.Decimal(min = 0.0001, max = 100_000)
   @Option(
       names = "--hours",
       paramLabel = "H",
@@ -46,9 +48,6 @@ final class LongRunOptions {
    * unwritable file.
    */
   @Nullable String objection() {
-    if (!(hours > 0)) {
-      return "--hours must be above 0, was " + hours;
-    }
     if (!Files.isDirectory(checkout.resolve("consensus/src/main/java"))) {
       return "--checkout must hold the sources of Ordinal, in which bugs are planted: "
           + checkout.toAbsolutePath().normalize();

@@ -58,7 +58,7 @@ record Recipe(long seed, long luck, Map<String, Long> changed) {
 
   /** Returns recipes for {@code count} seeds from {@code first} on. */
   static Iterator<Recipe> seeds(long first, long count) {
-    return LongStream.range(first, first + count).mapToObj(Recipe::of).iterator();
+    return LongStream.range(0, count).mapToObj(index -> Recipe.of(first + index)).iterator();
   }
 
   Recipe withLuck(long other) {

@@ -13,12 +13,14 @@ public final class SeedOptions {
       description = "Number of seeds; default ${DEFAULT-VALUE}.")
   private long count;
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--seed-from",
       paramLabel = "S",
       description = "The first seed; default ${DEFAULT-VALUE}.")
   private long first = 1;
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--seed",
       paramLabel = "S",

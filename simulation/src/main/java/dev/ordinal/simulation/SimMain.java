@@ -45,12 +45,14 @@ public final class SimMain extends Verb {
       description = "Number of parallel runs; default is one for each processor.")
   private int threads = Runtime.getRuntime().availableProcessors();
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--luck",
       paramLabel = "L",
       description = "With --seed: draw other events under the same conditions.")
   private long luck = 0;
 
+  @Within(min = 0)
   @Option(
       names = "--with",
       paramLabel = "NAME=N",
@@ -78,6 +80,9 @@ public final class SimMain extends Verb {
     Long seed = seeds.replayed();
     if (seed != null) {
       return replay(new Recipe(seed, luck, changed));
+    }
+    if (luck != 0 || !changed.isEmpty()) {
+      throw usage("--luck and --with change the run of one seed; name it with --seed");
     }
     return longRun.given() ? runLong() : sweep();
   }

@@ -5,6 +5,7 @@ import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.Holder;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 final class CertCommand implements Runnable {
-  private static final int DAYS_MAX = 3650;
   private static final int PORT = 1;
 
   /** What is a file name everywhere, and needs no quotes. */
@@ -52,6 +52,7 @@ final class CertCommand implements Runnable {
       description = "The folder of the authority, and for the files (default: ${DEFAULT-VALUE}).")
   private Path dir = Path.of("certs");
 
+  @Within(min = 1, max = 3650)
   @Option(
       names = "--days",
       paramLabel = "DAYS",
@@ -66,7 +67,6 @@ final class CertCommand implements Runnable {
   @Override
   public void run() {
     List<Holder> holders = holders();
-    ConfigRefused.requireWithin("--days", days, 1, DAYS_MAX);
     for (Holder holder : holders) {
       Path file = CertificateFolder.file(dir, holder);
       if (!replace && Files.exists(file)) {

@@ -2,6 +2,7 @@ package dev.ordinal.server;
 
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
@@ -19,6 +20,7 @@ final class ClusterOptions {
       description = "The data directory.")
   private @Nullable Path dir;
 
+  @Within(min = 1)
   @Option(
       names = "--node",
       required = true,

@@ -40,7 +40,7 @@ public final class Complaint {
     String words =
         refusal instanceof UnmatchedArgumentException unknown
             ? unknown(unknown, line)
-            : words(refusal);
+            : Numbers.overflow(refusal).orElseGet(() -> words(refusal));
     print(line, "%s; see '%s --help'".formatted(words, name(line)));
     return WRONG_ARGUMENTS;
   }

@@ -3,10 +3,22 @@ package dev.ordinal.terminal;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** The bounds of an option that is a whole number, both inclusive; others are wrong usage. */
+/**
+ * The range of an option or parameter that is a whole number, or a list or map of them. Both bounds
+ * are inclusive. A value outside is a usage error. Every number on the command line declares its
+ * range; one that may be anything has {@code min = Long.MIN_VALUE}.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Within {
   long min();
 
   long max() default Long.MAX_VALUE;
+
+  /** The same for a number that may have a fraction. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Decimal {
+    double min();
+
+    double max();
+  }
 }

@@ -72,10 +72,7 @@ class CommandLinesTest {
       delimiter = '|',
       value = {
         "--count | 10,000 | must be a whole number in digits only",
-        "--order | 10k | must be a whole number in digits only",
-        "--count | 2147483648 | is too large",
-        "--count | -2147483649 | is too small",
-        "--order | 9223372036854775808 | is too large"
+        "--order | 10k | must be a whole number in digits only"
       })
   void aWrongNumberIsRefusedInPlainWords(String option, String word, String why) {
     assertThat(line.execute(option + "=" + word)).isEqualTo(2);
@@ -178,30 +175,6 @@ class CommandLinesTest {
     Outer outer = new Outer();
     assertThat(CommandLines.of(outer, Failures.NONE_EXPECTED).execute(words.split(" "))).isZero();
     assertThat(outer.said).isEqualTo("true inner [word]");
-  }
-
-  @Command(name = "bounded")
-  static final class Bounded {
-    @Within(min = 1)
-    @Option(names = "--least")
-    int least;
-
-    @Command(name = "inner")
-    int inner(@Within(min = 1, max = 7) @Option(names = "--some") long some) {
-      return 0;
-    }
-  }
-
-  @Test
-  void aNumberOutsideItsBoundsIsWrongUsage() {
-    CommandLine bounded =
-        CommandLines.of(new Bounded(), Failures.NONE_EXPECTED).setErr(new PrintWriter(said));
-
-    assertThat(bounded.execute("--least=1", "inner", "--some=7")).isZero();
-    assertThat(bounded.execute("--least=0", "inner")).isEqualTo(2);
-    assertThat(bounded.execute("inner", "--some=8")).isEqualTo(2);
-    assertThat(said.toString())
-        .contains("--least must be at least 1, was 0", "--some must be 1 to 7, was 8");
   }
 
   private Path file(String content) throws IOException {

@@ -4,6 +4,7 @@ import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.SystemSetup;
+import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,11 +21,7 @@ import picocli.CommandLine.Option;
 
 /** What is compared, and for how long. */
 final class CompareOptions {
-  private static final int KEYS_MIN = 1_000;
   private static final int KEYS_MAX = 100_000;
-  private static final int KEYS_MAX_ALONE = 10_000_000;
-  private static final int VALUE_BYTES_MIN = 8;
-  private static final int VALUE_BYTES_MAX = 1 << 16;
   private static final List<Integer> REPLICAS = List.of(1, 3, 5);
   private static final long SEED = 1;
 
@@ -43,6 +40,7 @@ final class CompareOptions {
       description = "Systems to measure: ordinal, etcd, zookeeper (default: all).")
   private List<String> systems = List.of();
 
+  @Within(min = 1, max = 100)
   @Option(
       names = "--windows",
       paramLabel = "N",
@@ -50,6 +48,7 @@ final class CompareOptions {
       description = "Times that each row is measured, in turn (default: ${DEFAULT-VALUE}).")
   private int windows;
 
+  @Within(min = 1, max = 3_600)
   @Option(
       names = "--seconds",
       paramLabel = "S",
@@ -57,6 +56,7 @@ final class CompareOptions {
       description = "Length of each window (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
+  @Within(min = 0, max = 3_600)
   @Option(
       names = "--warm-up",
       paramLabel = "S",
@@ -64,6 +64,7 @@ final class CompareOptions {
       description = "Seconds of load at the start and before each row (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
+  @Within(min = 1_000, max = 10_000_000)
   @Option(
       names = "--keys",
       paramLabel = "N",
@@ -73,6 +74,7 @@ final class CompareOptions {
               + " 10,000,000 with --systems ordinal.")
   private int keys;
 
+  @Within(min = 8, max = 65_536)
   @Option(
       names = "--value-bytes",
       paramLabel = "N",
@@ -80,6 +82,7 @@ final class CompareOptions {
       description = "Size of each value, 8 to 65,536 (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
 
+  @Within(min = 1, max = 5)
   @Option(
       names = "--replicas",
       paramLabel = "N",
@@ -87,6 +90,7 @@ final class CompareOptions {
       description = "Replicas of each system: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
   private int replicas;
 
+  @Within(min = 0, max = 100_000_000)
   @Option(
       names = "--prior-commits",
       paramLabel = "N",
@@ -121,15 +125,8 @@ final class CompareOptions {
     if (!REPLICAS.contains(replicas)) {
       problems.add("--replicas must be 1, 3 or 5, was " + replicas);
     }
-    within(problems, "--windows", windows, 1, 100);
-    within(problems, "--seconds", seconds, 1, 3_600);
-    within(problems, "--warm-up", warmUpSeconds, 0, 3_600);
-    within(problems, "--value-bytes", valueBytes, VALUE_BYTES_MIN, VALUE_BYTES_MAX);
-    within(problems, "--prior-commits", priorCommits, 0, 100_000_000);
-    if (keys > KEYS_MAX && keys <= KEYS_MAX_ALONE && !isOrdinalAlone()) {
+    if (keys > KEYS_MAX && !isOrdinalAlone()) {
       problems.add("--keys above %,d needs --systems ordinal, was %,d".formatted(KEYS_MAX, keys));
-    } else {
-      within(problems, "--keys", keys, KEYS_MIN, isOrdinalAlone() ? KEYS_MAX_ALONE : KEYS_MAX);
     }
     if (etcd != null && !Files.isExecutable(etcd)) {
       problems.add("--etcd must name a program, but '%s' cannot be executed".formatted(etcd));
@@ -145,12 +142,6 @@ final class CompareOptions {
             problems.add(
                 "%s must be one of %s, was '%s'"
                     .formatted(option, String.join(", ", allowed), each)));
-  }
-
-  private static void within(List<String> problems, String option, int value, int low, int high) {
-    if (value < low || value > high) {
-      problems.add("%s must be %,d to %,d, was %,d".formatted(option, low, high, value));
-    }
   }
 
   /** The rows that were named, and that none of the chosen systems can do, in words. */

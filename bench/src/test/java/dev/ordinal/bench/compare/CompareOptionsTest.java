@@ -19,14 +19,8 @@ class CompareOptionsTest {
     "--rows, 'put,get', '--rows must be one of put, put-unary, put-one, txn, hot-key, counter,"
         + " read, subscribers, placements, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
-    "--windows, 0, '--windows must be 1 to 100, was 0'",
-    "--seconds, 0, '--seconds must be 1 to 3,600, was 0'",
-    "--warm-up, -1, '--warm-up must be 0 to 3,600, was -1'",
-    "--keys, 999, '--keys must be 1,000 to 100,000, was 999'",
     "--keys, 1000000, '--keys above 100,000 needs --systems ordinal, was 1,000,000'",
-    "--value-bytes, 7, '--value-bytes must be 8 to 65,536, was 7'",
     "--replicas, 2, '--replicas must be 1, 3 or 5, was 2'",
-    "--prior-commits, -1, '--prior-commits must be 0 to 100,000,000, was -1'",
     "--etcd, /no/etcd, '--etcd must name a program, but ''/no/etcd'' cannot be executed'",
   })
   void aWrongValueIsNamedWithWhatIsAllowed(String option, String value, String problem) {

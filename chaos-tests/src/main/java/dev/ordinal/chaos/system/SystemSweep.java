@@ -28,7 +28,8 @@ public final class SystemSweep {
    */
   public static SystemSweep run(long from, long seeds, LongConsumer progress) {
     SystemSweep sweep = new SystemSweep();
-    LongStream.range(from, from + seeds)
+    LongStream.range(0, seeds)
+        .map(index -> from + index)
         .parallel()
         .forEach(seed -> progress.accept(sweep.add(SystemRun.of(seed, null))));
     sweep.wrong.sort(Comparator.comparingLong(SystemRun::seed));

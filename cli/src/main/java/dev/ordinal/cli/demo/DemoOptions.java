@@ -67,6 +67,7 @@ final class DemoOptions {
       description = "Tasks in one transaction, 1 to 100 (default: ${DEFAULT-VALUE}).")
   private int batch = 1;
 
+  @Within(min = 1, max = 10)
   @Option(
       names = "--alternatives",
       paramLabel = "N",

@@ -39,13 +39,16 @@ final class RecordLines implements Subscription.Handler {
   /** The last order ID there is: nobody waits for more. */
   static final OrderId FOR_EVER = OrderId.of(Long.MAX_VALUE);
 
-  void follow(OrdinalClient client, OrderId after, List<Key> prefixes) throws InterruptedException {
-    if (!after.isBefore(until)) {
+  void follow(OrdinalClient client, OrderId after, List<String> prefixes)
+      throws InterruptedException {
+    if (count == countMax || !after.isBefore(until)) {
       return;
     }
     finished = new CountDownLatch(1);
     ended = null;
-    try (Subscription _ = client.subscribe(after, prefixes, this)) {
+    // An empty prefix is that of every key.
+    List<Key> under = prefixes.contains("") ? List.of() : prefixes.stream().map(Key::of).toList();
+    try (Subscription _ = client.subscribe(after, under, this)) {
       finished.await();
     }
     RuntimeException cause = ended;

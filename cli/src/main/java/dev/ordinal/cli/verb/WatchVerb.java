@@ -4,7 +4,6 @@ import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Consistency;
-import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -29,6 +28,7 @@ public final class WatchVerb extends StoreVerb {
       description = "Start with the change after this order ID. Default: from now on.")
   private @Nullable Long after;
 
+  @Within(min = 0)
   @Option(
       names = "--count",
       paramLabel = "N",
@@ -56,9 +56,7 @@ public final class WatchVerb extends StoreVerb {
   private boolean follow(RecordLines lines, OrdinalClient client, OrderId start, boolean first)
       throws InterruptedException {
     try {
-      // An empty prefix is that of every key.
-      boolean all = prefixes.contains("");
-      lines.follow(client, start, all ? List.of() : prefixes.stream().map(Key::of).toList());
+      lines.follow(client, start, prefixes);
       return true;
     } catch (OrdinalException trimmed) {
       if (trimmed.retained().isEmpty() || (first && lines.isUntouched() && after != null)) {

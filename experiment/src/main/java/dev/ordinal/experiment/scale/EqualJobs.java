@@ -1,6 +1,5 @@
 package dev.ordinal.experiment.scale;
 
-import dev.ordinal.scheduler.cluster.Check;
 import dev.ordinal.scheduler.cluster.NodePool;
 import dev.ordinal.scheduler.cluster.NodeShape;
 import dev.ordinal.scheduler.cluster.PendingTask;
@@ -14,22 +13,10 @@ import java.util.List;
  * 50 thousandths of a core and 30 MiB; its 10 MB of disk are left out, as nodes have no disks here.
  * The instances always have room for 10 % more tasks.
  *
- * @param jobs 1 to 10,000,000
- * @param tasks of each job, 1 to 1,000
- * @param instances 1 to 100,000
+ * @param tasks of each job
  */
 record EqualJobs(int jobs, int tasks, int instances) {
-  private static final int JOBS_MAX = 10_000_000;
-  private static final int TASKS_MAX = 1_000;
-  private static final int INSTANCES_MAX = 100_000;
-
   private static final ResourceRequest REQUEST = new ResourceRequest(50, 30, 0, 0, List.of());
-
-  EqualJobs {
-    Check.range("--jobs", jobs, 1, JOBS_MAX);
-    Check.range("--tasks", tasks, 1, TASKS_MAX);
-    Check.range("--instances", instances, 1, INSTANCES_MAX);
-  }
 
   long allTasks() {
     return (long) jobs * tasks;

@@ -23,18 +23,21 @@ public final class ScaleVerb extends Verb {
   private static final int REPLICAS = 3;
   private static final int NOT_VERIFIED = 1;
 
+  @Within(min = 1, max = 10_000_000)
   @Option(
       names = "--jobs",
       paramLabel = "N",
       description = "Number of jobs, each one transaction; default is ${DEFAULT-VALUE}.")
   private int jobs = 2000;
 
+  @Within(min = 1, max = 1_000)
   @Option(
       names = "--tasks",
       paramLabel = "N",
       description = "Tasks of each job, 1 to 1,000; default is ${DEFAULT-VALUE}.")
   private int tasks = 1000;
 
+  @Within(min = 1, max = 100_000)
   @Option(
       names = "--instances",
       paramLabel = "N",

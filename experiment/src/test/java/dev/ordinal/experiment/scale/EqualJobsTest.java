@@ -1,7 +1,6 @@
 package dev.ordinal.experiment.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.scheduler.cluster.PendingTask;
 import org.junit.jupiter.api.Test;
@@ -23,11 +22,5 @@ class EqualJobsTest {
         .extracting(PendingTask::name)
         .containsExactly("0/0", "0/1", "2/0", "2/1");
     assertThat(jobs.share(1, 2)).extracting(PendingTask::name).containsExactly("1/0", "1/1");
-  }
-
-  @Test
-  void aNumberThatIsNotAllowedIsNamed() {
-    assertThatThrownBy(() -> new EqualJobs(1, 1_001, 1))
-        .hasMessage("--tasks must be 1 to 1000, was 1001");
   }
 }

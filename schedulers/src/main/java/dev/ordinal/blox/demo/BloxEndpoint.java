@@ -1,5 +1,7 @@
 package dev.ordinal.blox.demo;
 
+import dev.ordinal.terminal.CheckedPort;
+import java.net.URI;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -22,6 +24,7 @@ public abstract class BloxEndpoint {
   public static final class OfBlox extends BloxEndpoint {
     @Option(
         names = "--host",
+        converter = CheckedPort.class,
         paramLabel = "HOST:PORT",
         defaultValue = "${env:BLOX_HOST:-localhost:2000}",
         description = "The Blox server. Default: BLOX_HOST, or localhost:2000.")
@@ -39,11 +42,11 @@ public abstract class BloxEndpoint {
         names = "--endpoint-url",
         paramLabel = "URL",
         description = "The cluster manager (default: ${DEFAULT-VALUE}).")
-    private String endpoint = "http://localhost:7500";
+    private URI endpoint = URI.create("http://localhost:7500");
 
     @Override
     String address() {
-      return endpoint;
+      return endpoint.toString();
     }
   }
 }

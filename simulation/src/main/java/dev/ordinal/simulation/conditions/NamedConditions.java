@@ -62,7 +62,7 @@ public final class NamedConditions {
             case Record part -> rebuild(part, changed);
             case Object old when now == null -> old;
             case Boolean _ -> now != 0;
-            case Integer _ -> Math.toIntExact(now);
+            case Integer _ -> (int) atMost(Integer.MAX_VALUE, components[i].getName(), now);
             case Object _ -> now;
           };
     }
@@ -79,8 +79,19 @@ public final class NamedConditions {
     if (members == null) {
       return group;
     }
-    var nodes = IntStream.rangeClosed(1, Math.toIntExact(members)).boxed().toList();
+    var nodes =
+        IntStream.rangeClosed(1, (int) atMost(Configuration.VOTERS_MAX, MEMBERS, members))
+            .boxed()
+            .toList();
     return new Conditions.Group(Configuration.ofMajorities(1, nodes), group.settings());
+  }
+
+  private static long atMost(long max, String name, long value) {
+    if (value > max) {
+      throw new IllegalArgumentException(
+          "%s must be at most %d, was %d".formatted(name, max, value));
+    }
+    return value;
   }
 
   private static Object get(Record record, RecordComponent component) {

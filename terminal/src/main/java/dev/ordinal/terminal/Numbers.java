@@ -1,0 +1,122 @@
+package dev.ordinal.terminal;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the numbers of a command line, and checks each against its {@link NumberRange}. */
+final class Numbers {
+  private Numbers() {}
+
+  /** Replaces the converters of picocli, whose errors name types of Java: "is not an int". */
+  static CommandLine readBy(CommandLine line) {
+    return line.registerConverter(int.class, Numbers::intOf)
+        .registerConverter(Integer.class, Numbers::intOf)
+        .registerConverter(long.class, Numbers::longOf)
+        .registerConverter(Long.class, Numbers::longOf)
+        .registerConverter(double.class, Numbers::doubleOf)
+        .registerConverter(Double.class, Numbers::doubleOf)
+        .registerConverter(URI.class, Numbers::urlOf);
+  }
+
+  private static int intOf(String word) {
+    return wholeNumber(word, Integer.SIZE).intValue();
+  }
+
+  private static long longOf(String word) {
+    return wholeNumber(word, Long.SIZE).longValue();
+  }
+
+  private static BigInteger wholeNumber(String word, int bits) {
+    BigInteger number;
+    try {
+      number = new BigInteger(word);
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' must be a whole number in digits only, without separator or unit".formatted(word));
+    }
+    if (number.bitLength() >= bits) {
+      throw new Overflow(number);
+    }
+    return number;
+  }
+
+  /** Unlike {@link Double#parseDouble}, this takes neither {@code NaN} nor {@code 2d} for 2. */
+  private static double doubleOf(String word) {
+    double number;
+    try {
+      number = new BigDecimal(word).doubleValue();
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' must be a number such as 2 or 0.5, without a unit".formatted(word));
+    }
+    if (Double.isInfinite(number)) {
+      throw new TypeConversionException("'%s' has too many digits".formatted(word));
+    }
+    return number;
+  }
+
+  /** {@link URI} itself takes any number for a port. */
+  private static URI urlOf(String word) {
+    URI url;
+    try {
+      url = new URI(word);
+    } catch (URISyntaxException wrong) {
+      throw new TypeConversionException("'%s' is no URL: %s".formatted(word, wrong.getReason()));
+    }
+    String _ = new CheckedPort().convert(Objects.requireNonNullElse(url.getRawAuthority(), ""));
+    return url;
+  }
+
+  /** A whole number that does not fit its type. */
+  private static final class Overflow extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private final BigInteger number;
+
+    Overflow(BigInteger number) {
+      super("'%s' is too %s".formatted(number, number.signum() > 0 ? "large" : "small"));
+      this.number = number;
+    }
+  }
+
+  /** The error with the allowed range, if {@code refusal} is of a number too long for its type. */
+  static Optional<String> overflow(ParameterException refusal) {
+    return refusal.getCause() instanceof Overflow overflow && refusal.getArgSpec() != null
+        ? NumberRange.of(refusal.getArgSpec()).flatMap(range -> range.objection(overflow.number))
+        : Optional.empty();
+  }
+
+  /** Throws a usage error for a number out of range, be it typed or from a configuration file. */
+  static void checkRanges(ParseResult verb) {
+    CommandSpec command = verb.commandSpec();
+    for (ArgSpec argument : command.args()) {
+      Optional<String> objection =
+          NumberRange.of(argument)
+              .filter(_ -> verb.matchedArgs().contains(argument) || isConfigured(command, argument))
+              .flatMap(range -> range.objection(argument.getValue()));
+      if (objection.isPresent()) {
+        throw new ParameterException(command.commandLine(), objection.get());
+      }
+    }
+  }
+
+  private static boolean isConfigured(CommandSpec command, ArgSpec argument) {
+    IDefaultValueProvider file = command.defaultValueProvider();
+    try {
+      return file != null && file.defaultValue(argument) != null;
+    } catch (Exception e) {
+      throw new IllegalStateException("the parser has read this default before", e);
+    }
+  }
+}
