@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 record Failure(
     Remedy remedy, OrdinalException cause, @Nullable String leader, long retryAfterMillis) {
 
+  /** Whether the store does not serve this caller: it lacks a right or a valid identity. */
+  boolean isRefusal() {
+    return remedy == Remedy.NONE && cause.kind() == OrdinalException.Kind.REFUSED;
+  }
+
   enum Remedy {
     /** Another replica leads, or none: nothing was done here. */
     ASK_THE_LEADER,

@@ -11,6 +11,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class Feed {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
 
+  /** Between attempts while the store refuses: each is a line in its audit log. */
+  private static final Duration REFUSED_PAUSE = Duration.ofSeconds(5);
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Follower follower;
@@ -34,6 +38,12 @@ final class Feed {
   private volatile boolean closed;
   private volatile @Nullable Thread own;
   private @Nullable Delivery delivery;
+
+  /** Refusals since the last message. */
+  private long refusals;
+
+  /** The attempt that follows the last refusal. */
+  private @Nullable Future<?> afterRefusal;
 
   Feed(ClientLoop loop, Replicas replicas, String name, Follower follower) {
     this.loop = loop;
@@ -48,6 +58,7 @@ final class Feed {
               own = started;
               return started;
             });
+    thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
@@ -60,6 +71,9 @@ final class Feed {
 
     /** What came did not fit, or cannot be resumed: asks for something else, or closes the feed. */
     void onMisfit(OrdinalException cause);
+
+    /** The store refuses the subscription. The feed goes on asking unless it is closed. */
+    void onRefused(OrdinalException cause);
   }
 
   void start() {
@@ -150,6 +164,31 @@ final class Feed {
     reconnectLater(address);
   }
 
+  /**
+   * The first refusal is not reported: the token may have been renewed since the call began, or
+   * this replica may not have applied a new grant yet.
+   */
+  private void refused(String address, OrdinalException cause) {
+    refusals++;
+    if (refusals == 1) {
+      reconnectLater(address);
+      return;
+    }
+    if (refusals == 2) {
+      LOG.atWarn().addKeyValue("reason", cause.getMessage()).log("subscription is refused");
+    }
+    loop.run(() -> replicas.readerFailed(address));
+    afterRefusal = thread.schedule(this::connect, REFUSED_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    follower.onRefused(cause);
+  }
+
+  /** Ends the pause after a refusal, if there is one. On the feed's thread. */
+  void askAgainIfRefused() {
+    if (afterRefusal != null && afterRefusal.cancel(false)) {
+      connect();
+    }
+  }
+
   boolean isClosed() {
     return closed;
   }
@@ -195,6 +234,7 @@ final class Feed {
       if (ended || closed) {
         return;
       }
+      refusals = 0;
       try {
         follower.accept(reply);
         backoff.reset();
@@ -229,8 +269,11 @@ final class Feed {
           .addKeyValue("replica", address)
           .addKeyValue("reason", end.text(address))
           .log("subscription was interrupted");
-      if (end.failure(address).remedy() == Failure.Remedy.NONE) {
-        misfit(address, end.failure(address).cause());
+      Failure failure = end.failure(address);
+      if (failure.isRefusal()) {
+        refused(address, failure.cause());
+      } else if (failure.remedy() == Failure.Remedy.NONE) {
+        misfit(address, failure.cause());
       } else {
         reconnectLater(address);
       }

@@ -33,6 +33,9 @@ final class LeaseKeeper {
 
   private static final Duration LOOK_MIN = Duration.ofMillis(10);
 
+  /** A refusal that lasts longer is final: by then a renewed token has been read. */
+  private static final Duration REFUSED_MAX = Duration.ofMillis(1200);
+
   private static final String CLOSED = "the client is closed";
 
   /** Of the shortest time to live. */
@@ -51,6 +54,9 @@ final class LeaseKeeper {
   private boolean closed;
   private long notBeforeNanos = System.nanoTime();
   private @Nullable Stream stream;
+
+  /** When the present series of refusals began; null: the last answer was no refusal. */
+  private @Nullable Long refusedSinceNanos;
 
   LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls) {
     this.loop = loop;
@@ -259,6 +265,7 @@ final class LeaseKeeper {
       List<HeldLease> answered = asked;
       asked = List.of();
       backoff.reset();
+      refusedSinceNanos = null;
       Set<Long> over = new HashSet<>(reply.getEndedLeasesList());
       for (HeldLease lease : answered) {
         if (over.contains(lease.id())) {
@@ -281,6 +288,11 @@ final class LeaseKeeper {
       if (ended) {
         return;
       }
+      if (failure.isRefusal()) {
+        refused(failure.cause());
+      } else {
+        refusedSinceNanos = null;
+      }
       String leader = failure.leader();
       if (failure.remedy() == Failure.Remedy.ASK_THE_LEADER
           && leader != null
@@ -290,6 +302,20 @@ final class LeaseKeeper {
         replicas.leaderFailed(address);
       }
       drop();
+    }
+
+    /** Leases that the store will not renew are lost now, not when their time is over. */
+    private void refused(OrdinalException cause) {
+      if (asked.isEmpty()) {
+        return;
+      }
+      long now = System.nanoTime();
+      if (refusedSinceNanos == null) {
+        refusedSinceNanos = now;
+      } else if (now - refusedSinceNanos >= REFUSED_MAX.toNanos()) {
+        refusedSinceNanos = null;
+        asked.forEach(lease -> lose(lease, "it cannot be kept alive: " + cause.getMessage()));
+      }
     }
 
     @Override

@@ -20,6 +20,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private final MirrorState state;
   private final Feed feed;
   private final List<Consumer<MirrorEvent>> listeners = new ArrayList<>();
+  private final List<Consumer<OrdinalException>> refusalListeners = new ArrayList<>();
   private final TreeMap<OrderId, List<CompletableFuture<View>>> waiting = new TreeMap<>();
   private final Promises promises = new Promises(this::checkMayWait, "the mirror is closed");
   private final CompletableFuture<View> firstLoad = promises.make();
@@ -69,7 +70,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
 
   @Override
   public CompletableFuture<View> awaitLoaded() {
-    return firstLoad.copy();
+    return firstLoad.isDone() ? firstLoad.copy() : awaitOrder(OrderId.NONE);
   }
 
   @Override
@@ -86,6 +87,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
             reached.complete(published);
           } else {
             waiting.computeIfAbsent(order, key -> new ArrayList<>()).add(reached);
+            feed.askAgainIfRefused();
           }
         });
   }
@@ -123,6 +125,19 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
       throw promises.closed();
     }
     return () -> feed.run(() -> listeners.remove(listener));
+  }
+
+  @Override
+  public Registration listenForRefusals(Consumer<OrdinalException> listener) {
+    boolean open =
+        feed.run(() -> {
+          refusalListeners.add(listener);
+          feed.askAgainIfRefused();
+        });
+    if (!open) {
+      throw promises.closed();
+    }
+    return () -> feed.run(() -> refusalListeners.remove(listener));
   }
 
   @Override
@@ -171,6 +186,21 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   @Override
   public void onMisfit(OrdinalException cause) {
     state.readAnew();
+  }
+
+  @Override
+  public void onRefused(OrdinalException cause) {
+    waiting.values().stream()
+        .flatMap(List::stream)
+        .forEach(future -> future.completeExceptionally(cause));
+    waiting.clear();
+    for (Consumer<OrdinalException> listener : refusalListeners) {
+      try {
+        listener.accept(cause);
+      } catch (RuntimeException e) {
+        LOG.atWarn().setCause(e).log("a mirror's listener for refusals failed");
+      }
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,10 @@ final class Locks {
    * what a later owner has put, be it the same words under the same lease.
    */
 
-  /** Where the rows lie that tell one campaign from the next. */
+  /**
+   * Where the rows lie that tell one campaign from the next. Such a key goes on with a random part,
+   * a slash and the key of the election, by whose rights the store judges it.
+   */
   private static final String CAMPAIGNS = "ordinal/campaign/";
 
   static final Duration FOREVER = Duration.ofDays(36_500);
@@ -58,8 +62,14 @@ final class Locks {
 
   /** As {@link #lock}, with a value that others may put too. */
   Acquisition campaign(Key key, Value proposal, Lease lease) {
-    Operation.Put mark = put(Key.of(CAMPAIGNS + unique()), Value.of(key.bytes()), lease);
+    Operation.Put mark = put(campaignKey(key), Value.of(key.bytes()), lease);
     return new Acquisition(lease, List.of(put(key, proposal, lease), mark), FOREVER);
+  }
+
+  /** A very long key is cut: its beginning lies under the same prefixes. */
+  private static Key campaignKey(Key election) {
+    ByteString whole = ByteString.copyFromUtf8(CAMPAIGNS + unique() + "/").concat(election.bytes());
+    return Key.of(whole.substring(0, Math.min(whole.size(), Key.BYTES_MAX)).toByteArray());
   }
 
   /** Waits until the key is taken. An interrupt ends that, and gives back what was taken. */
@@ -100,6 +110,9 @@ final class Locks {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile CompletableFuture<Void> asked = GIVEN_BACK;
     private volatile OrderId token = OrderId.NONE;
+
+    /** False once the store has refused it: the key is then asked for every second. */
+    private volatile boolean maySubscribe = true;
 
     /**
      * Begins with {@link #start}.
@@ -258,7 +271,7 @@ final class Locks {
       CompletableFuture<Void> changed = new CompletableFuture<>();
       try {
         Subscription subscription =
-            client.subscribe(order, List.of(key()), change -> changed.complete(null));
+            maySubscribe ? client.subscribe(order, List.of(key()), new Watch(changed)) : () -> {};
         loop.after(
             left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN, () -> changed.complete(null));
         var unused =
@@ -268,6 +281,27 @@ final class Locks {
             });
       } catch (OrdinalException closed) {
         taking.completeExceptionally(closed);
+      }
+    }
+
+    /** Completes {@code changed} at the first change of the key. */
+    private final class Watch implements Subscription.Handler {
+      private final CompletableFuture<Void> changed;
+
+      Watch(CompletableFuture<Void> changed) {
+        this.changed = changed;
+      }
+
+      @Override
+      public void accept(JournalRecord change) {
+        changed.complete(null);
+      }
+
+      @Override
+      public void onEnd(OrdinalException cause) {
+        if (cause.kind() == OrdinalException.Kind.REFUSED) {
+          maySubscribe = false;
+        }
       }
     }
   }

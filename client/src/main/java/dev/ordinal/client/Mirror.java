@@ -11,6 +11,10 @@ import java.util.function.Consumer;
  * after a lost connection it resumes with the record after its own order ID; whatever does not fit
  * (an order ID that goes back, a change whose predecessor it has not seen, an order ID that the
  * store no longer retains) makes it throw its rows away and read them anew.
+ *
+ * <p>It needs the right {@code subscribe} on its prefixes. While the store refuses that, every
+ * future that would have to wait fails with {@link OrdinalException.Kind#REFUSED}. The mirror keeps
+ * its last view and asks again every few seconds, so it continues once the right is granted.
  */
 public interface Mirror extends AutoCloseable {
   /** The rows now; waits for nothing. Empty at {@link OrderId#NONE} before the first load. */
@@ -21,7 +25,7 @@ public interface Mirror extends AutoCloseable {
 
   /**
    * Ends with a view that has every commit acknowledged before this call, for the price of one
-   * small question to the store. As long as the mirror cannot follow the store it does not end:
+   * small question to the store. As long as the mirror cannot reach the store it does not end:
    * bound it with {@link CompletableFuture#orTimeout}.
    *
    * @throws OrdinalException in the future, if no replica could say what that is
@@ -39,6 +43,16 @@ public interface Mirror extends AutoCloseable {
    * @return closes the registration
    */
   Registration listen(Consumer<MirrorEvent> listener);
+
+  /**
+   * Calls {@code listener} on the mirror's own thread each time the store refuses the mirror. Use
+   * it if your program only reads views or listens to events: both stand still without the right.
+   *
+   * @return closes the registration
+   */
+  default Registration listenForRefusals(Consumer<OrdinalException> listener) {
+    throw new UnsupportedOperationException("this mirror does not report refusals");
+  }
 
   /** Ends the subscription; views stay readable, waiting futures end exceptionally. */
   @Override

@@ -95,6 +95,11 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   }
 
   @Override
+  public void onRefused(OrdinalException cause) {
+    onMisfit(cause);
+  }
+
+  @Override
   public void close() {
     feed.close();
     onClose.run();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot that asks the store, page by page. The first reply fixes the order ID. */
 final class StoreSnapshot implements Snapshot {
-  /** There is nothing under it, or there is; either way the reply names an order ID. */
+  /** Read only for the order ID in the reply. The store allows that to anybody with a right. */
   private static final Key PROBE = Key.of(new byte[1]);
 
   private final Calls calls;

@@ -38,6 +38,10 @@ final class StreamPath implements CommitPath {
   private final LongObjectMap<PendingCommit> unanswered = new LongObjectHashMap<>();
 
   private long sent;
+
+  /** How many transactions were sent before the last frame. */
+  private long sentBeforeLastFrame;
+
   private long credit = CREDIT_AT_START;
 
   /** The oldest that was unanswered when {@link #isStalled} last looked, by its number here. */
@@ -45,6 +49,7 @@ final class StreamPath implements CommitPath {
 
   private long waitingSinceNanos;
   private boolean heardFrom;
+  private boolean hadOutcome;
   private boolean ended;
 
   StreamPath(String address, ManagedChannel channel, ClientLoop loop, Events events) {
@@ -80,6 +85,7 @@ final class StreamPath implements CommitPath {
 
   @Override
   public void send(List<PendingCommit> batch) {
+    sentBeforeLastFrame = sent;
     for (PendingCommit commit : batch) {
       commit.sent(++sent);
       unanswered.put(commit.tag(), commit);
@@ -142,18 +148,37 @@ final class StreamPath implements CommitPath {
   }
 
   private void grant(CommitReplyFrame frame) {
-    boolean isFirstGrant = !heardFrom && frame.getOutcomesCount() == 0 && frame.getRunsCount() == 0;
+    hadOutcome |= frame.getOutcomesCount() > 0 || frame.getRunsCount() > 0;
+    boolean isFirstGrant = !heardFrom && !hadOutcome;
     heardFrom = true;
     credit = isFirstGrant ? frame.getCredit() - unanswered.size() : credit + frame.getCredit();
   }
 
+  /**
+   * The store refuses a stream at its start or at a frame, and takes nothing from there on. So it
+   * has not taken the last frame. A stream that has worked before is replaced, since the token may
+   * have been renewed; the refusal of a new one is final.
+   */
+  private void refused(String reason) {
+    end(
+        reason,
+        hadOutcome
+            ? new CommitAnswer.Overloaded(reason, 0)
+            : new CommitAnswer.Final(new Outcome.Invalid(reason)));
+  }
+
   private void end(String reason) {
+    end(reason, new CommitAnswer.Lost(reason));
+  }
+
+  private void end(String reason, CommitAnswer toLastFrame) {
     ended = true;
     List<PendingCommit> lost = new ArrayList<>(unanswered.values());
     lost.sort(Comparator.comparingLong(PendingCommit::tag));
     unanswered.clear();
     for (PendingCommit commit : lost) {
-      events.onAnswer(this, commit, new CommitAnswer.Lost(reason));
+      boolean isLast = commit.lastCopy() > sentBeforeLastFrame;
+      events.onAnswer(this, commit, isLast ? toLastFrame : new CommitAnswer.Lost(reason));
     }
     events.onEnd(this);
   }
@@ -173,8 +198,14 @@ final class StreamPath implements CommitPath {
     @Override
     public void onClose(Status status, @Nullable Metadata trailers) {
       loop.run(() -> {
-        if (!ended) {
-          end("the stream ended: " + new RpcStatus(status, trailers).text(address));
+        if (ended) {
+          return;
+        }
+        RpcStatus cause = new RpcStatus(status, trailers);
+        if (cause.failure(address).isRefusal()) {
+          refused(cause.text(address));
+        } else {
+          end("the stream ended: " + cause.text(address));
         }
       });
     }

@@ -17,7 +17,10 @@ public interface Subscription extends AutoCloseable {
     /** Everything through {@code order} that matches was delivered. */
     default void onProgress(OrderId order) {}
 
-    /** It cannot go on, for example because the records after its order ID were trimmed. */
+    /**
+     * It cannot go on: the records after its order ID were trimmed, for example, or the identity
+     * lacks the right {@code subscribe}.
+     */
     default void onEnd(OrdinalException cause) {}
   }
 }

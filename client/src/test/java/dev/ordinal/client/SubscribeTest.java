@@ -183,9 +183,27 @@ class SubscribeTest {
   void oneThatHasEndedKeepsNoThread() {
     publish(6);
     Thread own = collector.thread.join();
+    refuseAndAwaitNextAttempt();
     store.dropSubscribers(Status.PERMISSION_DENIED.asRuntimeException());
     assertThat(collector.end.join().kind()).isEqualTo(OrdinalException.Kind.REFUSED);
     await().until(() -> !own.isAlive());
+  }
+
+  @Test
+  void oneRefusalAtATimeDoesNotEndIt() {
+    for (long order = 6; order <= 7; order++) {
+      refuseAndAwaitNextAttempt();
+      publish(order);
+      long last = order;
+      await().until(() -> collector.orders.contains(last));
+    }
+    assertThat(collector.end).isNotDone();
+  }
+
+  private void refuseAndAwaitNextAttempt() {
+    int attempts = store.subscriptions().size();
+    store.dropSubscribers(Status.PERMISSION_DENIED.asRuntimeException());
+    await().until(() -> store.subscriptions().size() > attempts);
   }
 
   @Test
