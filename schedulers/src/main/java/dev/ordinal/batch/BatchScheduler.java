@@ -59,7 +59,7 @@ public final class BatchScheduler implements AutoCloseable {
    * @throws RuntimeException if the store does not answer
    */
   public static BatchScheduler start(List<String> addresses, Realm realm) {
-    return new BatchScheduler(ClusterStore.connect(addresses, "batch-scheduler"), realm);
+    return new BatchScheduler(ClusterStore.connectScheduler(addresses, "batch-scheduler"), realm);
   }
 
   private void reconcile(Catalog seen, Shares shares) {

@@ -35,7 +35,7 @@ public final class Blox implements AutoCloseable {
    */
   public static Blox start(
       List<String> addresses, InetSocketAddress address, Realm realm, Duration healthyAfter) {
-    ClusterStore store = ClusterStore.connect(addresses, "blox");
+    ClusterStore store = ClusterStore.connectScheduler(addresses, "blox");
     try {
       return new Blox(
           new ApiContext(store, realm, InstantSource.system(), 0), address, healthyAfter);

@@ -72,7 +72,7 @@ public final class Scheduler implements AutoCloseable {
    * @throws RuntimeException if the store does not answer
    */
   public static Scheduler start(List<String> addresses, Identity self, Policy policy) {
-    return new Scheduler(ClusterStore.connect(addresses, self.name()), self, policy);
+    return new Scheduler(ClusterStore.connectScheduler(addresses, self.name()), self, policy);
   }
 
   /** The figures of this scheduler, as {@code ./ordinal cluster schedulers} shows them. */

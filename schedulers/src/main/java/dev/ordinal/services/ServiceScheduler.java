@@ -63,7 +63,8 @@ public final class ServiceScheduler implements AutoCloseable {
    * @throws RuntimeException if the store does not answer
    */
   public static ServiceScheduler start(List<String> addresses, Realm realm, Pace pace) {
-    return new ServiceScheduler(ClusterStore.connect(addresses, "service-scheduler"), realm, pace);
+    return new ServiceScheduler(
+        ClusterStore.connectScheduler(addresses, "service-scheduler"), realm, pace);
   }
 
   /** The local copy of all clusters, without asking the store. */

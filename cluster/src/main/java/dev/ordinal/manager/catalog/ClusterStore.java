@@ -5,6 +5,7 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
+import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Mirror;
@@ -95,6 +96,28 @@ public final class ClusterStore implements AutoCloseable {
   }
 
   /**
+   * As {@link #connect}, for a scheduler, which is useless unless it may write.
+   *
+   * @throws EcsException also if this identity may not write
+   */
+  public static ClusterStore connectScheduler(List<String> addresses, String name) {
+    ClusterStore store = connect(addresses, name);
+    // The store checks rights before guards, and these guards never hold together.
+    Key key = Keys.SCHEDULERS.key("any");
+    Transaction never =
+        Transaction.blind()
+            .require(Guard.exists(key))
+            .require(Guard.absent(key))
+            .delete(key)
+            .build();
+    if (store.client.commit(never) instanceof Outcome.Invalid(String why)) {
+      store.close();
+      throw refused(why);
+    }
+    return store;
+  }
+
+  /**
    * The current state: it includes everything acknowledged before this call, by any client.
    *
    * @throws EcsException if the store does not answer
@@ -107,7 +130,9 @@ public final class ClusterStore implements AutoCloseable {
     try {
       return instances.catalog(view.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
     } catch (CompletionException failure) {
-      throw unavailable(String.valueOf(failure.getCause()));
+      throw failure.getCause() instanceof OrdinalException known
+          ? failed(known)
+          : unavailable(String.valueOf(failure.getCause()));
     }
   }
 
@@ -228,7 +253,7 @@ public final class ClusterStore implements AutoCloseable {
     try {
       done = client.transact(mirror, view -> body.apply(new Draft(view, documents)));
     } catch (OrdinalException failure) {
-      throw unavailable(String.valueOf(failure.getMessage()));
+      throw failed(failure);
     }
     return switch (done.outcome()) {
       case Outcome.Committed committed -> {
@@ -237,6 +262,7 @@ public final class ClusterStore implements AutoCloseable {
       }
       case Outcome.Refused refused when isAtLimit(refused) ->
           throw EcsException.client("The cluster has reached its limit.");
+      case Outcome.Invalid(String why) -> throw refused(why);
       case Outcome other -> throw unavailable(other.toString());
     };
   }
@@ -357,6 +383,7 @@ public final class ClusterStore implements AutoCloseable {
         yield groups.stream().allMatch(GroupOutcome::isAccepted);
       }
       case Outcome.Refused _, Outcome.TooOld _ -> false;
+      case Outcome.Invalid(String why) -> throw refused(why);
       case Outcome other -> throw unavailable(other.toString());
     };
   }
@@ -374,6 +401,15 @@ public final class ClusterStore implements AutoCloseable {
   /** Creates the publisher of a scheduler's figures. */
   public Announcement announcement(String scheduler) {
     return new Announcement(client, scheduler);
+  }
+
+  private static EcsException failed(OrdinalException failure) {
+    String why = String.valueOf(failure.getMessage());
+    return failure.kind() == OrdinalException.Kind.REFUSED ? refused(why) : unavailable(why);
+  }
+
+  private static EcsException refused(String why) {
+    return new EcsException(EcsException.Kind.SERVER, "The store refused: %s", why);
   }
 
   private static EcsException unavailable(String why) {
