@@ -42,6 +42,9 @@ public final class Fetcher implements AutoCloseable {
   private static final int CHUNK_BYTES_MAX = 2 << 20;
   private static final long OFFER_SECONDS = 300;
 
+  /** Release 0.2.0 sends its list of files in one message; this is enough for 300,000. */
+  private static final int UNPAGED_BYTES_MAX = 16 << 20;
+
   /** A sender deletes what nobody has asked for in a minute. */
   private static final long HOLD_SECONDS = 20;
 
@@ -122,9 +125,12 @@ public final class Fetcher implements AutoCloseable {
     long began = System.nanoTime();
     Hello hello = self.bulkHello(from);
     SnapshotManifest manifest =
-        source
-            .withDeadlineAfter(OFFER_SECONDS, TimeUnit.SECONDS)
-            .offer(SnapshotRequest.newBuilder().setHello(hello).setSlot(slot).build());
+        ManifestPages.collect(
+            SnapshotRequest.newBuilder().setHello(hello).setSlot(slot).build(),
+            source
+                    .withDeadlineAfter(OFFER_SECONDS, TimeUnit.SECONDS)
+                    .withMaxInboundMessageSize(UNPAGED_BYTES_MAX)
+                ::offer);
     long total = manifest.getFilesList().stream().mapToLong(SnapshotFile::getBytes).sum();
     LOG.atInfo()
         .addKeyValue("from", from)

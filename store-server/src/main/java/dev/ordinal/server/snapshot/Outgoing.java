@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class Outgoing {
   private static final long FRESH_NANOS = Duration.ofMinutes(2).toNanos();
   private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private record Taken(SnapshotManifest manifest, Path dir, long takenNanos) {}
+  private record Taken(SnapshotManifest manifest, Set<String> names, Path dir, long takenNanos) {}
 
   private final Path dir;
   private final RocksStateStore state;
@@ -72,16 +73,25 @@ public final class Outgoing {
     return present != null && present.manifest.getSlot() >= slot ? present.manifest : null;
   }
 
+  /** The manifest of snapshot {@code id}; null if that is gone. */
+  synchronized @Nullable SnapshotManifest manifest(String id) {
+    Taken present = use(id);
+    return present == null ? null : present.manifest;
+  }
+
   /** A file of snapshot {@code id}; null if there is none any more. */
   synchronized @Nullable Path file(String id, String name) {
+    Taken present = use(id);
+    return present != null && present.names.contains(name) ? present.dir.resolve(name) : null;
+  }
+
+  private @Nullable Taken use(String id) {
     Taken present = taken;
     if (present == null || !present.manifest.getId().equals(id)) {
       return null;
     }
     usedNanos = System.nanoTime();
-    boolean listed =
-        present.manifest.getFilesList().stream().anyMatch(file -> file.getName().equals(name));
-    return listed ? present.dir.resolve(name) : null;
+    return present;
   }
 
   /** Somebody is still at it. */
@@ -138,7 +148,7 @@ public final class Outgoing {
         .addKeyValue("files", manifest.getFilesCount())
         .addKeyValue("millis", (System.nanoTime() - began) / 1_000_000)
         .log("took a snapshot");
-    return new Taken(manifest, copy, System.nanoTime());
+    return new Taken(manifest, files.keySet(), copy, System.nanoTime());
   }
 
   /** Sets all that a manifest says of the state itself. */

@@ -42,6 +42,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
   /** What a call may have under way to its receiver: a sender that wakes late does not stall it. */
   private static final int UNDER_WAY_BYTES = 8 * CHUNK_BYTES;
 
+  private static final String GONE = "that snapshot is gone: ask for another one";
   private static final int CALLS_MAX = 8;
   private static final long SWEEP_SECONDS = 10;
 
@@ -80,16 +81,26 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
 
   @Override
   public void offer(SnapshotRequest request, StreamObserver<SnapshotManifest> answer) {
-    serve(request.getHello(), answer, () -> offer(request.getSlot(), answer));
+    serve(request.getHello(), answer, () -> answer(request, answer));
   }
 
-  private void offer(long slot, StreamObserver<SnapshotManifest> answer) throws IOException {
+  private void answer(SnapshotRequest request, StreamObserver<SnapshotManifest> answer)
+      throws IOException {
+    String id = request.getPage().getSnapshot();
+    SnapshotManifest manifest = id.isEmpty() ? offered(request.getSlot()) : outgoing.manifest(id);
+    if (manifest == null) {
+      throw error(Status.NOT_FOUND, GONE);
+    }
+    answer.onNext(ManifestPages.answer(request, manifest));
+    answer.onCompleted();
+  }
+
+  private SnapshotManifest offered(long slot) throws IOException {
     SnapshotManifest manifest = outgoing.offer(slot);
     if (manifest == null) {
       throw error(Status.UNAVAILABLE, "the state has not come to slot " + slot);
     }
-    answer.onNext(manifest);
-    answer.onCompleted();
+    return manifest;
   }
 
   @Override
@@ -107,7 +118,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
       throws IOException, InterruptedException {
     Path file = outgoing.file(request.getSnapshot(), request.getFile());
     if (file == null) {
-      throw error(Status.NOT_FOUND, "that snapshot is gone: ask for another one");
+      throw error(Status.NOT_FOUND, GONE);
     }
     try (FileChannel channel = FileChannel.open(file)) {
       channel.position(request.getOffset());
