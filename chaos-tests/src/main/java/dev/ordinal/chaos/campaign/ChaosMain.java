@@ -1,11 +1,16 @@
 package dev.ordinal.chaos.campaign;
 
+import dev.ordinal.chaos.ageing.AgeingForm;
+import dev.ordinal.chaos.ageing.AgeingHunt;
+import dev.ordinal.chaos.ageing.AgeingRun;
 import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.server.files.Folders;
 import dev.ordinal.simulation.Revision;
+import dev.ordinal.simulation.mutants.Mutant;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Failures;
 import dev.ordinal.terminal.Verb;
@@ -20,7 +25,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The verb {@code chaos}: runs real replicas under faults. */
 @Command(
@@ -38,6 +46,8 @@ import picocli.CommandLine.Option;
 public final class ChaosMain extends Verb {
   private static final int UNSOUND = 1;
   private static final int UNCLEAR = 3;
+  private static final List<String> AGEING_OPTIONS =
+      List.of("--age", "--seed", "--report", "--planted-bugs");
 
   @Within(min = 1)
   @Option(
@@ -123,6 +133,19 @@ public final class ChaosMain extends Verb {
               + " runs. NAME, such as M10, selects the bugs that start with it.")
   private @Nullable String plantedBugs;
 
+  @Option(
+      names = "--age",
+      paramLabel = "full|short",
+      arity = "0..1",
+      fallbackValue = "full",
+      description =
+          "Instead of faults, run a year of a quiet store and a month of a busy one in compressed"
+              + " time, and check that files, disk, heap and start time level off. The full form"
+              + " takes minutes, the short one about a minute.")
+  private @Nullable AgeingForm age;
+
+  @Spec private CommandSpec spec;
+
   @Option(names = "--list", description = "Print the faults available with these options.")
   private boolean list;
 
@@ -138,6 +161,10 @@ public final class ChaosMain extends Verb {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    long first = seed == null ? System.nanoTime() >>> 16 : seed;
+    if (age != null) {
+      return age(new AgeingRun(age, first, out())) ? 0 : UNSOUND;
+    }
     Testbed testbed = testbed();
     if (list) {
       testbed
@@ -146,7 +173,6 @@ public final class ChaosMain extends Verb {
           .forEach(fault -> out().printf("%-20s%s%n", fault.name(), fault.description()));
       return 0;
     }
-    long first = seed == null ? System.nanoTime() >>> 16 : seed;
     if (plantedBugs != null) {
       return new BugHunt(testbed, first, out()).run(plantedBugs) == 0 ? 0 : UNSOUND;
     }
@@ -168,6 +194,26 @@ public final class ChaosMain extends Verb {
       return 0;
     }
     return sound + unclear == runs ? UNCLEAR : UNSOUND;
+  }
+
+  /** Returns whether the run found no error, or all planted bugs. */
+  private boolean age(AgeingRun run) throws IOException, InterruptedException {
+    for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
+      if (!AGEING_OPTIONS.contains(given.longestName())) {
+        throw usage(
+            "%s is for runs under faults: leave it out with --age".formatted(given.longestName()));
+      }
+    }
+    if (plantedBugs == null) {
+      return run.run(Launcher::ofThisProgram, report).isEmpty();
+    }
+    List<Mutant> bugs = AgeingHunt.bugs(plantedBugs);
+    if (bugs.isEmpty()) {
+      throw usage(
+          "no planted bug of --age starts with %s; they are %s"
+              .formatted(plantedBugs, AgeingHunt.bugs("").stream().map(Mutant::name).toList()));
+    }
+    return new AgeingHunt(run, ChaosMain.class, Revision.checkout()).run(bugs) == 0;
   }
 
   private Testbed testbed() {

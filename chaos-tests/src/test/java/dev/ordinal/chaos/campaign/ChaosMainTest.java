@@ -17,11 +17,14 @@ class ChaosMainTest {
     "--faults=power-all, 'there is no fault power-all; the faults are kill-leader, '",
     "--nodes=2, 'nodes must be 3 to 7, was 2'",
     "--other-image=old, '--other-image needs --image'",
+    "--age --nodes=5, '--nodes is for runs under faults: leave it out with --age'",
+    "--age --planted-bugs=M10, 'no planted bug of --age starts with M10; they are [A1 '",
   })
-  void argumentsThatMakeNoSenseAreRefused(String argument, String why) {
+  void argumentsThatMakeNoSenseAreRefused(String arguments, String why) {
     StringWriter said = new StringWriter();
 
-    int code = ChaosMain.commandLine().setErr(new PrintWriter(said)).execute(argument);
+    int code =
+        ChaosMain.commandLine().setErr(new PrintWriter(said)).execute(arguments.split(" ", -1));
 
     assertThat(code).isEqualTo(USAGE);
     assertThat(said.toString()).contains(why);
