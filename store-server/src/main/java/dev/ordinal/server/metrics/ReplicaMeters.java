@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** What is known of one replica. All of it is read when somebody looks. */
 final class ReplicaMeters {
@@ -209,6 +210,11 @@ final class ReplicaMeters {
     bytes("ordinal.heap.max", "sessions", () -> journal.heapUse().sessionBytesMax());
     for (var part : facts.folder().parts().entrySet()) {
       bytes("ordinal.disk.used", part.getKey(), () -> diskBytes(part.getValue()));
+      gauge(
+          "ordinal.disk.files",
+          "By what they are for",
+          () -> (double) files(part.getValue()).count(),
+          Tag.of("part", part.getKey()));
       bytes("ordinal.disk.free", part.getKey(), part.getValue().toFile()::getUsableSpace);
     }
   }
@@ -231,10 +237,14 @@ final class ReplicaMeters {
         it -> it.settings().level().number());
   }
 
-  /** Files that vanish meanwhile do not count. */
   private static long diskBytes(Path folder) {
+    return files(folder).mapToLong(File::length).sum();
+  }
+
+  /** Files that vanish meanwhile do not count. */
+  private static Stream<File> files(Path folder) {
     Iterable<File> all = Files.fileTraverser().breadthFirst(folder.toFile());
-    return Streams.stream(all).filter(File::isFile).mapToLong(File::length).sum();
+    return Streams.stream(all).filter(File::isFile);
   }
 
   private MultiGauge ofMembers(String name, String unit, String what) {
