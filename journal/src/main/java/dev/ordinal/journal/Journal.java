@@ -13,6 +13,7 @@ import dev.ordinal.journal.state.Dues;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.CollectionFigures;
 import dev.ordinal.journal.store.StateStore;
@@ -145,7 +146,10 @@ public final class Journal implements AutoCloseable {
     this.reload = reload;
   }
 
-  /** What became of a transaction; null: its session is open, and it was not judged so far. */
+  /**
+   * What became of a transaction; null: its session is open, and it was not judged so far. Waits
+   * for the slot that is being applied, so it is not for network threads.
+   */
   public @Nullable Outcome outcome(long session, long sequence) {
     turn.lock();
     try {
@@ -155,14 +159,10 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /** What the open session is called; null: there is none of this number. */
+  /** What the open session is called; null: there is none. Never waits for a write. */
   public @Nullable String sessionName(long session) {
-    turn.lock();
-    try {
-      return machine.sessionName(session);
-    } finally {
-      turn.unlock();
-    }
+    SessionHeader header = store.session(session);
+    return header == null ? null : header.name();
   }
 
   /** How many of the open sessions have a name that begins with {@code prefix}. */
@@ -214,12 +214,12 @@ public final class Journal implements AutoCloseable {
     return store.recordsAfter(order - 1, 1).getFirst().digest();
   }
 
-  /** A lease that is alive, with its keys; null: there is none of this number. */
+  /** A lease that is alive, with its keys; null: there is none. Never waits for a write. */
   public @Nullable LeaseImage lease(long lease) {
     return store.lease(lease);
   }
 
-  /** Every lease that is alive, ascending by number. */
+  /** Every lease that is alive, ascending by number. Waits for a checkpoint. */
   public List<LeaseImage> leases() {
     return store.leases();
   }

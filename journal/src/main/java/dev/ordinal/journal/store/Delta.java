@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,10 @@ final class Delta {
   /** Empty: the session was removed. */
   private final Map<Long, Optional<SessionHeader>> sessions = new HashMap<>();
 
-  private final List<LeaseChange> leases = new ArrayList<>();
+  /** By lease, its changes in order. */
+  private final Map<Long, List<LeaseChange>> leases = new HashMap<>();
+
+  private int leaseChanges;
 
   /** Of the records. */
   private long bytes;
@@ -51,7 +55,20 @@ final class Delta {
       bytes += CHANGE_BYTES * (1L + record.effects().size());
     }
     slot.sessions().forEach(this::add);
-    leases.addAll(slot.leases());
+    for (LeaseChange change : slot.leases()) {
+      leases.computeIfAbsent(leaseOf(change), _ -> new ArrayList<>(2)).add(change);
+    }
+    leaseChanges += slot.leases().size();
+  }
+
+  private static long leaseOf(LeaseChange change) {
+    return switch (change) {
+      case LeaseChange.Saved(LeaseHeader header) -> header.id();
+      case LeaseChange.Attached(long lease, _) -> lease;
+      case LeaseChange.Claimed(long lease, _, _) -> lease;
+      case LeaseChange.Detached(long lease, _) -> lease;
+      case LeaseChange.Removed(long lease) -> lease;
+    };
   }
 
   private void add(SessionChange change) {
@@ -72,7 +89,7 @@ final class Delta {
 
   /** About what it takes on the heap. For the thread that adds. */
   long bytes() {
-    return bytes + CHANGE_BYTES * (outcomes.size() + sessions.size() + leases.size());
+    return bytes + CHANGE_BYTES * (outcomes.size() + sessions.size() + leaseChanges);
   }
 
   /** Null: the delta does not have it. */
@@ -84,6 +101,21 @@ final class Delta {
   /** Null: the delta does not tell. */
   synchronized @Nullable Recorded outcome(long session, long sequence) {
     return outcomes.get(new OutcomeId(session, sequence));
+  }
+
+  /** The header of {@code session} after this delta; {@code before} tells if it is unchanged. */
+  Optional<SessionHeader> session(long session, Supplier<Optional<SessionHeader>> before) {
+    synchronized (this) {
+      if (sessions.containsKey(session)) {
+        return sessions.getOrDefault(session, Optional.empty());
+      }
+    }
+    return before.get();
+  }
+
+  /** The changes of {@code lease}, in order. */
+  synchronized List<LeaseChange> changesOf(long lease) {
+    return List.copyOf(leases.getOrDefault(lease, List.of()));
   }
 
   /** Puts what it changes in the database into {@code rows}. Nothing is added any more. */
@@ -105,7 +137,7 @@ final class Delta {
         rows.delete(StateFamily.SESSION, row);
       }
     });
-    leases.forEach(change -> put(change, rows));
+    leases.values().forEach(changes -> changes.forEach(change -> put(change, rows)));
   }
 
   private static void put(LeaseChange change, RowBatch rows) {

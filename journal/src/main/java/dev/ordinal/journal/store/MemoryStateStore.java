@@ -155,6 +155,11 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
+  public synchronized @Nullable SessionHeader session(long session) {
+    return tables.headers.get(session);
+  }
+
+  @Override
   public synchronized @Nullable LeaseImage lease(long lease) {
     LeaseHeader header = tables.leases.get(lease);
     return header == null ? null : image(header);

@@ -9,11 +9,13 @@ import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.SessionImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -201,20 +203,33 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   }
 
   @Override
+  public @Nullable SessionHeader session(long session) {
+    return writer.unsaved().session(session, () -> savedSession(session)).orElse(null);
+  }
+
+  private Optional<SessionHeader> savedSession(long session) {
+    byte[] row = SessionBytes.headerRow(session);
+    return Optional.ofNullable(database.get(StateFamily.SESSION, row))
+        .map(value -> SessionBytes.header(row, value));
+  }
+
+  @Override
   public @Nullable LeaseImage lease(long lease) {
     byte[] end = lease == -1 ? null : LeaseBytes.headerRow(lease + 1);
-    List<LeaseImage> found = leases(LeaseBytes.headerRow(lease), end);
-    return found.isEmpty() ? null : found.getFirst();
+    while (true) {
+      Unsaved unsaved = writer.unsaved();
+      List<LeaseImage> saved = LeaseBytes.images(database, LeaseBytes.headerRow(lease), end);
+      // If another save began meanwhile, the database may be ahead of these changes.
+      if (writer.unsaved().equals(unsaved)) {
+        return unsaved.lease(lease, saved.isEmpty() ? null : saved.getFirst());
+      }
+    }
   }
 
   @Override
   public List<LeaseImage> leases() {
-    return leases(LeaseBytes.headerRow(0), null);
-  }
-
-  private List<LeaseImage> leases(byte[] start, byte @Nullable [] end) {
     writer.save();
-    return LeaseBytes.images(database, start, end);
+    return LeaseBytes.images(database, LeaseBytes.headerRow(0), null);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateView;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -47,7 +48,10 @@ public interface StateStore extends StateView, AutoCloseable {
    */
   ScanPage scan(KeyRange range, long order, PageLimit limit);
 
-  /** The lease of this number with its keys; null if it is not alive. */
+  /** The session of this number; null if it is not open. Never waits for a write. */
+  @Nullable SessionHeader session(long session);
+
+  /** The lease of this number with its keys; null if it is not alive. Never waits for a write. */
   @Nullable LeaseImage lease(long lease);
 
   /**

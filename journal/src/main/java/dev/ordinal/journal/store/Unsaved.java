@@ -2,10 +2,22 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.state.LeaseChange;
+import dev.ordinal.journal.state.LeaseHeader;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +73,42 @@ record Unsaved(Delta delta, ChangedKeys keys, Delta sealedDelta, ChangedKeys sea
       }
       records.add(next);
     }
+  }
+
+  /** The header of {@code session}; {@code saved} reads it from the database. */
+  Optional<SessionHeader> session(long session, Supplier<Optional<SessionHeader>> saved) {
+    return delta.session(session, () -> sealedDelta.session(session, saved));
+  }
+
+  /**
+   * The lease {@code id} with its unsaved changes; null: it has ended. The result is the same
+   * whether {@code saved} was read before or after the sealed delta reached the database.
+   */
+  @Nullable LeaseImage lease(long id, @Nullable LeaseImage saved) {
+    LeaseHeader header = saved == null ? null : saved.header();
+    NavigableSet<Key> keys = new TreeSet<>(saved == null ? List.of() : saved.keys());
+    NavigableMap<Key, Long> claims = new TreeMap<>(saved == null ? Map.of() : saved.claims());
+    List<LeaseChange> changes = new ArrayList<>(sealedDelta.changesOf(id));
+    changes.addAll(delta.changesOf(id));
+    for (LeaseChange change : changes) {
+      switch (change) {
+        case LeaseChange.Saved(LeaseHeader next) -> header = next;
+        case LeaseChange.Removed _ -> header = null;
+        case LeaseChange.Attached(_, Key key) -> {
+          claims.remove(key);
+          keys.add(key);
+        }
+        case LeaseChange.Claimed(_, Key counter, long amount) -> {
+          keys.remove(counter);
+          claims.put(counter, amount);
+        }
+        case LeaseChange.Detached(_, Key key) -> {
+          keys.remove(key);
+          claims.remove(key);
+        }
+      }
+    }
+    return header == null ? null : new LeaseImage(header, List.copyOf(keys), claims);
   }
 
   /** Null: the database tells. */

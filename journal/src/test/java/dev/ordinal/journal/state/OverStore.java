@@ -86,6 +86,11 @@ class OverStore implements StateStore {
   }
 
   @Override
+  public @Nullable SessionHeader session(long id) {
+    return inner.session(id);
+  }
+
+  @Override
   public @Nullable LeaseImage lease(long id) {
     return inner.lease(id);
   }

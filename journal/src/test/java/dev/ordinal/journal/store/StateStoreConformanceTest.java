@@ -182,10 +182,16 @@ class StateStoreConformanceTest {
       long sequence = slots.below(300);
       assertThat(disk.recordedOutcome(session, sequence))
           .isEqualTo(memory.recordedOutcome(session, sequence));
+      compareLookups(); // before the lists, which save
       assertThat(disk.sessions()).isEqualTo(memory.sessions());
       assertThat(disk.leases()).isEqualTo(memory.leases());
-      for (long lease = -3; lease <= 3; lease++) {
-        assertThat(disk.lease(lease)).isEqualTo(memory.lease(lease));
+      compareLookups();
+    }
+
+    private void compareLookups() {
+      for (long id = -3; id <= 4; id++) {
+        assertThat(disk.lease(id)).isEqualTo(memory.lease(id));
+        assertThat(disk.session(id)).isEqualTo(memory.session(id));
       }
     }
 

@@ -1,0 +1,140 @@
+package dev.ordinal.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.store.MemoryDatabase;
+import dev.ordinal.journal.store.RowBatch;
+import dev.ordinal.journal.store.RowStateStore;
+import dev.ordinal.journal.store.StateDatabase;
+import dev.ordinal.journal.store.StateFamily;
+import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.journal.validation.Horizon;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Network threads look up leases and sessions, so a lookup must not wait for a slow disk. */
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LookupDuringCheckpointTest {
+  private static final long CHECKPOINT_BYTES = 4_096;
+  private static final long TTL = 60_000;
+
+  private final StalledDisk disk = new StalledDisk();
+  private Journal journal;
+
+  @BeforeEach
+  void saveOneLeaseAndSession() {
+    RowStateStore.format(disk, 0, Head.initial(1, Horizon.Limits.SMALL));
+    journal = Journal.openStill(new RowStateStore(disk, StateMemory.SMALL, CHECKPOINT_BYTES));
+    apply(
+        new Command.GrantLease(1, TTL),
+        put("saved", "", new Tenure.Leased(1)),
+        put("detached", "", new Tenure.Leased(1)),
+        new Command.OpenSession(TTL, "saved", 1));
+    long _ = journal.flush();
+  }
+
+  @AfterEach
+  void letTheDiskContinue() {
+    disk.resumed.complete(true);
+  }
+
+  @Test
+  void aLeaseIsFoundWhileAFlushWaitsForTheDisk() {
+    apply(put("sealed", "", new Tenure.Leased(1)), new Command.GrantLease(2, TTL));
+    stall(journal::flush);
+    apply(put("detached", "", Tenure.FOREVER), new Command.RevokeLease(2));
+
+    assertThat(journal.lease(1))
+        .extracting(LeaseImage::keys)
+        .isEqualTo(List.of(Key.of("saved"), Key.of("sealed")));
+    assertThat(journal.lease(2)).isNull();
+    assertThat(journal.lease(3)).isNull();
+  }
+
+  @Test
+  void aSessionIsFoundWhileASlotWaitsForTheDisk() {
+    apply(new Command.OpenSession(TTL, "unsaved", 2));
+    apply(put("large", "x".repeat(4 * (int) CHECKPOINT_BYTES), Tenure.FOREVER));
+    stall(() -> apply(put("next", "", Tenure.FOREVER)));
+
+    assertThat(journal.sessionName(1)).isEqualTo("saved");
+    assertThat(journal.sessionName(2)).isEqualTo("unsaved");
+    assertThat(journal.sessionName(3)).isNull();
+  }
+
+  /** Returns when {@code writer} waits for the disk, on another thread. */
+  private void stall(Runnable writer) {
+    disk.stalls = true;
+    Thread.ofPlatform().daemon().start(writer);
+    disk.waiting.join();
+  }
+
+  private void apply(Command... commands) {
+    var _ = journal.apply(journal.head().slot().slot() + 1, Digest.START, List.of(commands), 0);
+  }
+
+  private static Command put(String key, String value, Tenure tenure) {
+    Operation put = new Operation.Put(Key.of(key), Value.of(value), true, tenure);
+    return new Command.Submit(Transaction.blind(List.of(put)));
+  }
+
+  private static final class StalledDisk implements StateDatabase {
+    private final StateDatabase rows = new MemoryDatabase();
+    private final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+    private volatile boolean stalls;
+
+    @Override
+    public void write(RowBatch batch) {
+      if (stalls) {
+        waiting.complete(true);
+        resumed.join();
+      }
+      rows.write(batch);
+    }
+
+    @Override
+    public byte @Nullable [] get(StateFamily family, byte[] row) {
+      return rows.get(family, row);
+    }
+
+    @Override
+    public Cursor cursor(StateFamily family, byte @Nullable [] end) {
+      return rows.cursor(family, end);
+    }
+
+    @Override
+    public void dropFiles(StateFamily family, byte[] first, byte[] last) {
+      rows.dropFiles(family, first, last);
+    }
+
+    @Override
+    public void flush() {
+      rows.flush();
+    }
+
+    @Override
+    public long nativeBytes() {
+      return rows.nativeBytes();
+    }
+
+    @Override
+    public void close() {
+      rows.close();
+    }
+  }
+}
