@@ -17,17 +17,31 @@ public sealed interface AccessRule {
   /**
    * {@code identity} has {@code role}.
    *
-   * @param identity the common name of a certificate, the subject of a token, or {@code *} for
-   *     everybody
+   * @param identity of a certificate or a token, or {@code *} for everybody
    */
   record Member(String role, String identity) implements AccessRule {}
 
   /**
-   * Tokens count that are signed with this key, and name it as their {@code kid}.
+   * Accepts tokens that are signed with this key, name it as their {@code kid} and have the
+   * audience {@code ordinal}. Their identity is their {@code sub}, whatever their issuer.
    *
-   * @param jwk the public key as JSON (RFC 7517); not needed to remove it
+   * @param name empty, when adding: all signing keys of {@code jwk}, each under its own {@code kid}
+   * @param jwk the public key, or a set with it, as JSON (RFC 7517); not needed to remove it
    */
   record TokenKey(String name, String jwk) implements AccessRule {}
+
+  /**
+   * Accepts tokens that are signed with this key, name it as their {@code kid} and have this {@code
+   * iss}. Their identity is {@code ISSUER#SUB}. It replaces a {@link TokenKey} with the same name
+   * and the same key.
+   *
+   * @param name empty: all signing keys of {@code jwk} when adding, all keys of the issuer when
+   *     removing
+   * @param jwk as in {@link TokenKey}
+   * @param audience the {@code aud} of its tokens, or their {@code client_id} if they have none;
+   *     empty: {@code ordinal}
+   */
+  record IssuerKey(String issuer, String name, String jwk, String audience) implements AccessRule {}
 
   /** What can be done with keys. */
   enum Right {

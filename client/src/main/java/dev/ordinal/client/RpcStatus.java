@@ -18,6 +18,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The one place that knows what gRPC statuses and their typed details mean. */
 final class RpcStatus {
+  private static final String EXPIRED = "EXPIRED";
   private static final List<String> SESSION_LOST = List.of("SESSION_UNKNOWN", "SEQUENCE_FORGOTTEN");
 
   /** What the other side said as its last word (RFC 9113, 6.8), between words of gRPC. */
@@ -128,6 +130,11 @@ final class RpcStatus {
     if (reason().equals("STORE_FULL")) {
       return new CommitAnswer.Final(new Outcome.NotAccepted(text("")));
     }
+    if (reason().equals("SHARE_EXHAUSTED")) {
+      return detail(RetryInfo.class) == null
+          ? new CommitAnswer.Final(new Outcome.Invalid(text(address)))
+          : new CommitAnswer.Overloaded(text(address), retryAfterMillis());
+    }
     return detail(Overloaded.class) == null
         ? new CommitAnswer.Lost(text(address))
         : new CommitAnswer.Overloaded(text(address), retryAfterMillis());
@@ -213,7 +220,16 @@ final class RpcStatus {
 
   /** Whether the certificate or token that was shown has expired: it may be renewed by now. */
   private boolean hasExpired() {
-    return reason().equals("EXPIRED");
+    return reason().equals(EXPIRED);
+  }
+
+  /** Trailers that make {@code refusal} count as an expiry, after which a call is retried. */
+  static Metadata ofExpiry(Status refusal) {
+    var details =
+        com.google.rpc.Status.newBuilder()
+            .setCode(refusal.getCode().value())
+            .addDetails(Any.pack(ErrorInfo.newBuilder().setReason(EXPIRED).build()));
+    return Objects.requireNonNull(StatusProto.toStatusException(details.build()).getTrailers());
   }
 
   private String reason() {

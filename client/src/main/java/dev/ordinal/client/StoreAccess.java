@@ -2,9 +2,11 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
+import dev.ordinal.proto.admin.v1.ChangeAccessReply;
 import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
 import dev.ordinal.proto.admin.v1.Enforced;
 import dev.ordinal.proto.admin.v1.Grant;
+import dev.ordinal.proto.admin.v1.IssuerKey;
 import dev.ordinal.proto.admin.v1.Membership;
 import dev.ordinal.proto.admin.v1.Right;
 import dev.ordinal.proto.admin.v1.ShowAccessReply;
@@ -15,6 +17,9 @@ import java.util.Optional;
 
 /** Asks replicas, and the leader to change something. */
 final class StoreAccess implements AccessControl {
+  /** How a replica of version 0.2 refuses an {@link AccessRule.IssuerKey}. */
+  private static final String UNKNOWN_KIND = "a rule needs a kind that is known here";
+
   private final Calls calls;
 
   StoreAccess(Calls calls) {
@@ -26,20 +31,53 @@ final class StoreAccess implements AccessControl {
     ShowAccessReply reply =
         calls.ask(
             AccessGrpc.getShowMethod(), ShowAccessRequest.getDefaultInstance(), Calls.Route.ANY);
-    return new AccessRules(
-        reply.getIdentity(),
-        reply.getRulesList().stream().flatMap(each -> rule(each).stream()).toList());
+    return new AccessRules(reply.getIdentity(), known(reply.getRulesList()));
   }
 
   @Override
   public OrderId change(List<AccessRule> add, List<AccessRule> remove) {
-    ChangeAccessRequest request =
-        ChangeAccessRequest.newBuilder()
-            .addAllAdd(add.stream().map(StoreAccess::message).toList())
-            .addAllRemove(remove.stream().map(StoreAccess::message).toList())
-            .build();
-    return OrderId.of(
-        calls.ask(AccessGrpc.getChangeMethod(), request, Calls.Route.LEADER).getOrder());
+    return apply(add, remove).order();
+  }
+
+  @Override
+  public AccessChange apply(List<AccessRule> add, List<AccessRule> remove) {
+    return send(request(add, remove));
+  }
+
+  @Override
+  public AccessChange force(List<AccessRule> add, List<AccessRule> remove) {
+    return send(request(add, remove).setForce(true));
+  }
+
+  private static ChangeAccessRequest.Builder request(
+      List<AccessRule> add, List<AccessRule> remove) {
+    return ChangeAccessRequest.newBuilder()
+        .addAllAdd(add.stream().map(StoreAccess::message).toList())
+        .addAllRemove(remove.stream().map(StoreAccess::message).toList());
+  }
+
+  private AccessChange send(ChangeAccessRequest.Builder request) {
+    ChangeAccessReply reply;
+    try {
+      reply = calls.ask(AccessGrpc.getChangeMethod(), request.build(), Calls.Route.LEADER);
+    } catch (OrdinalException e) {
+      if (String.valueOf(e.getMessage()).contains(UNKNOWN_KIND)) {
+        throw new OrdinalException(
+            OrdinalException.Kind.REFUSED,
+            "a key with an issuer needs version 0.3 on all replicas: " + e.getMessage());
+      }
+      throw e;
+    }
+    return new AccessChange(
+        OrderId.of(reply.getOrder()),
+        reply.getUnchanged(),
+        known(reply.getAlreadyPresentList()),
+        known(reply.getNotFoundList()),
+        reply.getSkippedKeysList());
+  }
+
+  private static List<AccessRule> known(List<dev.ordinal.proto.admin.v1.AccessRule> messages) {
+    return messages.stream().flatMap(each -> rule(each).stream()).toList();
   }
 
   /** Empty: a kind that this client does not know. */
@@ -55,6 +93,12 @@ final class StoreAccess implements AccessControl {
           Optional.of(
               new AccessRule.TokenKey(
                   message.getTokenKey().getName(), message.getTokenKey().getJwk()));
+      case ISSUER_KEY -> {
+        IssuerKey key = message.getIssuerKey();
+        yield Optional.of(
+            new AccessRule.IssuerKey(
+                key.getIssuer(), key.getName(), key.getJwk(), key.getAudience()));
+      }
       case KIND_NOT_SET -> Optional.empty();
     };
   }
@@ -92,6 +136,13 @@ final class StoreAccess implements AccessControl {
           Membership.newBuilder().setRole(member.role()).setIdentity(member.identity()));
     } else if (rule instanceof AccessRule.TokenKey key) {
       message.setTokenKey(TokenKey.newBuilder().setName(key.name()).setJwk(key.jwk()));
+    } else if (rule instanceof AccessRule.IssuerKey key) {
+      message.setIssuerKey(
+          IssuerKey.newBuilder()
+              .setIssuer(key.issuer())
+              .setName(key.name())
+              .setJwk(key.jwk())
+              .setAudience(key.audience()));
     } else {
       message.setEnforced(Enforced.getDefaultInstance());
     }

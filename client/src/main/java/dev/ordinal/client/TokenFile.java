@@ -6,6 +6,7 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors.CheckedForwardingClientCall;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -16,10 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the store a signed token with each call. Its file is read again once a second at most, so
  * that another program can renew it.
+ *
+ * <p>Token and keys are not renewed at the same moment. So after a refusal the file is read at
+ * once, and the call is retried with a newer token, or else with the last one that was accepted.
  */
 final class TokenFile implements ClientInterceptor {
   private static final Metadata.Key<String> AUTHORIZATION =
@@ -27,7 +32,16 @@ final class TokenFile implements ClientInterceptor {
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Path file;
+
+  /** As last read from the file. */
   private String token;
+
+  /** The last token that the store accepted, until it refuses that one. */
+  private @Nullable String accepted;
+
+  /** Whether {@link #token} was refused since the file was last read. */
+  private boolean refused;
+
   private long readNanos = System.nanoTime();
 
   /** Throws {@link IllegalArgumentException} if {@code file} cannot be read. */
@@ -80,18 +94,41 @@ final class TokenFile implements ClientInterceptor {
     };
   }
 
-  /** What could not be read again stays in use: the store says when it counts no more. */
+  /** The token for the next call. */
   synchronized String token() {
-    long now = System.nanoTime();
-    if (now - readNanos >= LOOK_NANOS) {
-      readNanos = now;
-      try {
-        token = read();
-      } catch (IOException unreadable) {
-        return token;
-      }
+    if (System.nanoTime() - readNanos >= LOOK_NANOS) {
+      readAgain();
     }
-    return token;
+    return refused && accepted != null ? accepted : token;
+  }
+
+  /** A file that is missing or empty is being replaced: the token stays in use. */
+  private void readAgain() {
+    readNanos = System.nanoTime();
+    refused = false;
+    String found;
+    try {
+      found = read();
+    } catch (IOException unreadable) {
+      found = "";
+    }
+    token = found.isEmpty() ? token : found;
+  }
+
+  private synchronized void onAccepted(String shown) {
+    if (shown.equals(token)) {
+      accepted = shown;
+    }
+  }
+
+  /** Returns whether there is another token to try. */
+  private synchronized boolean onRefused(String shown) {
+    if (shown.equals(accepted)) {
+      accepted = null;
+    }
+    readAgain();
+    refused = shown.equals(token);
+    return !refused || accepted != null;
   }
 
   @Override
@@ -100,9 +137,32 @@ final class TokenFile implements ClientInterceptor {
     return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
       @Override
       public void start(Listener<A> listener, Metadata headers) {
-        headers.put(AUTHORIZATION, "Bearer " + token());
-        super.start(listener, headers);
+        String shown = token();
+        headers.put(AUTHORIZATION, "Bearer " + shown);
+        super.start(new Watcher<>(listener, shown), headers);
       }
     };
+  }
+
+  /** Learns whether the store accepts the token of one call. */
+  private final class Watcher<A> extends SimpleForwardingClientCallListener<A> {
+    private final String shown;
+
+    Watcher(ClientCall.Listener<A> listener, String shown) {
+      super(listener);
+      this.shown = shown;
+    }
+
+    @Override
+    public void onHeaders(Metadata headers) {
+      onAccepted(shown);
+      super.onHeaders(headers);
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      boolean retries = status.getCode() == Status.Code.UNAUTHENTICATED && onRefused(shown);
+      super.onClose(status, retries ? RpcStatus.ofExpiry(status) : trailers);
+    }
   }
 }

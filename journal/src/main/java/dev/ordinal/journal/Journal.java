@@ -12,17 +12,21 @@ import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Dues;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.HeapUse;
+import dev.ordinal.journal.state.Holding;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.CollectionFigures;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,9 @@ public final class Journal implements AutoCloseable {
   private final Feed feed;
   private final Upkeep upkeep;
 
+  /** By owner ID: a copy of the machine's, for other threads. */
+  private final Map<Long, Holding> holdings = new ConcurrentHashMap<>();
+
   /** Held while the machine is used. */
   private final ReentrantLock turn = new ReentrantLock();
 
@@ -56,6 +63,7 @@ public final class Journal implements AutoCloseable {
     this.reader = new SnapshotReader(store);
     this.feed = new Feed(store);
     this.upkeep = new Upkeep(store, feed, policy, failed);
+    publishHoldings();
   }
 
   /**
@@ -111,6 +119,7 @@ public final class Journal implements AutoCloseable {
       dues = machine.dues();
       heapUse = machine.heapUse();
       ruled = machine.hasChanged(Reserved.RULES, before);
+      publishHoldings();
     } finally {
       turn.unlock();
     }
@@ -165,14 +174,21 @@ public final class Journal implements AutoCloseable {
     return header == null ? null : header.name();
   }
 
-  /** How many of the open sessions have a name that begins with {@code prefix}. */
-  public int countSessions(String prefix) {
-    turn.lock();
-    try {
-      return machine.countSessions(prefix);
-    } finally {
-      turn.unlock();
-    }
+  /** What the {@linkplain Ownership owner} with this ID has after the last slot. Never waits. */
+  public Holding holdingOf(long owner) {
+    return holdings.getOrDefault(owner, Holding.NONE);
+  }
+
+  private void publishHoldings() {
+    machine
+        .takeChangedHoldings()
+        .forEach((owner, holding) -> {
+          if (holding.equals(Holding.NONE)) {
+            holdings.remove(owner);
+          } else {
+            holdings.put(owner, holding);
+          }
+        });
   }
 
   /** What waits for a tick after the last slot that was applied. Never waits for the next one. */

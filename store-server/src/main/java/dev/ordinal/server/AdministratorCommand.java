@@ -2,6 +2,7 @@ package dev.ordinal.server;
 
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.Names;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.wiring.ServerExit;
@@ -38,8 +39,8 @@ final class AdministratorCommand implements Callable<Integer> {
   static String checked(String name) {
     if (!IdentityRights.isIdentity(name)) {
       throw new ConfigRefused(
-          "an administrator is the name of a certificate or token, 1 to 64 characters, was '%s'"
-              .formatted(name));
+          "an administrator is the name of a certificate or token, %s, was %s"
+              .formatted(Names.FORM, Names.quoted(name)));
     }
     return name;
   }

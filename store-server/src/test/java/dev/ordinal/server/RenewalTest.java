@@ -116,7 +116,8 @@ class RenewalTest {
     var _ = AccessChanges.add(cluster.channel(1), AccessChanges.administeredBy("alice"));
     Path file = folder.resolve("token");
     String next = mint.token(TokenMint.claims("alice", DAY));
-    Files.writeString(file, mint.token(TokenMint.claims("alice", SHORT)));
+    Duration beforeSkew = SHORT.minusMinutes(1);
+    Files.writeString(file, mint.token(TokenMint.claims("alice", beforeSkew)));
     return begin(
         OrdinalClient.builder(cluster.addresses()).token(file),
         () -> Files.writeString(file, next));

@@ -47,7 +47,7 @@ record RunContext(
     StoreTwin twin = twinAt(node);
     return twin != null
             && gateway.leads(node)
-            && command instanceof Command.Submit(var transaction, _)
+            && command instanceof Command.Submit(var transaction, _, _)
         ? twin.journal().foregone(transaction)
         : null;
   }

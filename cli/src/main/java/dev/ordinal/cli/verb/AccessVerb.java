@@ -1,15 +1,15 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
+import dev.ordinal.client.AccessChange;
+import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRules;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.OrderId;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,9 +56,13 @@ public final class AccessVerb {
   }
 
   private static int change(Store store, List<AccessRule> add, List<AccessRule> remove) {
+    return change(store, access -> access.apply(add, remove));
+  }
+
+  private static int change(Store store, Function<AccessControl, AccessChange> change) {
     return store.run((client, out) -> {
-      OrderId order = client.access().change(add, remove);
-      out.print(order, () -> "in force from order ID " + order);
+      AccessChangeView view = AccessChangeView.of(change.apply(client.access()));
+      out.print(view, view::text);
       return ExitCode.OK;
     });
   }
@@ -97,12 +101,19 @@ public final class AccessVerb {
       subscribe.forEach(prefix -> rules.add(grant(AccessRule.Right.SUBSCRIBE, prefix)));
       admin.forEach(prefix -> rules.add(grant(AccessRule.Right.ADMIN, prefix)));
       if (identities != null) {
-        identities.forEach(identity -> rules.add(new AccessRule.Member(role, identity)));
+        identities.forEach(identity -> rules.add(new AccessRule.Member(role, unquoted(identity))));
       }
       if (rules.isEmpty()) {
         throw usage("say which right, as in --read PREFIX, or whose role it is");
       }
       return rules;
+    }
+
+    /** Double quotes keep an identity with a comma in one piece. */
+    private static String unquoted(String identity) {
+      boolean quoted =
+          identity.length() > 1 && identity.startsWith("\"") && identity.endsWith("\"");
+      return quoted ? identity.substring(1, identity.length() - 1) : identity;
     }
 
     private AccessRule grant(AccessRule.Right right, String prefix) {
@@ -117,12 +128,20 @@ public final class AccessVerb {
               names = "--to",
               split = ",",
               paramLabel = "IDENTITY",
-              description = "Names of certificates or tokens; '*' is everybody.")
+              description = {
+                "Identities of certificates or tokens; '*' is everybody.",
+                "Put one with a comma in double quotes."
+              })
           @Nullable List<String> to) {
     return change(role, role.rules(to), List.of());
   }
 
-  @Command(name = "revoke", description = "Takes rights from a role, or the role from identities.")
+  @Command(
+      name = "revoke",
+      description = {
+        "Takes rights from a role, or the role from identities.",
+        "Fails if another rule still grants one of these rights."
+      })
   int revoke(
       @Mixin Role role,
       @Option(
@@ -130,8 +149,13 @@ public final class AccessVerb {
               split = ",",
               paramLabel = "IDENTITY",
               description = "Who loses the role.")
-          @Nullable List<String> from) {
-    return change(role, List.of(), role.rules(from));
+          @Nullable List<String> from,
+      @Option(names = "--force", description = "Remove the rules even if others grant the same.")
+          boolean force) {
+    List<AccessRule> rules = role.rules(from);
+    return force
+        ? change(role, access -> access.force(List.of(), rules))
+        : change(role, List.of(), rules);
   }
 
   @Command(name = "on", description = "From now on, only what the rules allow is done.")
@@ -147,27 +171,11 @@ public final class AccessVerb {
   @Command(
       name = "key",
       description = {
-        "Adds a public key: tokens that are signed with it count.",
+        "Adds public keys: the store accepts tokens that are signed with them.",
         "To rotate keys, add the next one before you remove the last."
       })
-  int key(
-      @Mixin Store store,
-      @Parameters(index = "0", paramLabel = "NAME", description = "What tokens say as 'kid'.")
-          String name,
-      @Parameters(
-              index = "1",
-              arity = "0..1",
-              paramLabel = "FILE",
-              description = "The public key, a JWK: RSA or EC.")
-          @Nullable Path file,
-      @Option(names = "--remove", description = "Remove it: its tokens count no more.")
-          boolean remove)
-      throws IOException {
-    if (remove) {
-      return change(store, List.of(), List.of(new AccessRule.TokenKey(name, "")));
-    } else if (file == null) {
-      throw store.usage("name the FILE with the public key, or say --remove");
-    }
-    return change(store, List.of(new AccessRule.TokenKey(name, TextFile.read(file))), List.of());
+  int key(@Mixin TokenKeyOptions keys) throws IOException {
+    keys.check();
+    return change(keys, keys.toAdd(), keys.toRemove());
   }
 }

@@ -4,6 +4,7 @@ import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,42 +14,51 @@ import java.util.Locale;
  *
  * @param identity who asked, or who was asked about
  * @param enforced whether rights are judged
- * @param tokenKeys the names of the keys with which tokens are signed
+ * @param tokenKeys the names of the token keys without an issuer
  */
 record AccessView(
     String identity,
     boolean enforced,
     List<Grant> grants,
     List<Member> members,
-    List<String> tokenKeys) {
+    List<String> tokenKeys,
+    List<IssuerKey> issuerKeys) {
 
   record Grant(String role, String right, Shown.Bytes prefix) {
-    private String keys() {
+    static Grant of(AccessRule.Grant grant) {
+      Key prefix = grant.prefix();
+      return new Grant(
+          grant.role(),
+          grant.right().name().toLowerCase(Locale.ROOT),
+          Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
+    }
+
+    String keys() {
       return (prefix.text() == null ? "base64 " + prefix.base64() : prefix.text()) + "*";
     }
   }
 
   record Member(String role, String identity) {}
 
+  record IssuerKey(String issuer, String name, String audience) {}
+
   static AccessView of(String identity, List<AccessRule> rules) {
     List<Grant> grants = new ArrayList<>();
     List<Member> members = new ArrayList<>();
     List<String> tokenKeys = new ArrayList<>();
+    List<IssuerKey> issuerKeys = new ArrayList<>();
     for (AccessRule rule : rules) {
       switch (rule) {
         case AccessRule.Enforced() -> {}
-        case AccessRule.Grant(String role, var right, Key prefix) ->
-            grants.add(
-                new Grant(
-                    role,
-                    right.name().toLowerCase(Locale.ROOT),
-                    Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes())));
+        case AccessRule.Grant grant -> grants.add(Grant.of(grant));
         case AccessRule.Member(String role, String member) -> members.add(new Member(role, member));
         case AccessRule.TokenKey(String name, _) -> tokenKeys.add(name);
+        case AccessRule.IssuerKey(String issuer, String name, _, String audience) ->
+            issuerKeys.add(new IssuerKey(issuer, name, audience));
       }
     }
     boolean enforced = rules.contains(new AccessRule.Enforced());
-    return new AccessView(identity, enforced, grants, members, tokenKeys);
+    return new AccessView(identity, enforced, grants, members, tokenKeys, issuerKeys);
   }
 
   /** What of it gives rights to {@code who}. */
@@ -59,7 +69,7 @@ record AccessView(
             .toList();
     List<String> roles = own.stream().map(Member::role).toList();
     List<Grant> rights = grants.stream().filter(grant -> roles.contains(grant.role())).toList();
-    return new AccessView(who, enforced, rights, own, List.of());
+    return new AccessView(who, enforced, rights, own, List.of(), List.of());
   }
 
   String text() {
@@ -74,6 +84,14 @@ record AccessView(
                 : "rights are NOT judged: everybody may do everything, until 'ordinal access on'",
             rights.text(),
             roles.text(),
-            tokenKeys.isEmpty() ? "" : "%ntoken keys: %s".formatted(String.join(", ", tokenKeys)));
+            keysText());
+  }
+
+  private String keysText() {
+    Table keys = new Table("TOKEN KEY", "ISSUER", "AUDIENCE");
+    issuerKeys.forEach(key -> keys.row(key.name(), key.issuer(), key.audience()));
+    String names = Printable.line(String.join(", ", tokenKeys));
+    return (issuerKeys.isEmpty() ? "" : "%n%s".formatted(keys.text()))
+        + (tokenKeys.isEmpty() ? "" : "%ntoken keys: %s".formatted(names));
   }
 }

@@ -26,7 +26,9 @@ public final class DeleteVerb extends StoreVerb {
       })
   private @Nullable String prefix;
 
-  @Option(names = "--all", description = "Delete every key of the store, as with --prefix.")
+  @Option(
+      names = "--all",
+      description = "Delete every key, as with --prefix. The rules of access stay.")
   private boolean all;
 
   @Option(names = "--if-exists", description = "Refuse if one of the keys does not exist.")

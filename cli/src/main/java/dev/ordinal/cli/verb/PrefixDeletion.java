@@ -21,6 +21,9 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
 
   private static final int STEPS_A_WORD = 50;
 
+  /** No deletion touches the store's own keys, and one of nothing else is refused. */
+  private static final KeyRange STORE_KEYS = KeyRange.prefix("ordinal.access/");
+
   /** The outcome of the last transaction: the first that did not commit, if there is one. */
   Outcome delete(KeyRange range) {
     Outcome whole = commit(range);
@@ -56,7 +59,10 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
   /** The first key that the next step leaves; none if it reaches the end. */
   private Optional<Key> keyAfterStep(KeyRange range) {
     try (Stream<Row> rows = client.snapshot().scan(range)) {
-      return rows.skip(KEYS_A_STEP).findFirst().map(Row::key);
+      return rows.map(Row::key)
+          .filter(key -> !STORE_KEYS.contains(key))
+          .skip(KEYS_A_STEP)
+          .findFirst();
     }
   }
 

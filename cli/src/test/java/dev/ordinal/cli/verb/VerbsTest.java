@@ -125,6 +125,7 @@ class VerbsTest {
     assertThat(run("access", "grant", "o/ps", "--read", "a")).isNotZero();
     assertThat(run("access", "on")).isNotZero();
     assertThat(said.toString()).contains("give it to somebody first");
+    assertThat(run("access", "revoke", "ops", "--write", "node/", "--from", "ann")).isZero();
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Policy;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
@@ -26,8 +27,12 @@ public final class CommandEncoder {
   public static byte[] encode(Command command) {
     var message = dev.ordinal.proto.store.v1.Command.newBuilder();
     switch (command) {
-      case Command.Submit(Transaction transaction, long judgedAt) ->
-          message.setTransaction(encode(transaction)).setJudgedAt(judgedAt);
+      case Command.Submit(Transaction transaction, long judgedAt, long owner) -> {
+        message.setTransaction(encode(transaction)).setJudgedAt(judgedAt);
+        if (owner != Ownership.NOBODY) {
+          message.setOwner(owner);
+        }
+      }
       case Command.Judged(Command judged, long at) -> {
         return withJudgedAt(encode(judged), at);
       }

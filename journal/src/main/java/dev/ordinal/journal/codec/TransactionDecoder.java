@@ -46,8 +46,9 @@ final class TransactionDecoder {
     }
     Transaction transaction = in.message(new TransactionDecoder(in)::transaction);
     long judgedAt = in.uint64(11);
+    long owner = in.fixed64(20);
     in.end();
-    return new Command.Submit(transaction, judgedAt);
+    return new Command.Submit(transaction, judgedAt, owner);
   }
 
   private Transaction transaction() throws IOException {

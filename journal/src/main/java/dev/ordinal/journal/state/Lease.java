@@ -1,6 +1,7 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Ownership;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -14,15 +15,26 @@ final class Lease {
   private long keyBytes;
   private long ttlMillis;
   private long deadlineMillis;
+  private long owner;
 
   Lease(LeaseHeader header) {
     this.id = header.id();
     this.ttlMillis = header.ttlMillis();
     this.deadlineMillis = header.deadlineMillis();
+    this.owner = header.owner();
   }
 
   LeaseHeader header() {
-    return new LeaseHeader(id, ttlMillis, deadlineMillis);
+    return new LeaseHeader(id, ttlMillis, deadlineMillis, isOwn() ? owner : Ownership.NOBODY);
+  }
+
+  /** In whose holding it counts. */
+  long owner() {
+    return owner;
+  }
+
+  void setOwner(long next) {
+    owner = next;
   }
 
   long id() {

@@ -1,5 +1,7 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.transaction.Ownership;
+
 /**
  * A lease as it is kept.
  *
@@ -7,8 +9,14 @@ package dev.ordinal.journal.state;
  *     dev.ordinal.journal.transaction.Tenure.Limited}
  * @param ttlMillis how long it outlives its last sign of life
  * @param deadlineMillis where the clock stands when it ends; 0 until the next tick settles it
+ * @param owner for whom the store made it; a granted lease has its owner in a key instead, see
+ *     {@link Ownership}
  */
-public record LeaseHeader(long id, long ttlMillis, long deadlineMillis) {
+public record LeaseHeader(long id, long ttlMillis, long deadlineMillis, long owner) {
+  public LeaseHeader(long id, long ttlMillis, long deadlineMillis) {
+    this(id, ttlMillis, deadlineMillis, Ownership.NOBODY);
+  }
+
   /** Whether the store made it for a key with a time to live. */
   public boolean isOwn() {
     return id < 0;

@@ -3,6 +3,7 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.Claimed;
 import dev.ordinal.journal.validation.LeasePresence;
@@ -31,6 +32,7 @@ final class Leases implements LeasePresence {
   /** Of keys that end with a lease; of counters it is {@link #claims} that says so. */
   private final Map<Key, Lease> byKey = new HashMap<>();
 
+  private final Holdings holdings;
   private final ClaimTable claims = new ClaimTable();
   private final Deadlines deadlines = new Deadlines();
 
@@ -45,12 +47,13 @@ final class Leases implements LeasePresence {
   private final NavigableMap<Long, Lease> touchedInSlot = new TreeMap<>();
   private List<LeaseChange> changes = new ArrayList<>();
 
-  Leases(StateView stored, Capacity.Leasing capacity) {
+  Leases(StateView stored, Capacity.Leasing capacity, Holdings holdings) {
+    this.holdings = holdings;
     this.capacity = capacity;
     this.madeCount = stored.head().leasesMade();
     for (LeaseImage image : stored.leases()) {
       Lease lease = new Lease(image.header());
-      bytes += LEASE_BYTES;
+      count(lease, 1, 0, LEASE_BYTES);
       byId.put(lease.id(), lease);
       deadlines.add(lease.id(), lease.deadlineMillis());
       for (Key key : image.keys()) {
@@ -111,14 +114,14 @@ final class Leases implements LeasePresence {
     } else if (byId.size() >= capacity.leasesMax() || LEASE_BYTES > bytesMax - bytes) {
       return new Outcome.LeasesFull(byId.size());
     } else {
-      add(command.lease(), command.ttlMillis());
+      add(command.lease(), command.ttlMillis(), Ownership.NOBODY);
     }
     return new Outcome.LeaseGranted(command.lease(), command.ttlMillis());
   }
 
-  private Lease add(long id, long ttlMillis) {
-    Lease lease = new Lease(new LeaseHeader(id, ttlMillis, Deadlines.UNSETTLED));
-    bytes += LEASE_BYTES;
+  private Lease add(long id, long ttlMillis, long owner) {
+    Lease lease = new Lease(new LeaseHeader(id, ttlMillis, Deadlines.UNSETTLED, owner));
+    count(lease, 1, 0, LEASE_BYTES);
     byId.put(id, lease);
     deadlines.add(id, lease.deadlineMillis());
     touchedInSlot.put(id, lease);
@@ -210,14 +213,18 @@ final class Leases implements LeasePresence {
 
   private void remove(Lease lease) {
     byId.remove(lease.id());
-    bytes -= LEASE_BYTES;
+    count(lease, -1, 0, -LEASE_BYTES);
     deadlines.remove(lease.id(), lease.deadlineMillis());
     touchedInSlot.remove(lease.id());
     changes.add(new LeaseChange.Removed(lease.id()));
   }
 
-  /** A transaction has made {@code writes}: attaches and detaches their keys, and keeps claims. */
-  void wrote(NavigableMap<Key, Write> writes) {
+  /**
+   * A transaction has made {@code writes}: attaches and detaches their keys, and keeps claims.
+   *
+   * @param owner of the leases that are made for a time to live
+   */
+  void wrote(NavigableMap<Key, Write> writes, long owner) {
     Map<Long, Lease> ownByTtl = new HashMap<>();
     writes.forEach((key, write) -> {
       if (write.claims().anew()) {
@@ -227,7 +234,7 @@ final class Leases implements LeasePresence {
           switch (write.tenure()) {
             case Tenure.Forever() -> null;
             case Tenure.Leased(long lease) -> byId.get(lease);
-            case Tenure.Limited(long ttl) -> ownByTtl.computeIfAbsent(ttl, this::make);
+            case Tenure.Limited(long ttl) -> ownByTtl.computeIfAbsent(ttl, _ -> make(ttl, owner));
           };
       Lease last = byKey.get(key);
       if (last != null && last != next) {
@@ -257,9 +264,9 @@ final class Leases implements LeasePresence {
     }
   }
 
-  private Lease make(long ttlMillis) {
+  private Lease make(long ttlMillis, long owner) {
     madeCount++;
-    return add(-madeCount, ttlMillis);
+    return add(-madeCount, ttlMillis, owner);
   }
 
   /** A lease of the store's own ends with its last key. */
@@ -277,13 +284,29 @@ final class Leases implements LeasePresence {
   }
 
   private void link(Lease lease, Key key) {
+    if (lease.owner() == Ownership.NOBODY && !lease.isOwn() && Ownership.isLeaseKey(key)) {
+      adopt(lease, Ownership.ofLeaseKey(key));
+    }
     lease.attach(key);
-    bytes += LeasePresence.bytesOf(key);
+    count(lease, 0, 1, LeasePresence.bytesOf(key));
+  }
+
+  /** From now on {@code lease} counts for {@code owner}, with the keys that it has so far. */
+  private void adopt(Lease lease, long owner) {
+    lease.setOwner(owner);
+    long keyBytes = lease.keys().stream().mapToLong(LeasePresence::bytesOf).sum();
+    holdings.addLeases(owner, 1, lease.keys().size(), LEASE_BYTES + keyBytes);
+  }
+
+  /** Counts a change of {@code lease} for the store and for its owner. */
+  private void count(Lease lease, int moreLeases, int moreKeys, long moreBytes) {
+    bytes += moreBytes;
+    holdings.addLeases(lease.owner(), moreLeases, moreKeys, moreBytes);
   }
 
   private void unlink(Lease lease, Key key) {
     lease.detach(key);
-    bytes -= LeasePresence.bytesOf(key);
+    count(lease, 0, -1, -LeasePresence.bytesOf(key));
   }
 
   @Override

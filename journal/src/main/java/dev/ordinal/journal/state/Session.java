@@ -1,5 +1,6 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.transaction.Ownership;
 import java.util.List;
 
 /** A session while it is open. Owned by {@link Sessions}. */
@@ -10,6 +11,7 @@ final class Session {
   static final long SEQUENCE_BYTES = 16;
 
   private final SessionHeader opened;
+  private final long owner;
   private final SequenceSet recorded = new SequenceSet();
   private long acknowledgedThrough;
   private long touchedSlot;
@@ -17,6 +19,7 @@ final class Session {
 
   Session(SessionHeader header, List<Long> recorded) {
     this.opened = header;
+    this.owner = Ownership.ofSession(header.name());
     recorded.forEach(this.recorded::add);
     this.acknowledgedThrough = header.acknowledgedThrough();
     this.touchedSlot = header.touchedSlot();
@@ -38,8 +41,9 @@ final class Session {
     return opened.id();
   }
 
-  String name() {
-    return opened.name();
+  /** In whose holding it counts. */
+  long owner() {
+    return owner;
   }
 
   long nonce() {
@@ -73,7 +77,7 @@ final class Session {
 
   /** What it counts towards the bound on the heap. */
   long bytes() {
-    return SESSION_BYTES + name().length() + SEQUENCE_BYTES * recorded.size();
+    return SESSION_BYTES + opened.name().length() + SEQUENCE_BYTES * recorded.size();
   }
 
   /** The sequences whose outcome is kept. */

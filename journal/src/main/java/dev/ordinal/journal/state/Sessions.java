@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Sessions {
   private final StateView stored;
   private final Capacity capacity;
+  private final Holdings holdings;
   private final NavigableMap<Long, Session> byId = new TreeMap<>();
   private final Map<Long, Session> byNonce = new HashMap<>();
   private final NavigableSet<Session> byTouch =
@@ -48,7 +49,8 @@ final class Sessions {
 
   private record Recorded(long session, long sequence) {}
 
-  Sessions(StateView stored, Capacity capacity) {
+  Sessions(StateView stored, Capacity capacity, Holdings holdings) {
+    this.holdings = holdings;
     this.stored = stored;
     this.capacity = capacity;
     this.openedCount = stored.head().sessionsOpened();
@@ -201,19 +203,6 @@ final class Sessions {
         && at == order;
   }
 
-  @Nullable String name(long id) {
-    Session session = byId.get(id);
-    return session == null ? null : session.name();
-  }
-
-  int count(String prefix) {
-    int count = 0;
-    for (Session session : byId.values()) {
-      count += session.name().startsWith(prefix) ? 1 : 0;
-    }
-    return count;
-  }
-
   boolean isOpen(long session) {
     return byId.containsKey(session);
   }
@@ -260,7 +249,7 @@ final class Sessions {
     if (!session.recorded().add(origin.sequence())) {
       throw new IllegalStateException("judged twice: " + origin);
     }
-    bytes += Session.SEQUENCE_BYTES;
+    count(session, 0, Session.SEQUENCE_BYTES);
     recordedInSlot.put(new Recorded(session.id(), origin.sequence()), outcome);
     changes.add(new SessionChange.Recorded(session.id(), origin.sequence(), outcome));
     if (session.recorded().size() > capacity.outcomesMax()) {
@@ -281,7 +270,7 @@ final class Sessions {
   private void add(Session session) {
     byId.put(session.id(), session);
     byNonce.put(session.nonce(), session);
-    bytes += session.bytes();
+    count(session, 1, session.bytes());
     byTouch.add(session);
     deadlines.add(session.id(), session.deadlineMillis());
   }
@@ -298,12 +287,18 @@ final class Sessions {
   }
 
   private void forget(Session session, long through) {
-    bytes -= session.bytes();
+    long before = session.bytes();
     session
         .recorded()
         .removeThrough(
             through, sequence -> changes.add(new SessionChange.Forgotten(session.id(), sequence)));
-    bytes += session.bytes();
+    count(session, 0, session.bytes() - before);
+  }
+
+  /** Counts a change of {@code session} for the store and for its owner. */
+  private void count(Session session, int moreSessions, long moreBytes) {
+    bytes += moreBytes;
+    holdings.addSessions(session.owner(), moreSessions, moreBytes);
   }
 
   private void remove(Session session) {
@@ -313,7 +308,7 @@ final class Sessions {
     deadlines.remove(session.id(), session.deadlineMillis());
     touchedInSlot.remove(session.id());
     forget(session, Long.MAX_VALUE);
-    bytes -= session.bytes();
+    count(session, -1, -session.bytes());
     changes.add(new SessionChange.Removed(session.id()));
   }
 }

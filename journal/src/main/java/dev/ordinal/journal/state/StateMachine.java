@@ -53,6 +53,7 @@ public final class StateMachine {
   private final StateView stored;
   private final ConflictIndex index;
   private final Validator validator;
+  private final Holdings holdings = new Holdings();
   private final Sessions sessions;
   private final Leases leases;
   private final Capacity.Bytes bounds;
@@ -72,8 +73,8 @@ public final class StateMachine {
     this.stored = stored;
     this.index = index;
     this.validator = validator;
-    this.sessions = new Sessions(stored, capacity);
-    this.leases = new Leases(stored, capacity.leasing());
+    this.sessions = new Sessions(stored, capacity, holdings);
+    this.leases = new Leases(stored, capacity.leasing(), holdings);
     this.head = stored.head();
     this.ruled = !stored.existingIn(Reserved.RULES, 1).isEmpty();
     this.bounds = capacity.bytes();
@@ -158,14 +159,9 @@ public final class StateMachine {
     return sessions.outcome(session, sequence);
   }
 
-  /** What the open session is called; null: there is none of this number. */
-  public @Nullable String sessionName(long session) {
-    return sessions.name(session);
-  }
-
-  /** How many of the open sessions have a name that begins with {@code prefix}. */
-  public int countSessions(String prefix) {
-    return sessions.count(prefix);
+  /** By owner ID, each holding that has changed since the last call; at first all of them. */
+  public Map<Long, Holding> takeChangedHoldings() {
+    return holdings.takeChanged();
   }
 
   /** Whether a key of {@code range} may have changed after order ID {@code since}. */
@@ -199,10 +195,10 @@ public final class StateMachine {
 
   private Outcome apply(Command command, Work work) {
     return switch (command) {
-      case Command.Submit(Transaction transaction, long judgedAt) ->
+      case Command.Submit(Transaction transaction, long judgedAt, long owner) ->
           isOutruled(judgedAt)
               ? new Outcome.RulesChanged(head.order().order())
-              : submit(transaction, work);
+              : submit(transaction, owner, work);
       case Command.Judged(Command judged, long at) ->
           isOutruled(at) ? new Outcome.RulesChanged(head.order().order()) : apply(judged, work);
       case Command.OpenSession open -> sessions.open(open);
@@ -288,7 +284,7 @@ public final class StateMachine {
     return head.settings().level().isAtLeast(level);
   }
 
-  private Outcome submit(Transaction transaction, Work work) {
+  private Outcome submit(Transaction transaction, long owner, Work work) {
     if (slotBytes > bounds.slotMax()
         && isInForce(FeatureLevel.V0_3)
         && transaction.hasOperation(Operation.DeleteRange.class::isInstance)) {
@@ -302,16 +298,17 @@ public final class StateMachine {
     if (known != null) {
       return known;
     }
-    Outcome outcome = isNext ? judge(transaction, work) : validator.journalMoved(transaction);
+    Outcome outcome =
+        isNext ? judge(transaction, owner, work) : validator.journalMoved(transaction);
     sessions.record(transaction.origin(), outcome);
     return outcome;
   }
 
-  private Outcome judge(Transaction transaction, Work work) {
+  private Outcome judge(Transaction transaction, long owner, Work work) {
     return switch (validator.judge(transaction, work.present())) {
       case Verdict.Refuse(Outcome refusal) -> refusal;
       case Verdict.Commit(var groups, var writes) -> {
-        leases.wrote(writes);
+        leases.wrote(writes, owner);
         yield new Outcome.Committed(
             commit(transaction.origin(), transaction.labels(), writes, work), groups);
       }

@@ -3,6 +3,7 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Ownership;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The rows of leases: the header of a lease under its ID, the keys attached to it right behind it.
  *
  * <pre>
- *   header     BE64 lease            BE64 ttl, deadline
+ *   header     BE64 lease            BE64 ttl, deadline; from format 7 the owner, if there is one
  *   attached   BE64 lease, key       nothing
  *   claimed    BE64 lease, counter   BE64 amount
  * </pre>
@@ -42,10 +43,10 @@ final class LeaseBytes {
   }
 
   static byte[] encode(LeaseHeader header) {
-    return ByteBuffer.allocate(2 * Long.BYTES)
-        .putLong(header.ttlMillis())
-        .putLong(header.deadlineMillis())
-        .array();
+    boolean isOwned = header.owner() != Ownership.NOBODY;
+    ByteBuffer row = ByteBuffer.allocate((isOwned ? 3 : 2) * Long.BYTES);
+    row.putLong(header.ttlMillis()).putLong(header.deadlineMillis());
+    return (isOwned ? row.putLong(header.owner()) : row).array();
   }
 
   static byte[] encode(long amount) {
@@ -63,13 +64,17 @@ final class LeaseBytes {
     boolean add(byte[] row, byte[] value) {
       if (row.length > Long.BYTES) {
         attach(Key.wrap(Arrays.copyOfRange(row, Long.BYTES, row.length)), value);
-      } else if (value.length != 2 * Long.BYTES) {
+      } else if (value.length != 2 * Long.BYTES && value.length != 3 * Long.BYTES) {
         throw StorageFailure.unreadable("a lease's header", value.length + " bytes long");
       } else {
         finish();
         ByteBuffer buffer = ByteBuffer.wrap(value);
         header =
-            new LeaseHeader(ByteBuffer.wrap(row).getLong(), buffer.getLong(), buffer.getLong());
+            new LeaseHeader(
+                ByteBuffer.wrap(row).getLong(),
+                buffer.getLong(),
+                buffer.getLong(),
+                buffer.hasRemaining() ? buffer.getLong() : Ownership.NOBODY);
       }
       return true;
     }

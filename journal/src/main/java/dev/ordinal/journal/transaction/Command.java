@@ -12,13 +12,18 @@ public sealed interface Command {
    *
    * @param judgedAt its author had the right to it by the rules as of this order ID; 0: nobody
    *     asked, as there were no rules
+   * @param owner of the leases that it makes for a time to live, see {@link Ownership}
    */
-  record Submit(Transaction transaction, long judgedAt) implements Command {
+  record Submit(Transaction transaction, long judgedAt, long owner) implements Command {
     /** By the store itself, whatever the rules are. */
     public static final long BY_THE_STORE = Long.MAX_VALUE;
 
     public Submit {
       Numbers.requireNatural("an order ID", judgedAt);
+    }
+
+    public Submit(Transaction transaction, long judgedAt) {
+      this(transaction, judgedAt, Ownership.NOBODY);
     }
 
     public Submit(Transaction transaction) {

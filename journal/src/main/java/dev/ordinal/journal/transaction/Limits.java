@@ -72,7 +72,7 @@ public record Limits(
   public @Nullable Breach breach(Command command) {
     Counts counts = new Counts();
     switch (command) {
-      case Command.Submit(Transaction transaction, _) -> count(counts, transaction);
+      case Command.Submit(Transaction transaction, _, _) -> count(counts, transaction);
       case Command.Judged(Command judged, _) -> {
         return breach(judged);
       }

@@ -129,7 +129,7 @@ public final class ModelJournal {
 
   private Outcome apply(long slot, Command command) {
     return switch (command) {
-      case Command.Submit(Transaction transaction, long judgedAt) ->
+      case Command.Submit(Transaction transaction, long judgedAt, _) ->
           haveRules() && (judgedAt == 0 || haveRulesChanged(judgedAt))
               ? new Outcome.RulesChanged(lastOrder())
               : submit(slot, transaction);

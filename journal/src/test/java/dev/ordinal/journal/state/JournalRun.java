@@ -258,10 +258,10 @@ final class JournalRun {
     Set<Origin> onTheirWay = new HashSet<>();
     for (Command command : batch) {
       boolean asked =
-          command instanceof Command.Submit(Transaction transaction, _)
+          command instanceof Command.Submit(Transaction transaction, _, _)
               && (!transaction.origin().hasSession() || onTheirWay.add(place(transaction)));
       outcomes.add(
-          asked && command instanceof Command.Submit(Transaction transaction, _)
+          asked && command instanceof Command.Submit(Transaction transaction, _, _)
               ? machine.foregone(transaction)
               : null);
     }
@@ -275,7 +275,7 @@ final class JournalRun {
   private void check(Command command, @Nullable Outcome foregone, Outcome outcome) {
     coverage.saw(outcome);
     assertThat(OutcomeCodec.decode(OutcomeCodec.encode(outcome))).isEqualTo(outcome);
-    if (!(command instanceof Command.Submit(Transaction transaction, _))) {
+    if (!(command instanceof Command.Submit(Transaction transaction, _, _))) {
       return;
     }
     if (foregone instanceof Outcome.Refused || foregone instanceof Outcome.TooOld) {

@@ -32,7 +32,7 @@ final class LeaseMutantsTest {
   @Test
   void keysThatOutliveTheirLeaseAreCaught() {
     assertCaught(command ->
-        command instanceof Command.Submit(Transaction transaction, _)
+        command instanceof Command.Submit(Transaction transaction, _, _)
             ? new Command.Submit(with(transaction, LeaseMutantsTest::withoutLease))
             : command);
   }
@@ -40,7 +40,7 @@ final class LeaseMutantsTest {
   @Test
   void claimsThatNobodyTakesBackAreCaught() {
     assertCaught(command ->
-        command instanceof Command.Submit(Transaction transaction, _)
+        command instanceof Command.Submit(Transaction transaction, _, _)
             ? new Command.Submit(with(transaction, LeaseMutantsTest::confirmed))
             : command);
   }

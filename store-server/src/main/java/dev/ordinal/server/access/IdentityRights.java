@@ -4,24 +4,28 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What each identity may do, by the rules as of one order ID. */
 public final class IdentityRights {
   /** Whatever this one may do, everybody may, with or without a name. */
   public static final String EVERYBODY = "*";
 
-  private static final int NAME_LENGTH_MAX = 64;
-
   private final boolean enforced;
   private final Map<String, Rights> byIdentity = new TreeMap<>();
   private final Rights ofEverybody;
+  private final Set<String> issuers = new TreeSet<>();
 
   public IdentityRights(Collection<Rule> rules) {
     Map<String, List<Rule.Grant>> byRole = new TreeMap<>();
     for (Rule rule : rules) {
       if (rule instanceof Rule.Grant grant) {
         byRole.computeIfAbsent(grant.role(), _ -> new ArrayList<>()).add(grant);
+      } else if (rule instanceof Rule.Signer signer && signer.hasIssuer()) {
+        issuers.add(signer.issuer());
       }
     }
     Map<String, List<Rule.Grant>> grants = new TreeMap<>();
@@ -44,10 +48,18 @@ public final class IdentityRights {
 
   /** Whether somebody can be called {@code name}: it is printed, and stands in names of keys. */
   public static boolean isIdentity(String name) {
-    return !name.isBlank()
-        && !name.equals(EVERYBODY)
-        && name.length() <= NAME_LENGTH_MAX
-        && name.codePoints().noneMatch(Character::isISOControl);
+    return Names.isValid(name) && !name.equals(EVERYBODY);
+  }
+
+  /**
+   * The issuer whose tokens alone may prove {@code identity}: it is {@code ISSUER#SUBJECT}, and the
+   * issuer has a key. Null: there is none.
+   */
+  public @Nullable String issuerOf(String identity) {
+    int end = identity.indexOf(Rule.Signer.ISSUER_END);
+    return end > 0 && issuers.contains(identity.substring(0, end))
+        ? identity.substring(0, end)
+        : null;
   }
 
   /** Whether rights are judged at all. */

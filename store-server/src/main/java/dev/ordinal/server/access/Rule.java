@@ -1,6 +1,7 @@
 package dev.ordinal.server.access;
 
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Reserved;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +15,39 @@ public sealed interface Rule {
   record Enforced() implements Rule {}
 
   /** Whoever has {@code role} has {@code right} on the keys that begin with {@code prefix}. */
-  record Grant(String role, Right right, Key prefix) implements Rule {}
+  record Grant(String role, Right right, Key prefix) implements Rule {
+    /** Whether this grant allows everything that {@code other} does. */
+    boolean covers(Grant other) {
+      return right.includes(other.right) && KeyRange.under(prefix).contains(other.prefix);
+    }
+  }
 
   /** {@code identity} has {@code role}. */
   record Member(String role, String identity) implements Rule {}
 
-  /** Tokens signed with the key of this name count. The value of the row is its public part. */
-  record Signer(String name) implements Rule {}
+  /**
+   * Tokens signed with the key of this name are accepted. The row holds the public key.
+   *
+   * @param issuer the {@code iss} that its tokens must have; empty: any
+   */
+  record Signer(String name, String issuer) implements Rule {
+    /** Ends the issuer in an identity and in a row's name. No issuer contains it. */
+    public static final String ISSUER_END = "#";
+
+    /** A key for any issuer. */
+    public Signer(String name) {
+      this(name, "");
+    }
+
+    public boolean hasIssuer() {
+      return !issuer.isEmpty();
+    }
+
+    /** The identity of a token that this key signed for {@code subject}. */
+    public String identityOf(String subject) {
+      return hasIssuer() ? issuer + ISSUER_END + subject : subject;
+    }
+  }
 
   private static String text(String utf8) {
     return new String(utf8.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
@@ -44,7 +71,10 @@ public sealed interface Rule {
         Reserved.RULE_PREFIX
             + switch (this) {
               case Enforced() -> "enforced";
-              case Signer(String name) -> "signer/" + text(name);
+              case Signer(String name, String issuer) ->
+                  issuer.isEmpty()
+                      ? "signer/" + text(name)
+                      : "issuer/" + text(issuer) + Signer.ISSUER_END + text(name);
               case Member(String role, String identity) ->
                   "member/" + text(role) + "/" + text(identity);
               case Grant(String role, Right right, Key prefix) ->
@@ -62,10 +92,17 @@ public sealed interface Rule {
     return switch (words[0]) {
       case "enforced" -> words.length == 1 ? new Enforced() : null;
       case "signer" -> words.length == 2 ? new Signer(utf8(words[1])) : null;
+      case "issuer" -> words.length == 2 ? signer(words[1].split(Signer.ISSUER_END, 2)) : null;
       case "member" -> words.length == 2 ? member(words[1].split("/", 2)) : null;
       case "grant" -> words.length == 2 ? grant(words[1].split("/", 3)) : null;
       default -> null;
     };
+  }
+
+  private static @Nullable Rule signer(String[] words) {
+    return words.length == 2 && !words[0].isEmpty()
+        ? new Signer(utf8(words[1]), utf8(words[0]))
+        : null;
   }
 
   private static @Nullable Rule member(String[] words) {

@@ -21,15 +21,8 @@ import java.util.TreeSet;
  * @param leases that it uses, which must be its author's
  */
 public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases) {
-  /** Whether {@code transaction} would change rules, or whose a lease is. */
-  public static boolean isOfRules(Transaction transaction) {
-    return transaction.groups().stream()
-        .flatMap(group -> group.alternatives().stream())
-        .flatMap(alternative -> alternative.operations().stream())
-        .anyMatch(operation -> written(operation).overlaps(Reserved.ALL));
-  }
-
-  private static KeyRange written(Operation operation) {
+  /** The keys that {@code operation} may change. */
+  static KeyRange written(Operation operation) {
     return switch (operation) {
       case Operation.Put(Key key, _, _, _) -> KeyRange.of(key);
       case Operation.Claim(Key key, _, _) -> KeyRange.of(key);

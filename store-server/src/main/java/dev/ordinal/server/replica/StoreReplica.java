@@ -78,7 +78,7 @@ public final class StoreReplica implements AutoCloseable {
    * them who leads.
    */
   public @Nullable Outcome foregone(Command command) {
-    if (!(command instanceof Command.Submit(Transaction transaction, _))
+    if (!(command instanceof Command.Submit(Transaction transaction, _, _))
         || !(transaction.snapshot() != null || transaction.origin().hasSession())
         || driver.view().role() != ReplicaView.Role.LEADER) {
       return null;

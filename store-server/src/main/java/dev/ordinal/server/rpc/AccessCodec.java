@@ -5,17 +5,15 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.Enforced;
 import dev.ordinal.proto.admin.v1.Grant;
+import dev.ordinal.proto.admin.v1.IssuerKey;
 import dev.ordinal.proto.admin.v1.Membership;
 import dev.ordinal.proto.admin.v1.TokenKey;
-import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.Names;
 import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rule;
-import java.util.regex.Pattern;
 
 /** Rules on the wire. */
 final class AccessCodec {
-  private static final Pattern ROLE = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
-
   private AccessCodec() {}
 
   static AccessRule toMessage(Rule rule, String value) {
@@ -30,13 +28,22 @@ final class AccessCodec {
                   .setPrefix(ByteString.copyFrom(prefix.bytes())));
       case Rule.Member(String role, String identity) ->
           message.setMembership(Membership.newBuilder().setRole(role).setIdentity(identity));
-      case Rule.Signer(String name) ->
+      case Rule.Signer signer when signer.hasIssuer() -> {
+        TrustedKey key = TrustedKey.ofRow(signer, value);
+        message.setIssuerKey(
+            IssuerKey.newBuilder()
+                .setIssuer(signer.issuer())
+                .setName(signer.name())
+                .setJwk(key.jwk())
+                .setAudience(key.audience()));
+      }
+      case Rule.Signer(String name, _) ->
           message.setTokenKey(TokenKey.newBuilder().setName(name).setJwk(value));
     }
     return message.build();
   }
 
-  /** Throws the error for the caller if it makes no sense. */
+  /** Throws the error for the caller if it makes no sense. A key's name may be empty. */
   static Rule fromMessage(AccessRule message) {
     return switch (message.getKindCase()) {
       case ENFORCED -> new Rule.Enforced();
@@ -48,26 +55,35 @@ final class AccessCodec {
       case MEMBERSHIP ->
           new Rule.Member(
               role(message.getMembership().getRole()),
-              identity(message.getMembership().getIdentity()));
-      case TOKEN_KEY -> new Rule.Signer(role(message.getTokenKey().getName()));
+              name("an identity", message.getMembership().getIdentity()));
+      case TOKEN_KEY -> new Rule.Signer(keyName(message.getTokenKey().getName()));
+      case ISSUER_KEY ->
+          new Rule.Signer(
+              keyName(message.getIssuerKey().getName()),
+              issuer(message.getIssuerKey().getIssuer()));
       case KIND_NOT_SET -> throw Errors.malformed("a rule needs a kind that is known here");
     };
   }
 
-  /** What the row of the rule holds. */
-  static String value(AccessRule message) {
-    if (!message.hasTokenKey()) {
-      return "";
+  /** Throws the error for the caller unless {@code text} is valid. */
+  static String name(String what, String text) {
+    if (!Names.isValid(text)) {
+      throw Errors.malformed("%s is %s, was %s".formatted(what, Names.FORM, Names.quoted(text)));
     }
-    String jwk = message.getTokenKey().getJwk();
-    try {
-      var _ = Tokens.verifier(jwk);
-    } catch (IllegalArgumentException e) {
+    return text;
+  }
+
+  private static String keyName(String name) {
+    return name.isEmpty() ? name : name("a key ID", name);
+  }
+
+  private static String issuer(String issuer) {
+    if (issuer.contains(Rule.Signer.ISSUER_END)) {
       throw Errors.malformed(
-          "the key '%s' cannot be used: %s"
-              .formatted(message.getTokenKey().getName(), e.getMessage()));
+          "an issuer has no '#', which separates it from the subject in an identity, was "
+              + Names.quoted(issuer));
     }
-    return jwk;
+    return name("an issuer", issuer);
   }
 
   private static Right right(dev.ordinal.proto.admin.v1.Right right) {
@@ -79,18 +95,9 @@ final class AccessCodec {
   }
 
   private static String role(String name) {
-    if (!ROLE.matcher(name).matches()) {
+    if (!Names.isRole(name)) {
       throw Errors.malformed(
-          "a role or token key has 1 to 64 letters, digits, '-', '_' or '.', was '%s'"
-              .formatted(Key.of(name)));
-    }
-    return name;
-  }
-
-  private static String identity(String name) {
-    if (!IdentityRights.isIdentity(name) && !name.equals(IdentityRights.EVERYBODY)) {
-      throw Errors.malformed(
-          "an identity is a name of 1 to 64 characters, or '*', was '%s'".formatted(Key.of(name)));
+          "a role has 1 to 64 letters, digits, '-', '_' or '.', was '%s'".formatted(Key.of(name)));
     }
     return name;
   }

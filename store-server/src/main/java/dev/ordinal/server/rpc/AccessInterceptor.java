@@ -46,7 +46,7 @@ public final class AccessInterceptor implements ServerInterceptor {
     AuthorizedCall authorized;
     try {
       who = credentials.of(call, headers);
-      ConnectionQuota.requireRoom(call.getAttributes());
+      ConnectionQuota.requireRoom(call.getAttributes(), who);
       authorized = new AuthorizedCall(who, method, refusable);
       access.enter(authorized);
     } catch (StatusRuntimeException e) {

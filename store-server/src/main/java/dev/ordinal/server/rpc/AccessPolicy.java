@@ -20,13 +20,19 @@ import org.jspecify.annotations.Nullable;
  * The rules as of one order ID.
  *
  * @param rows what the row of each holds, in the order of their keys
+ * @param keys the token keys among the rows
  * @param isEmpty whether there is no row at all: one that is no rule counts for the journal too
  */
-record AccessPolicy(IdentityRights rights, Map<Rule, String> rows, boolean isEmpty) {
+record AccessPolicy(
+    IdentityRights rights,
+    Map<Rule, String> rows,
+    Map<Rule.Signer, TrustedKey> keys,
+    boolean isEmpty) {
   private static final PageLimit PAGE = new PageLimit(4_096, 1 << 20);
 
   AccessPolicy {
     rows = Collections.unmodifiableMap(rows);
+    keys = Map.copyOf(keys);
   }
 
   /** Those at the last order ID. */
@@ -46,6 +52,16 @@ record AccessPolicy(IdentityRights rights, Map<Rule, String> rows, boolean isEmp
       }
       from = page.resumeAt();
     }
-    return new AccessPolicy(new IdentityRights(rows.keySet()), rows, isEmpty);
+    return new AccessPolicy(new IdentityRights(rows.keySet()), rows, keysIn(rows), isEmpty);
+  }
+
+  private static Map<Rule.Signer, TrustedKey> keysIn(Map<Rule, String> rows) {
+    Map<Rule.Signer, TrustedKey> keys = new LinkedHashMap<>();
+    rows.forEach((rule, row) -> {
+      if (rule instanceof Rule.Signer signer) {
+        keys.put(signer, TrustedKey.ofRow(signer, row));
+      }
+    });
+    return keys;
   }
 }

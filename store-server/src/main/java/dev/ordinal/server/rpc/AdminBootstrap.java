@@ -9,6 +9,7 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rule;
+import dev.ordinal.server.access.RuleChange;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.leader.LogProposal;
 import dev.ordinal.server.replica.StoreReplica;
@@ -60,7 +61,8 @@ public final class AdminBootstrap {
 
   /** A store that is new has no older nodes, and is not open until its last one has come. */
   private boolean isHeldUp(AdminNomination wanted) {
-    List<Integer> older = wanted.first() ? List.of() : access.heldUpBy(FeatureLevel.V0_2);
+    FeatureLevel level = RuleChange.levelOf(List.of(new Rule.Member(ROLE, wanted.identity())));
+    List<Integer> older = wanted.first() ? List.of() : access.heldUpBy(level);
     if (!older.isEmpty() && !older.equals(heldUpBy)) {
       LOG.atWarn()
           .addKeyValue("nodes", older)

@@ -4,7 +4,6 @@ import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,6 @@ final class AuthorizedCall {
   private final Subject who;
   private final String method;
   private final RefusableCall<?, ?> call;
-  private final List<Quotas.Kind> taken = new ArrayList<>(2);
   private volatile List<RequiredRight> needs = List.of();
 
   AuthorizedCall(Subject who, String method, RefusableCall<?, ?> call) {
@@ -54,24 +52,10 @@ final class AuthorizedCall {
     needs = wanted;
   }
 
-  /** Throws what the caller is told if one is exhausted; it then has none of them. */
-  void takeShares(Quotas shares) {
-    List<Quotas.Kind> wanted =
-        demand() == Demand.SUBSCRIBE
-            ? List.of(Quotas.Kind.CALLS, Quotas.Kind.SUBSCRIPTIONS)
-            : List.of(Quotas.Kind.CALLS);
-    for (Quotas.Kind kind : wanted) {
-      if (!shares.take(who.name(), kind)) {
-        giveShares(shares);
-        throw kind.exhausted(who.name());
-      }
-      taken.add(kind);
-    }
-  }
-
-  void giveShares(Quotas shares) {
-    taken.forEach(kind -> shares.give(who.name(), kind, 1));
-    taken.clear();
+  /** What it takes of its caller's share while it is under way. */
+  Quotas.Amounts amounts() {
+    return Quotas.Amounts.of(Quotas.Kind.CALLS, 1)
+        .and(Quotas.Kind.SUBSCRIPTIONS, demand() == Demand.SUBSCRIBE ? 1 : 0);
   }
 
   boolean isRefused() {

@@ -5,9 +5,8 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Reserved;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Transaction;
-import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.IdentityRights;
@@ -28,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +38,8 @@ public final class Authorizer {
   private final Journal journal;
   private final Function<FeatureLevel, List<Integer>> nodesLacking;
   private final Owners owners;
-  private final Quotas shares = new Quotas();
-  private final Set<AuthorizedCall> calls = ConcurrentHashMap.newKeySet();
+  private final Quotas shares;
+  private final Map<AuthorizedCall, Quotas.Reservation> calls = new ConcurrentHashMap<>();
   private volatile AccessPolicy policy;
   private volatile boolean rulesExpected;
 
@@ -54,6 +52,7 @@ public final class Authorizer {
     this.journal = journal;
     this.nodesLacking = nodesLacking;
     this.owners = new Owners(journal);
+    this.shares = new Quotas(journal::holdingOf);
     this.policy = AccessPolicy.of(journal);
     journal.onRules(this::reload);
   }
@@ -68,7 +67,7 @@ public final class Authorizer {
    * commit: each transaction is judged by itself, and its author must hear what became of it.
    */
   public void review() {
-    for (AuthorizedCall call : calls) {
+    for (AuthorizedCall call : calls.keySet()) {
       if (call.demand() != Demand.TRANSACTION && call.demand() != Demand.GRANTED) {
         judge(call);
       }
@@ -106,7 +105,8 @@ public final class Authorizer {
    * All rules for an administrator; for others those about themselves, and those about the prefixes
    * that they administer.
    */
-  Map<Rule, String> rulesFor(Subject who) {
+  Map<Rule, String> rulesFor(Subject caller) {
+    Subject who = isImpostor(caller) || needsRenewal(caller) ? Subject.NOBODY : caller;
     Map<Rule, String> all = policy.rows();
     if (mayAll(who)) {
       return all;
@@ -143,27 +143,44 @@ public final class Authorizer {
    * too many others under way.
    */
   void enter(AuthorizedCall call) {
-    if (isEnforced()) {
-      call.takeShares(shares);
-    }
-    calls.add(call);
+    calls.put(call, take(call.who(), call.amounts()));
   }
 
   void leave(AuthorizedCall call) {
-    if (calls.remove(call)) {
-      call.giveShares(shares);
+    Quotas.Reservation held = calls.remove(call);
+    if (held != null) {
+      held.release();
+    }
+  }
+
+  /**
+   * For what may outlast {@code access on}: it is always counted, and refused only from then on.
+   */
+  Quotas.Reservation take(Subject who, Quotas.Amounts wanted) {
+    return isEnforced() ? shares.reserve(who, wanted) : shares.count(who, wanted);
+  }
+
+  /**
+   * Reserves {@code wanted} for a command until that is answered, if rights are judged. Throws what
+   * the caller is told if its share has no room.
+   */
+  Quotas.Reservation reserve(@Nullable AuthorizedCall caller, Quotas.Amounts wanted) {
+    if (!isEnforced()) {
+      return Quotas.Reservation.NONE;
+    }
+    AuthorizedCall judged = judged(caller);
+    try {
+      return shares.reserve(judged.who(), wanted);
+    } catch (StatusRuntimeException e) {
+      if (!Errors.isTemporary(e)) {
+        Audit.refused(judged.who(), judged.method(), e.getStatus().getDescription());
+      }
+      throw e;
     }
   }
 
   Quotas shares() {
     return shares;
-  }
-
-  private void requireQuota(AuthorizedCall call, Quotas.Kind kind, ToIntFunction<String> count) {
-    if (!shares.takeStored(call.who().name(), kind, count)) {
-      Audit.refused(call.who(), call.method(), kind.tooMany());
-      throw kind.exhausted(call.who().name());
-    }
   }
 
   /** Whether the call goes on; if not, its caller has been told why. */
@@ -191,18 +208,33 @@ public final class Authorizer {
   }
 
   /** What the caller is told, and a line for those who look after the store. */
-  private static StatusRuntimeException denied(AuthorizedCall call, String why) {
+  private StatusRuntimeException denied(AuthorizedCall call, String why) {
     Audit.refused(call.who(), call.method(), why);
     Subject who = call.who();
-    return who.hasExpired() ? Errors.expired(who.name()) : Errors.denied(who, why);
+    return needsRenewal(who)
+        ? Errors.renewalNeeded("%s is refused: %s".formatted(who.name(), why))
+        : Errors.denied(who, why);
+  }
+
+  /** Whether {@code who} may get through again with a newer certificate or token. */
+  boolean needsRenewal(Subject who) {
+    return who.hasExpired() || hasLostKey(who);
+  }
+
+  private boolean hasLostKey(Subject who) {
+    TrustedKey key = who.key();
+    return key != null && !key.equals(policy.keys().get(key.rule()));
   }
 
   private @Nullable String objection(Subject who, List<RequiredRight> needs) {
     if (who.hasExpired()) {
-      return "its certificate or token has expired";
+      return who.key() == null ? "its certificate has expired" : "its token has expired";
     }
-    if (who.signer() != null && !policy.rows().containsKey(new Rule.Signer(who.signer()))) {
-      return "the key that signed its token counts no more";
+    if (hasLostKey(who)) {
+      return "the key that signed its token was removed or replaced";
+    }
+    if (isImpostor(who)) {
+      return "only a token of that issuer proves this identity";
     }
     Rights rights = policy.rights().of(who.name());
     if (rights.isEmpty()) {
@@ -210,6 +242,13 @@ public final class Authorizer {
     }
     RequiredRight lacking = rights.lacking(needs);
     return lacking == null ? null : "it may not " + lacking;
+  }
+
+  /**
+   * Whether a certificate, or a key without an issuer, gives it the name of an issuer's subject.
+   */
+  private boolean isImpostor(Subject who) {
+    return who.issuer() == null && policy.rights().issuerOf(who.name()) != null;
   }
 
   /**
@@ -231,18 +270,12 @@ public final class Authorizer {
     return caller;
   }
 
-  /**
-   * Throws what the author is told if {@code transaction} asks for more than it may. Nobody changes
-   * rules by a commit: whoever deletes all keys would open the store to everybody.
-   */
+  /** Throws what the author is told if {@code transaction} asks for more than it may. */
   void requireRight(@Nullable AuthorizedCall author, Transaction transaction) {
     if (!isEnforced()) {
       return;
     }
     AuthorizedCall judged = judged(author);
-    if (TransactionNeeds.isOfRules(transaction)) {
-      throw denied(judged, "the keys under " + Reserved.PREFIX + " are for 'ordinal access' alone");
-    }
     requireNeeds(judged, TransactionNeeds.of(transaction));
     if (transaction.origin().hasSession()) {
       requireSession(judged, transaction.origin().session());
@@ -274,7 +307,7 @@ public final class Authorizer {
     if (session > opened) {
       throw Errors.sessionAhead(session, opened);
     }
-    if (owners.isSessionOfAnother(judged.who().name(), session)) {
+    if (owners.isSessionOfAnother(judged.who(), session)) {
       throw denied(judged, "session %d is not its own".formatted(session));
     }
   }
@@ -299,7 +332,7 @@ public final class Authorizer {
   private static boolean mayEnd(Rights rights, LeaseImage lease) {
     return Stream.concat(lease.keys().stream(), lease.claims().keySet().stream())
         .allMatch(
-            key -> !Owners.isLeaseKey(key) && rights.allow(RequiredRight.of(Right.WRITE, key)));
+            key -> !Ownership.isLeaseKey(key) && rights.allow(RequiredRight.of(Right.WRITE, key)));
   }
 
   /** The session that {@code caller} opens, as its own. */
@@ -307,31 +340,25 @@ public final class Authorizer {
     if (!isEnforced()) {
       return session;
     }
-    Subject who = judged(caller).who();
-    requireQuota(judged(caller), Quotas.Kind.SESSIONS, owners::countSessions);
-    return session.toBuilder().setName(Owners.sessionName(who.name(), session.getName())).build();
+    String identity = judged(caller).who().name();
+    return session.toBuilder().setName(Ownership.sessionName(identity, session.getName())).build();
   }
 
   /**
-   * {@code grant}, and what follows it to make the lease the caller's. Throws what the caller is
-   * told if it is another's.
+   * The identity that owns {@code lease} once {@code caller} has granted it; null: nobody. Throws
+   * what the caller is told if it is another's.
    */
-  List<Command.Builder> owning(@Nullable AuthorizedCall caller, Command.Builder grant) {
-    long lease = grant.getGrantLease().getLease();
+  @Nullable String grantor(@Nullable AuthorizedCall caller, long lease) {
     requireLeases(caller, List.of(lease));
-    if (lease < 1 || !isEnforced()) {
-      return List.of(grant);
-    }
-    Subject who = judged(caller).who();
-    if (owners.isLeaseOf(who.name(), lease)) {
-      return List.of(grant);
-    }
-    requireQuota(judged(caller), Quotas.Kind.LEASES, owners::countLeases);
-    return List.of(grant, Owners.claim(who.name(), lease));
+    return lease < 1 || !isEnforced() ? null : judged(caller).who().name();
+  }
+
+  boolean isLeaseOf(String identity, long lease) {
+    return owners.isLeaseOf(identity, lease);
   }
 
   /** Administrators may, and everybody where rights are not judged. */
-  private boolean mayAll(Subject who) {
+  boolean mayAll(Subject who) {
     return !isEnforced() || policy.rights().of(who.name()).allow(RequiredRight.ADMINISTRATOR);
   }
 }

@@ -40,6 +40,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
 
   private final StoreReplica replica;
   private final Door door;
+  private final CommitGate gate;
   private final PresentRows rows;
   private final @Nullable AuthorizedCall call = AuthorizedCall.current();
   private final ServerCallStreamObserver<CommitReplyFrame> replies;
@@ -67,6 +68,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
       StoreReplica replica, Door door, PresentRows rows, StreamObserver<CommitReplyFrame> replies) {
     this.replica = replica;
     this.door = door;
+    this.gate = new CommitGate(replica.journal(), door.access());
     this.rows = rows;
     this.history = replica.journal().head().history();
     this.replies = Replies.forgiving(replies);
@@ -112,34 +114,53 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
   private void submit(List<CommitFrames.Submission> submissions) {
     Cohort cohort = new Cohort();
     for (CommitFrames.Submission submission : submissions) {
-      Payload command = door.access().judgedNow(submission.command(), replica.progress());
-      if (!cohort.proposal.hasRoom(command)) {
+      CommitGate.Checked checked = check(submission);
+      if (checked == null) {
+        continue;
+      }
+      if (!cohort.proposal.hasRoom(checked.encoded())) {
         cohort.propose();
         cohort = new Cohort();
       }
-      submit(submission, command, cohort);
+      submit(submission, checked, cohort);
     }
     cohort.propose();
     send(); // what was certain at once
   }
 
-  private void submit(CommitFrames.Submission submission, Payload command, Cohort cohort) {
+  private void submit(
+      CommitFrames.Submission submission, CommitGate.Checked checked, Cohort cohort) {
+    Transaction repeated = submission.rowsWanted() ? checked.submit().transaction() : null;
+    Sender sender = new Sender(submission.tag(), repeated);
+    Outcome foregone = replica.foregone(checked.submit());
+    if (foregone != null) {
+      gather(sender, foregone);
+      return;
+    }
+    QuotaCheck.Held held = door.quota().check(checked.submit().transaction(), checked.encoded());
+    if (held != null) {
+      TaggedOutcome.Builder refusal = later(sender.tag(), held.message());
+      refusal.getNotAcceptedBuilder().setStoreFull(held.isStoreFull());
+      gather(refusal);
+      return;
+    }
+    try {
+      cohort.add(sender, checked, gate.reserve(call, checked));
+    } catch (StatusRuntimeException e) {
+      refuse(submission.tag(), e);
+    }
+  }
+
+  /** Null: it is refused, and that answer is gathered. */
+  private CommitGate.@Nullable Checked check(CommitFrames.Submission submission) {
+    Payload command = door.access().judgedNow(submission.command(), replica.progress());
     switch (CommandCodec.decodeSent(command.bytes())) {
       case Command.Submit submit -> {
-        Transaction repeated = submission.rowsWanted() ? submit.transaction() : null;
-        Sender sender = new Sender(submission.tag(), repeated);
         try {
-          door.access().requireRight(call, submit.transaction());
+          return gate.check(call, command, submit);
         } catch (StatusRuntimeException e) {
-          String why = String.valueOf(e.getStatus().getDescription());
-          boolean passes =
-              e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
-                  || (call != null
-                      && call.who().hasExpired()); // what renews it, the next call shows
-          gather(passes ? later(submission.tag(), why) : invalid(submission.tag(), why));
-          return;
+          refuse(submission.tag(), e);
         }
-        admit(sender, command, submit, cohort);
       }
       case Command.Malformed(String reason, _) -> gather(invalid(submission.tag(), reason));
       case Command.OpenSession _,
@@ -154,24 +175,17 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
           Command.Retain _ ->
           throw new IllegalStateException("a frame holds transactions");
     }
+    return null;
   }
 
-  private void admit(Sender sender, Payload command, Command.Submit submit, Cohort cohort) {
-    Outcome foregone = replica.foregone(submit);
-    if (foregone != null) {
-      gather(sender, foregone);
-      return;
-    }
-    QuotaCheck.Held held = door.quota().check(submit.transaction(), command);
-    if (held != null) {
-      TaggedOutcome.Builder refusal = later(sender.tag(), held.message());
-      refusal.getNotAcceptedBuilder().setStoreFull(held.isStoreFull());
-      gather(refusal);
-    } else if (cohort.hasShare()) {
-      cohort.add(sender, command, submit);
-    } else {
-      gather(later(sender.tag(), Quotas.Kind.TRANSACTIONS.tooMany()));
-    }
+  private void refuse(long tag, StatusRuntimeException why) {
+    // The next frame ends such a stream, and the client opens one with its renewed token.
+    boolean needsRenewal =
+        why.getStatus().getCode() == Status.Code.UNAUTHENTICATED
+            && call != null
+            && door.access().needsRenewal(call.who());
+    String text = String.valueOf(why.getStatus().getDescription());
+    gather(needsRenewal || Errors.isTemporary(why) ? later(tag, text) : invalid(tag, text));
   }
 
   private void gather(Sender sender, Outcome outcome) {
@@ -282,38 +296,18 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
   private final class Cohort {
     private final SlotProposal proposal = new SlotProposal();
     private final List<Sender> senders = new ArrayList<>();
+    private final List<Quotas.Reservation> held = new ArrayList<>();
 
-    /** Of the share of their author. */
-    private int counted;
-
-    /** Whether their author may have one more under way, which is then counted. */
-    boolean hasShare() {
-      if (call == null || !door.access().isEnforced()) {
-        return true;
-      }
-      boolean has = door.access().shares().take(call.who().name(), Quotas.Kind.TRANSACTIONS);
-      if (has) {
-        counted++;
-      } else {
-        Audit.refused(call.who(), call.method(), Quotas.Kind.TRANSACTIONS.tooMany());
-      }
-      return has;
-    }
-
-    private void giveShare() {
-      if (call != null && counted > 0) {
-        door.access().shares().give(call.who().name(), Quotas.Kind.TRANSACTIONS, counted);
-      }
-    }
-
-    void add(Sender sender, Payload encoded, Command decoded) {
-      proposal.add(encoded, decoded);
+    void add(Sender sender, CommitGate.Checked checked, Quotas.Reservation reservation) {
+      proposal.add(checked.encoded(), checked.submit());
       senders.add(sender);
+      held.add(reservation);
     }
 
     void propose() {
       if (!senders.isEmpty()) {
-        replica.propose(proposal, new Submitted(senders, this::giveShare));
+        replica.propose(
+            proposal, new Submitted(senders, () -> held.forEach(Quotas.Reservation::release)));
       }
     }
   }

@@ -16,6 +16,7 @@ import dev.ordinal.server.wire.CommitFrames;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
 
 /** One transaction, one call. */
 final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> {
@@ -23,6 +24,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
   private final Leaders leaders;
   private final Authorizer access;
   private final QuotaCheck quota;
+  private final CommitGate gate;
   private final long history;
 
   CommitUnary(StoreReplica replica, Leaders leaders, Authorizer access, QuotaCheck quota) {
@@ -30,6 +32,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
     this.leaders = leaders;
     this.access = access;
     this.quota = quota;
+    this.gate = new CommitGate(replica.journal(), access);
     this.history = replica.journal().head().history();
   }
 
@@ -49,15 +52,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
       return;
     }
     switch (CommandCodec.decodeSent(encoded.bytes())) {
-      case Command.Submit submit -> {
-        try {
-          access.requireRight(AuthorizedCall.current(), submit.transaction());
-        } catch (StatusRuntimeException e) {
-          reply.onError(e);
-          return;
-        }
-        propose(encoded, submit, reply);
-      }
+      case Command.Submit submit -> propose(encoded, submit, reply);
       case Command.Malformed malformed -> reply.onError(Errors.of(malformed));
       case Command.OpenSession _,
           Command.CloseSession _,
@@ -73,33 +68,55 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
     }
   }
 
-  private void propose(Payload encoded, Command.Submit submit, StreamObserver<CommitReply> reply) {
-    Call call = new Call(submit.transaction().origin(), reply);
-    QuotaCheck.Held held = quota.check(submit.transaction(), encoded);
-    if (held == null) {
-      replica.propose(encoded, submit, call);
+  private void propose(Payload encoded, Command.Submit sent, StreamObserver<CommitReply> reply) {
+    AuthorizedCall author = AuthorizedCall.current();
+    CommitGate.Checked checked;
+    try {
+      checked = gate.check(author, encoded, sent);
+    } catch (StatusRuntimeException e) {
+      reply.onError(e);
       return;
     }
-    // The repeat of a transaction that has committed still gets its outcome.
-    Outcome known = replica.foregone(submit);
-    if (known != null) {
-      call.decided(known);
-    } else {
-      reply.onError(Errors.of(held));
+    Origin origin = sent.transaction().origin();
+    Quotas.Reservation held;
+    try {
+      held = reserve(author, checked);
+    } catch (StatusRuntimeException e) {
+      // The repeat of a transaction that has committed still gets its outcome.
+      Outcome known = replica.foregone(checked.submit());
+      if (known == null) {
+        reply.onError(e);
+      } else {
+        new Call(origin, Quotas.Reservation.NONE, reply).decided(known);
+      }
+      return;
     }
+    replica.propose(checked.encoded(), checked.submit(), new Call(origin, held, reply));
+  }
+
+  /** Throws what the author is told if the store's quota or its own share has no room. */
+  private Quotas.Reservation reserve(@Nullable AuthorizedCall author, CommitGate.Checked checked) {
+    QuotaCheck.Held held = quota.check(checked.submit().transaction(), checked.encoded());
+    if (held != null) {
+      throw Errors.of(held);
+    }
+    return gate.reserve(author, checked);
   }
 
   private final class Call implements Caller.OfOne {
     private final Origin origin;
+    private final Quotas.Reservation held;
     private final StreamObserver<CommitReply> reply;
 
-    Call(Origin origin, StreamObserver<CommitReply> reply) {
+    Call(Origin origin, Quotas.Reservation held, StreamObserver<CommitReply> reply) {
       this.origin = origin;
+      this.held = held;
       this.reply = Replies.forgiving(reply);
     }
 
     @Override
     public void decided(Outcome outcome) {
+      held.release();
       if (outcome instanceof Outcome.Committed committed) {
         reply.onNext(
             CommitReply.newBuilder()
@@ -114,6 +131,7 @@ final class CommitUnary implements ServerCalls.UnaryMethod<byte[], CommitReply> 
 
     @Override
     public void refused(RequestAnswer verdict) {
+      held.release();
       reply.onError(Errors.of(verdict, origin, leaders));
     }
   }

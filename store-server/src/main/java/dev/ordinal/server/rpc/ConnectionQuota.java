@@ -3,19 +3,16 @@ package dev.ordinal.server.rpc;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
+import io.grpc.StatusRuntimeException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the connections of each certificate. One too many is not cut, or its client would come
- * again at once: it is told why at its first call.
+ * Counts each connection for the identity of its certificate, or else of its first token. One too
+ * many is not cut, or its client would come again at once: its calls are told why they are refused.
  */
 public final class ConnectionQuota extends ServerTransportFilter {
-  /** Whose share a connection has. */
-  private static final Attributes.Key<String> COUNTED = Attributes.Key.create("counted");
-
-  /** Who had too many before it. */
-  private static final Attributes.Key<String> CROWDED = Attributes.Key.create("crowded");
+  private static final Attributes.Key<Place> PLACE = Attributes.Key.create("place in a share");
 
   private final Authorizer access;
 
@@ -23,31 +20,67 @@ public final class ConnectionQuota extends ServerTransportFilter {
     this.access = access;
   }
 
-  /** Throws what the caller is told if its connection is one too many. */
-  static void requireRoom(Attributes connection) {
-    String crowded = connection.get(CROWDED);
-    if (crowded != null) {
-      throw Quotas.Kind.CONNECTIONS.exhausted(crowded);
+  /** Throws what {@code caller} is told if its connection is one too many. */
+  static void requireRoom(Attributes connection, Subject caller) {
+    Place place = connection.get(PLACE);
+    if (place != null) {
+      place.takeFor(caller);
     }
   }
 
   @Override
   public Attributes transportReady(Attributes attributes) {
     SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    if (session == null || !access.isEnforced()) {
-      return attributes;
+    Subject certified = session == null ? Subject.NOBODY : Credentials.subject(session);
+    Place place = new Place(certified);
+    try {
+      place.takeFor(certified);
+    } catch (StatusRuntimeException _) {
+      // Each call asks for the place again, and is told why there is none.
     }
-    String who = Credentials.subject(session).name();
-    boolean room = access.shares().take(who, Quotas.Kind.CONNECTIONS);
-    return attributes.toBuilder().set(room ? COUNTED : CROWDED, who).build();
+    return attributes.toBuilder().set(PLACE, place).build();
   }
 
   /** {@code attributes}: null if the connection ended before it was ready. */
   @Override
   public void transportTerminated(@Nullable Attributes attributes) {
-    String who = attributes == null ? null : attributes.get(COUNTED);
-    if (who != null) {
-      access.shares().give(who, Quotas.Kind.CONNECTIONS, 1);
+    Place place = attributes == null ? null : attributes.get(PLACE);
+    if (place != null) {
+      place.end();
+    }
+  }
+
+  /** The place of one connection in a share. It is anonymous until an identity is known. */
+  private final class Place {
+    private final Subject certified;
+    private Quotas.@Nullable Reservation held;
+    private boolean isFinal;
+
+    Place(Subject certified) {
+      this.certified = certified;
+    }
+
+    synchronized void takeFor(Subject caller) {
+      Subject who = certified.isNobody() ? caller : certified;
+      if (isFinal || (held != null && who.isNobody())) {
+        return;
+      }
+      Quotas.Reservation next = access.take(who, Quotas.Amounts.of(Quotas.Kind.CONNECTIONS, 1));
+      release();
+      held = next;
+      isFinal = !who.isNobody();
+    }
+
+    synchronized void end() {
+      release();
+      isFinal = true;
+    }
+
+    private void release() {
+      if (held != null) {
+        held.release();
+        held = null;
+      }
     }
   }
 }

@@ -19,6 +19,7 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.proto.store.v1.Conflict;
 import dev.ordinal.proto.store.v1.Lag;
 import dev.ordinal.proto.store.v1.LeaderHint;
@@ -277,20 +278,36 @@ final class Errors {
                 .formatted(who.name(), why));
   }
 
-  static StatusRuntimeException shareExhausted(String identity, String what, int most) {
-    return error(
-        Code.RESOURCE_EXHAUSTED,
-        "SHARE_EXHAUSTED",
-        "%s has %d %s, as many as one identity may have; end some first"
-            .formatted(identity, most, what));
+  /** {@code identity} has {@code has} of {@code kind}, and asks for {@code more}. */
+  static StatusRuntimeException shareExhausted(
+      String identity, Quotas.Kind kind, long has, long more) {
+    String message =
+        "one identity may have %s; %s has %d and asks for %d more: end some first"
+            .formatted(kind.share(), identity, has, more);
+    Message[] details = kind.endsWithItsCaller() ? new Message[] {retryInfo()} : new Message[0];
+    return error(Code.RESOURCE_EXHAUSTED, "SHARE_EXHAUSTED", message, details);
+  }
+
+  /** The share has no room until the requests of {@code identity} have been answered. */
+  static StatusRuntimeException shareBusy(String identity, Quotas.Kind kind) {
+    return again(
+        "OVERLOADED",
+        "one identity may have %s, and pending requests of %s reach this; try again later"
+            .formatted(kind.share(), identity));
   }
 
   /** The caller can come again with a certificate or a token that was renewed. */
-  static StatusRuntimeException expired(String identity) {
+  static StatusRuntimeException renewalNeeded(String why) {
+    return error(Code.UNAUTHENTICATED, "EXPIRED", why);
+  }
+
+  static StatusRuntimeException storeKeys() {
     return error(
-        Code.UNAUTHENTICATED,
-        "EXPIRED",
-        "the certificate or token of %s has expired".formatted(identity));
+        Code.PERMISSION_DENIED,
+        "DENIED",
+        "the keys under %s belong to the store, and no transaction may write them; 'ordinal access'"
+                .formatted(Reserved.PREFIX)
+            + " changes the rules");
   }
 
   static StatusRuntimeException badToken(String why) {
@@ -323,6 +340,13 @@ final class Errors {
 
   static StatusRuntimeException of(QuotaCheck.Held held) {
     return again(held.isStoreFull() ? "STORE_FULL" : "OVERLOADED", held.message());
+  }
+
+  /** Whether {@code error} says that the same request can be sent again soon. */
+  static boolean isTemporary(StatusRuntimeException error) {
+    Status status = StatusProto.fromThrowable(error);
+    return status != null
+        && status.getDetailsList().stream().anyMatch(any -> any.is(RetryInfo.class));
   }
 
   static StatusRuntimeException rulesChanged() {

@@ -125,19 +125,36 @@ final class Exchange<R> {
 
   /** Puts {@code commands} into one slot, and answers what became of the first. */
   void propose(List<Command.Builder> commands, Function<Outcome, R> answer) {
+    propose(commands, new Quotas.Amounts(), answer);
+  }
+
+  /** The same for commands that may add {@code amounts} to what the caller has in the state. */
+  void propose(
+      List<Command.Builder> commands, Quotas.Amounts amounts, Function<Outcome, R> answer) {
     SlotProposal slot = new SlotProposal();
+    long bytes = 0;
     for (Command.Builder command : commands) {
       byte[] encoded = command.setJudgedAt(judgedAt).build().toByteArray();
+      bytes += encoded.length;
       var decoded = CommandCodec.decode(encoded);
       if (decoded instanceof Malformed malformed) {
         throw Errors.of(malformed);
       }
       slot.add(Payload.wrap(encoded), decoded);
     }
-    backend.replica.propose(slot, new LogProposal(answering(answer), this::refused));
+    Quotas.Reservation held =
+        backend.access.reserve(
+            caller,
+            amounts
+                .and(Quotas.Kind.TRANSACTIONS, commands.size())
+                .and(Quotas.Kind.TRANSACTION_BYTES, bytes));
+    Consumer<Outcome> release = _ -> held.release();
+    backend.replica.propose(
+        slot, new LogProposal(release.andThen(answering(answer)), why -> refused(why, held)));
   }
 
-  private void refused(RequestAnswer verdict) {
+  private void refused(RequestAnswer verdict, Quotas.Reservation held) {
+    held.release();
     reply.onError(Errors.of(verdict, Origin.NONE, backend.leaders));
   }
 

@@ -4,6 +4,8 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.validation.LeasePresence;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.LeaseGrantReply;
 import dev.ordinal.proto.store.v1.LeaseGrantRequest;
@@ -13,6 +15,7 @@ import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveReply;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
 import dev.ordinal.proto.store.v1.RevokeLease;
+import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.outbound.TrafficClass;
 import java.util.List;
 
@@ -29,8 +32,21 @@ final class LeaseService {
   void grant(LeaseGrantRequest request, Exchange<LeaseGrantReply> call) {
     Command.Builder grant = Command.newBuilder();
     grant.getGrantLeaseBuilder().setLease(request.getLease()).setTtlMillis(request.getTtlMillis());
+    List<Command.Builder> commands = List.of(grant);
+    Quotas.Amounts amounts = new Quotas.Amounts();
+    long lease = request.getLease();
+    String owner = access.grantor(call.caller(), lease);
+    if (owner != null) {
+      // Also for a renewal: the lease may end first, and the grant then makes a new one.
+      commands = List.of(grant, Owners.claim(owner, lease));
+      if (!access.isLeaseOf(owner, lease)) {
+        long keyBytes = LeasePresence.bytesOf(Ownership.leaseKey(owner, lease));
+        amounts = Quotas.Amounts.of(new LeaseUse(1, 1, keyBytes));
+      }
+    }
     call.propose(
-        access.owning(call.caller(), grant),
+        commands,
+        amounts,
         outcome -> {
           var granted = call.expect(Outcome.LeaseGranted.class, outcome);
           return LeaseGrantReply.newBuilder()
@@ -63,7 +79,7 @@ final class LeaseService {
     if (lease == null) {
       throw Errors.leaseUnknown(request.getLease());
     }
-    List<Key> keys = lease.keys().stream().filter(key -> !Owners.isLeaseKey(key)).toList();
+    List<Key> keys = lease.keys().stream().filter(key -> !Ownership.isLeaseKey(key)).toList();
     LeaseTimeToLiveReply.Builder reply =
         LeaseTimeToLiveReply.newBuilder()
             .setTtlMillis(lease.header().ttlMillis())

@@ -1,17 +1,19 @@
 package dev.ordinal.server.rpc;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.Multiset;
+import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.server.access.LeaseUse;
 import io.grpc.StatusRuntimeException;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.ToIntFunction;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How much each identity has of what there is once for all, so that none can take the store from
- * the others. Counted where rights are judged; who has no name shares with all who have none.
+ * Keeps each identity within its share of what the store has once for all. A share counts what is
+ * in the state and what is under way, so requests cannot pass it by coming at the same time.
+ * Callers without an identity have one share together.
  */
 final class Quotas {
   /** What is shared, and how much of it one identity may have at a time. */
@@ -19,9 +21,13 @@ final class Quotas {
     CONNECTIONS("connections", 1_024),
     CALLS("calls under way", 4_096),
     TRANSACTIONS("unanswered transactions", 10_000),
+    TRANSACTION_BYTES("bytes of unanswered transactions", 8 << 20),
     SUBSCRIPTIONS("subscriptions", 256),
     SESSIONS("sessions", 10_000),
-    LEASES("leases", 10_000);
+    SESSION_BYTES("bytes of sessions and their unacknowledged outcomes", 8 << 20),
+    LEASES("leases, including those for a time to live", 10_000),
+    LEASED_KEYS("keys and claims that end with a lease or a time to live", 50_000),
+    LEASE_BYTES("bytes of leases and their keys", 12 << 20);
 
     private final String words;
     private final int most;
@@ -35,43 +41,127 @@ final class Quotas {
       return most;
     }
 
-    String tooMany() {
-      return "more than %d %s of one identity".formatted(most, words);
+    private long in(Holding holding) {
+      return switch (this) {
+        case SESSIONS -> holding.sessions();
+        case SESSION_BYTES -> holding.sessionBytes();
+        case LEASES -> holding.leases();
+        case LEASED_KEYS -> holding.leasedKeys();
+        case LEASE_BYTES -> holding.leaseBytes();
+        case CONNECTIONS, CALLS, TRANSACTIONS, TRANSACTION_BYTES, SUBSCRIPTIONS -> 0;
+      };
     }
 
-    /** What is told to one that has {@link #most} of them. */
-    StatusRuntimeException exhausted(String identity) {
-      return Errors.shareExhausted(identity, words, most);
+    /** In the words of an error: {@code 256 subscriptions}. */
+    String share() {
+      return most + " " + words;
+    }
+
+    /** Whether it lasts as long as a call or connection. The other kinds wait for the log. */
+    boolean endsWithItsCaller() {
+      return this == CONNECTIONS || this == CALLS || this == SUBSCRIPTIONS;
     }
   }
 
-  private record Share(String identity, Kind kind) {}
+  /** Amounts by kind. Not safe for use by several threads. */
+  static final class Amounts {
+    private final Map<Kind, Long> byKind = new EnumMap<>(Kind.class);
 
-  private final Multiset<Share> taken = ConcurrentHashMultiset.create();
-
-  /** To count in the store takes a while: what is asked for within a second is added instead. */
-  private final Cache<Share, AtomicInteger> stored =
-      Caffeine.newBuilder().expireAfterWrite(Duration.ofSeconds(1)).build();
-
-  /** Whether {@code identity} gets one more of what the store keeps, and {@code count} counts. */
-  boolean takeStored(String identity, Kind kind, ToIntFunction<String> count) {
-    var has =
-        stored.get(new Share(identity, kind), _ -> new AtomicInteger(count.applyAsInt(identity)));
-    return has.incrementAndGet() <= kind.most();
-  }
-
-  /** Whether {@code identity} gets one more; if so, {@link #give} has to follow. */
-  boolean take(String identity, Kind kind) {
-    if (taken.add(new Share(identity, kind), 1) >= kind.most()) {
-      give(identity, kind, 1);
-      return false;
+    static Amounts of(Kind kind, long amount) {
+      return new Amounts().and(kind, amount);
     }
-    return true;
+
+    static Amounts of(LeaseUse use) {
+      return of(Kind.LEASES, use.leases())
+          .and(Kind.LEASED_KEYS, use.keys())
+          .and(Kind.LEASE_BYTES, use.leases() * LeasePresence.LEASE_BYTES + use.keyBytes());
+    }
+
+    /** Adds to these amounts, and returns them. */
+    Amounts and(Kind kind, long amount) {
+      byKind.merge(kind, amount, Long::sum);
+      return this;
+    }
+
+    long get(Kind kind) {
+      return byKind.getOrDefault(kind, 0L);
+    }
+
+    private void add(Amounts other, int sign) {
+      other.byKind.forEach((kind, amount) -> byKind.merge(kind, sign * amount, Long::sum));
+    }
+
+    private boolean isEmpty() {
+      return byKind.values().stream().allMatch(amount -> amount == 0);
+    }
   }
 
-  void give(String identity, Kind kind, int returned) {
-    if (taken.remove(new Share(identity, kind), returned) < returned) {
-      throw new IllegalStateException("%s gave back more %s than it had".formatted(identity, kind));
+  /** What was taken of a share, until it has ended or is in the state. */
+  interface Reservation {
+    Reservation NONE = () -> {};
+
+    /** To be called once. */
+    void release();
+  }
+
+  private final LongFunction<Holding> holdings;
+
+  /** By owner ID; no value is empty. */
+  private final Map<Long, Amounts> underWay = new HashMap<>();
+
+  /**
+   * @param holdings what an owner ID has in the state; it must include a command before the
+   *     command's reservation is released
+   */
+  Quotas(LongFunction<Holding> holdings) {
+    this.holdings = holdings;
+  }
+
+  /** Takes all of {@code wanted}, or throws what the caller is told. */
+  synchronized Reservation reserve(Subject who, Amounts wanted) {
+    Amounts taken = underWay.get(who.ownerId());
+    StatusRuntimeException refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
+    if (refusal != null) {
+      throw refusal;
+    }
+    return count(who, wanted);
+  }
+
+  /** Takes {@code wanted} even beyond the share: for what begins while rights are not judged. */
+  synchronized Reservation count(Subject who, Amounts wanted) {
+    underWay.computeIfAbsent(who.ownerId(), _ -> new Amounts()).add(wanted, 1);
+    return () -> release(who, wanted);
+  }
+
+  /** Whether {@code wanted} fits beside what {@code who} has in the state. */
+  boolean hasRoom(Subject who, Amounts wanted) {
+    return refusal(who, new Amounts(), wanted) == null;
+  }
+
+  private @Nullable StatusRuntimeException refusal(Subject who, Amounts taken, Amounts wanted) {
+    Holding holding = holdings.apply(who.ownerId());
+    Kind busy = null;
+    for (Kind kind : wanted.byKind.keySet()) {
+      long more = wanted.get(kind);
+      long has = kind.in(holding) + (kind.endsWithItsCaller() ? taken.get(kind) : 0);
+      if (more > 0 && has + more > kind.most) {
+        return Errors.shareExhausted(who.name(), kind, has, more);
+      }
+      if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most) {
+        busy = kind;
+      }
+    }
+    return busy == null ? null : Errors.shareBusy(who.name(), busy);
+  }
+
+  private synchronized void release(Subject who, Amounts returned) {
+    Amounts taken = underWay.get(who.ownerId());
+    if (taken == null) {
+      throw new IllegalStateException(who.name() + " gave back more than it had");
+    }
+    taken.add(returned, -1);
+    if (taken.isEmpty()) {
+      underWay.remove(who.ownerId());
     }
   }
 }

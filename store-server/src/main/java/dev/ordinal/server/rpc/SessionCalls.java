@@ -29,6 +29,8 @@ final class SessionCalls {
     OpenSession session = access.owned(call.caller(), request.getSession());
     call.propose(
         List.of(Command.newBuilder().setOpenSession(session)),
+        Quotas.Amounts.of(Quotas.Kind.SESSIONS, 1)
+            .and(Quotas.Kind.SESSION_BYTES, session.getName().length()),
         outcome -> {
           long id = call.expect(Outcome.SessionOpened.class, outcome).session();
           return OpenSessionReply.newBuilder().setSession(id).setHistory(call.history()).build();

@@ -117,6 +117,8 @@ class IdentityRightsTest {
         List.of(
             new Rule.Enforced(),
             new Rule.Signer("2026-11"),
+            new Rule.Signer("Qm9y+aXM/dGVzdA=#1"),
+            new Rule.Signer("Qm9y+aXM/dGVzdA=#1", "https://issuer.test/a"),
             new Rule.Member("ops", "Zoë/eu, team 1"),
             new Rule.Grant("ops", Right.READ, Key.EMPTY),
             new Rule.Grant("ops", Right.ADMIN, Key.wrap(new byte[] {'/', -1, 0, '/'})))) {

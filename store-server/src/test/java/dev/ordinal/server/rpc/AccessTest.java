@@ -402,16 +402,6 @@ class AccessTest {
   }
 
   @Test
-  void rulesAreChangedByNoCommitNotEvenOfTheAdministrator() {
-    String enforced = "ordinal.access/rule/enforced";
-    Operation all = Operation.newBuilder().setDeleteRange(DeleteRange.getDefaultInstance()).build();
-    for (Operation operation : List.of(put(enforced, "1"), all)) {
-      assertThat(refusal(StoreGrpc.getCommitMethod(), as("admin"), commit(transaction(operation))))
-          .isEqualTo("DENIED");
-    }
-  }
-
-  @Test
   void theLastAdministratorStays() {
     StatusRuntimeException refused =
         catchThrowableOfType(
@@ -472,6 +462,7 @@ class AccessTest {
     for (String bad :
         List.of(
             "nonsense",
+            "bnVsbA.e30.e30",
             new TokenMint("first").token(TokenMint.claims("admin", hour)),
             mint.tokenOfPublicKey(TokenMint.claims("admin", hour)),
             new PlainJWT(TokenMint.claims("admin", hour).build()).serialize(),

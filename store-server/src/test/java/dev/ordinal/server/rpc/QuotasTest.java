@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
@@ -14,15 +18,21 @@ import dev.ordinal.proto.admin.v1.Enforced;
 import dev.ordinal.proto.admin.v1.Grant;
 import dev.ordinal.proto.admin.v1.Membership;
 import dev.ordinal.proto.admin.v1.Right;
+import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.KeepAliveReply;
 import dev.ordinal.proto.store.v1.LeaseGrantRequest;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
+import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
+import dev.ordinal.proto.store.v1.Operation;
+import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
 import io.grpc.Attributes;
@@ -36,20 +46,23 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSession;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -60,6 +73,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QuotasTest {
   private static final int THREADS = 256;
+  private static final long HOUR = 3_600_000;
 
   private final TokenMint mint = new TokenMint("first");
   private final Map<String, Channel> channels = new ConcurrentHashMap<>();
@@ -75,11 +89,13 @@ class QuotasTest {
                     .addAdd(mint.rule())
                     .addAdd(grant("root", Right.ADMIN, ""))
                     .addAdd(member("root", "admin"))
-                    .addAdd(grant("own", Right.SUBSCRIBE, "own/"))
-                    .addAdd(member("own", "greedy"))
-                    .addAdd(member("own", "modest"))
+                    .addAdd(grant("own", Right.SUBSCRIBE, "news/"))
+                    .addAdd(grant("own", Right.WRITE, "own/"))
+                    .addAdd(member("own", "*"))
                     .addAdd(AccessRule.newBuilder().setEnforced(Enforced.getDefaultInstance()))
                     .build());
+    Journal journal = cluster.server(1).replica().journal();
+    await().until(() -> journal.head().settings().level().isAtLeast(FeatureLevel.V0_3));
   }
 
   @AfterAll
@@ -128,7 +144,7 @@ class QuotasTest {
   @Test
   void subscriptions() {
     SubscribeRequest news =
-        SubscribeRequest.newBuilder().addPrefixes(bytes("own/")).setInitialState(true).build();
+        SubscribeRequest.newBuilder().addPrefixes(bytes("news/")).setInitialState(true).build();
     Listener<SubscribeReply> modest = new Listener<>();
     takeAll(
         Quotas.Kind.SUBSCRIPTIONS,
@@ -206,16 +222,111 @@ class QuotasTest {
   void leases() {
     makeAll(
         Quotas.Kind.LEASES,
-        (identity, number) -> {
-          long lease = identity.charAt(0) + ((long) number << 32);
-          var _ =
-              LeaseGrpc.newBlockingStub(as(identity))
-                  .grant(
-                      LeaseGrantRequest.newBuilder()
-                          .setLease(lease)
-                          .setTtlMillis(3_600_000)
-                          .build());
+        (identity, number) -> grantLease(identity, identity.charAt(0) + ((long) number << 32)));
+  }
+
+  @Test
+  void aLeaseThatIsGrantedAgainWhileItEnds() throws ExecutionException, InterruptedException {
+    var leases = LeaseGrpc.newFutureStub(as("racer"));
+    Journal journal = cluster.server(1).replica().journal();
+    int alive = 0;
+    for (long lease = 1_000; lease < 1_020; lease++) {
+      grantLease("racer", lease);
+      var revoked = leases.revoke(LeaseRevokeRequest.newBuilder().setLease(lease).build());
+      grantLease("racer", lease);
+      var _ = revoked.get();
+      alive += journal.lease(lease) == null ? 0 : 1;
+    }
+    assertThat(journal.holdingOf(Ownership.idOf("racer")).leases()).isEqualTo(alive);
+  }
+
+  @Test
+  void leasesForATimeToLive() {
+    Operation[] keys = new Operation[Quotas.Kind.LEASES.most() / 4];
+    for (int round = 0; round < 4; round++) {
+      String prefix = "own/timed/" + round + "/";
+      Arrays.setAll(keys, i -> timed(prefix + i, HOUR + i));
+      commitAs("timer", keys);
+    }
+    assertExhausted("10000 leases", () -> commitAs("timer", timed("own/timed/more", HOUR)));
+    assertExhausted("10000 leases", () -> grantLease("timer", 1));
+    commitAs("modest", timed("own/timed/modest", HOUR));
+
+    commitAs("timer", Requests.put("own/timed/0/0", "stays"));
+    commitAs("timer", timed("own/timed/more", HOUR));
+  }
+
+  @Test
+  void keysAndClaimsOfLeases() {
+    grantLease("keeper", 2);
+    Operation.Builder counter = Operation.newBuilder().setKey(bytes("own/counter"));
+    counter.getCreateCounterBuilder().setHigh(9);
+    commitAs("keeper", counter.build(), leased("own/kept", 2));
+    commitAs("keeper", claim("own/counter", 1, 2));
+    int left = Quotas.Kind.LEASED_KEYS.most() - 3; // one key names the lease's owner
+    for (; left > 0; left -= 4_000) {
+      String prefix = "own/keys/" + left + "/";
+      Operation[] keys = new Operation[Math.min(left, 4_000)];
+      Arrays.setAll(keys, i -> timed(prefix + i, HOUR));
+      commitAs("keeper", keys);
+    }
+    assertExhausted("50000 keys", () -> commitAs("keeper", leased("own/other", 2)));
+    assertExhausted("50000 keys", () -> commitAs("keeper", claim("own/other", 1, 2)));
+
+    commitAs("keeper", leased("own/kept", 2));
+    commitAs("keeper", claim("own/counter", -1, 2));
+    commitAs("keeper", leased("own/other", 2));
+  }
+
+  @Test
+  void bytesOfLeasedKeys() {
+    Operation[] keys = new Operation[250];
+    assertExhausted(
+        "bytes of leases",
+        () -> {
+          for (int round = 0; round < 13; round++) {
+            String prefix = "own/" + "x".repeat(4_000) + round + "/";
+            Arrays.setAll(keys, i -> timed(prefix + i, HOUR));
+            commitAs("verbose", keys);
+          }
         });
+    commitAs("modest", timed("own/short", HOUR));
+  }
+
+  private static void assertExhausted(String what, ThrowingCallable call) {
+    StatusRuntimeException refused = catchThrowableOfType(StatusRuntimeException.class, call);
+    assertThat(refused).hasMessageContaining(what);
+    assertThat(reason(refused)).isEqualTo("SHARE_EXHAUSTED");
+  }
+
+  private void commitAs(String identity, Operation... operations) {
+    var _ =
+        StoreGrpc.newBlockingStub(as(identity))
+            .commit(Requests.commit(Requests.transaction(operations)));
+  }
+
+  private void grantLease(String identity, long lease) {
+    var request = LeaseGrantRequest.newBuilder().setLease(lease).setTtlMillis(HOUR).build();
+    var _ = LeaseGrpc.newBlockingStub(as(identity)).grant(request);
+  }
+
+  private static Operation timed(String key, long ttlMillis) {
+    return Operation.newBuilder()
+        .setKey(bytes(key))
+        .setPut(Put.newBuilder().setTtlMillis(ttlMillis))
+        .build();
+  }
+
+  private static Operation leased(String key, long lease) {
+    return Operation.newBuilder()
+        .setKey(bytes(key))
+        .setPut(Put.newBuilder().setLease(lease))
+        .build();
+  }
+
+  private static Operation claim(String key, long delta, long lease) {
+    Claim.Builder claim = Claim.newBuilder().setDelta(delta).setLease(lease);
+    return Operation.newBuilder().setKey(bytes(key)).setClaim(claim).build();
   }
 
   /** Asks for number {@code number} of something that stays in the store. */
@@ -223,46 +334,92 @@ class QuotasTest {
     void make(String identity, int number);
   }
 
+  /** Many ask at once, and together they get exactly the share. */
   private static void makeAll(Quotas.Kind kind, Making making) {
     AtomicInteger asked = new AtomicInteger();
+    AtomicInteger made = new AtomicInteger();
     Queue<String> refusals = new ConcurrentLinkedQueue<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < THREADS; i++) {
         threads.execute(() -> {
-          try {
-            while (refusals.isEmpty() && asked.get() < 2 * kind.most()) {
+          while (refusals.isEmpty() && made.get() < 2 * kind.most()) {
+            try {
               making.make("greedy", asked.incrementAndGet());
+              made.incrementAndGet();
+            } catch (StatusRuntimeException e) {
+              Stream.of(reason(e)).filter(why -> !why.equals("OVERLOADED")).forEach(refusals::add);
             }
-          } catch (StatusRuntimeException e) {
-            refusals.add(reason(e));
           }
         });
       }
     }
     assertThat(refusals).isNotEmpty().containsOnly("SHARE_EXHAUSTED");
-    assertThat(asked.get()).isGreaterThan(kind.most());
+    assertThat(made.get()).isEqualTo(kind.most());
     assertThatCode(() -> making.make("modest", 1)).doesNotThrowAnyException();
   }
 
   /** Rules do not change any more, so that it does not matter who hears of them. */
   @Test
-  void connections() throws NoSuchAlgorithmException {
+  void connections() {
     Authorizer access = new Authorizer(cluster.server(1).replica().journal(), _ -> List.of());
     ServerTransportFilter arrivals = new ConnectionQuota(access);
-    SSLSession nobody = SSLContext.getDefault().createSSLEngine().getSession();
-    Attributes encrypted =
-        Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_SSL_SESSION, nobody).build();
+    Subject greedy = new Subject("greedy", Long.MAX_VALUE, null);
     List<Attributes> connections = new ArrayList<>();
-    for (int i = 0; i <= Quotas.Kind.CONNECTIONS.most(); i++) {
-      connections.add(arrivals.transportReady(encrypted));
+    for (int i = 0; i < Quotas.Kind.CONNECTIONS.most(); i++) {
+      connections.add(arrivals.transportReady(Attributes.EMPTY));
+      ConnectionQuota.requireRoom(connections.getLast(), greedy);
     }
-    ConnectionQuota.requireRoom(connections.get(Quotas.Kind.CONNECTIONS.most() - 1));
+    Attributes oneMore = arrivals.transportReady(Attributes.EMPTY);
+    assertExhausted("1024 connections", () -> ConnectionQuota.requireRoom(oneMore, greedy));
+    Subject modest = new Subject("modest", Long.MAX_VALUE, null);
+    ConnectionQuota.requireRoom(arrivals.transportReady(Attributes.EMPTY), modest);
+
+    arrivals.transportTerminated(connections.getFirst());
+    ConnectionQuota.requireRoom(oneMore, greedy);
+  }
+
+  @Test
+  void whatBeganBeforeRightsWereJudged() {
+    Quotas quotas = new Quotas(_ -> Holding.NONE);
+    Quotas.Kind kind = Quotas.Kind.SUBSCRIPTIONS;
+    Quotas.Reservation early =
+        quotas.count(Subject.NOBODY, Quotas.Amounts.of(kind, kind.most() + 1));
+    assertExhausted("has 257", () -> quotas.reserve(Subject.NOBODY, Quotas.Amounts.of(kind, 1)));
+    early.release();
+    quotas.reserve(Subject.NOBODY, Quotas.Amounts.of(kind, 1)).release();
+  }
+
+  @Test
+  void bytesThatWaitForTheLog() {
+    Quotas quotas = new Quotas(_ -> Holding.NONE);
+    Quotas.Amounts large = Quotas.Amounts.of(Quotas.Kind.TRANSACTION_BYTES, 4 << 20);
+    Quotas.Reservation first = quotas.reserve(Subject.NOBODY, large);
+    var _ = quotas.reserve(Subject.NOBODY, large);
     StatusRuntimeException refused =
         catchThrowableOfType(
-            StatusRuntimeException.class, () -> ConnectionQuota.requireRoom(connections.getLast()));
-    assertThat(reason(refused)).isEqualTo("SHARE_EXHAUSTED");
+            StatusRuntimeException.class, () -> quotas.reserve(Subject.NOBODY, large));
+    assertThat(reason(refused)).isEqualTo("OVERLOADED");
+    first.release();
+    quotas.reserve(Subject.NOBODY, large).release();
+  }
 
-    connections.forEach(arrivals::transportTerminated);
-    ConnectionQuota.requireRoom(arrivals.transportReady(encrypted));
+  @Test
+  void rulesOfThoseWhoAdministerAPrefix() {
+    AccessChanges.add(
+        as("admin"), List.of(grant("team", Right.ADMIN, "team/"), member("team", "lea")));
+    IntFunction<AccessRule> rule = i -> grant("r", Right.READ, "team/" + "x".repeat(4_000) + i);
+    StatusRuntimeException refused =
+        catchThrowableOfType(
+            StatusRuntimeException.class,
+            () ->
+                IntStream.range(0, 53)
+                    .forEach(i ->
+                        AccessChanges.add(
+                            as("lea"),
+                            IntStream.range(10 * i, 10 * i + 10).mapToObj(rule).toList())));
+    assertThat(reason(refused)).isEqualTo("TOO_MANY_RULES");
+    assertThat(AccessChanges.remove(as("lea"), rule.apply(0))).isPositive();
+    assertThat(AccessChanges.add(as("admin"), IntStream.range(600, 612).mapToObj(rule).toList()))
+        .isPositive();
   }
 }

@@ -15,7 +15,6 @@ import dev.ordinal.proto.store.v1.Bounded;
 import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.Conflict;
 import dev.ordinal.proto.store.v1.CreateCounter;
-import dev.ordinal.proto.store.v1.Delete;
 import dev.ordinal.proto.store.v1.Latest;
 import dev.ordinal.proto.store.v1.LimitExceeded;
 import dev.ordinal.proto.store.v1.Linearizable;
@@ -74,15 +73,6 @@ class StoreServiceTest {
       assertThat(read.getRows(0).getModifiedAt()).isEqualTo(order);
       assertThat(read.getOrder()).isEqualTo(order);
     }
-  }
-
-  @Test
-  void aRowThatIsNoRuleAmongTheRulesStopsNobody() {
-    String key = "ordinal.access/rule/nonsense";
-    assertThat(committed(put(key, "1"))).isLessThan(committed(put("after", "1")));
-    committed(
-        Operation.newBuilder().setKey(bytes(key)).setDelete(Delete.getDefaultInstance()).build());
-    committed(put("after", "2"));
   }
 
   @Test

@@ -1,0 +1,80 @@
+package dev.ordinal.server.access;
+
+import dev.ordinal.journal.transaction.Alternative;
+import dev.ordinal.journal.transaction.Group;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.validation.LeasePresence;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/**
+ * The most that a transaction can add to the leases of a store, whichever alternatives are taken.
+ *
+ * @param leases made for keys with a time to live, one for each distinct time
+ * @param keys attached to leases, claimed counters included
+ * @param keyBytes what these keys count towards the store's bound in bytes
+ */
+public record LeaseUse(int leases, int keys, long keyBytes) {
+  /**
+   * Counts the operations of {@code transaction}.
+   *
+   * @param isAttached whether a lease has a key or a claim already, which then adds nothing
+   */
+  public static LeaseUse of(Transaction transaction, BiPredicate<Long, Key> isAttached) {
+    Set<Long> times = new TreeSet<>();
+    int keys = 0;
+    long keyBytes = 0;
+    for (Group group : transaction.groups()) {
+      int groupKeys = 0;
+      long groupBytes = 0;
+      for (Alternative alternative : group.alternatives()) {
+        Tally tally = new Tally(times, isAttached);
+        alternative.operations().forEach(tally::add);
+        groupKeys = Math.max(groupKeys, tally.keys);
+        groupBytes = Math.max(groupBytes, tally.keyBytes);
+      }
+      keys += groupKeys;
+      keyBytes += groupBytes;
+    }
+    return new LeaseUse(times.size(), keys, keyBytes);
+  }
+
+  /** Counts the operations of one alternative. */
+  private static final class Tally {
+    private final Set<Long> times;
+    private final BiPredicate<Long, Key> isAttached;
+    private int keys;
+    private long keyBytes;
+
+    Tally(Set<Long> times, BiPredicate<Long, Key> isAttached) {
+      this.times = times;
+      this.isAttached = isAttached;
+    }
+
+    void add(Operation operation) {
+      if (operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis))) {
+        times.add(ttlMillis);
+        count(key);
+      } else if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease))) {
+        attach(lease, key);
+      } else if (operation instanceof Operation.Claim(Key key, _, long lease)) {
+        attach(lease, key);
+      }
+    }
+
+    private void attach(long lease, Key key) {
+      if (!isAttached.test(lease, key)) {
+        count(key);
+      }
+    }
+
+    private void count(Key key) {
+      keys++;
+      keyBytes += LeasePresence.bytesOf(key);
+    }
+  }
+}

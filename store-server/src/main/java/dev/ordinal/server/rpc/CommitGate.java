@@ -1,0 +1,133 @@
+package dev.ordinal.server.rpc;
+
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.codec.CommandCodec;
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.server.access.LeaseUse;
+import dev.ordinal.server.access.StoreKeys;
+import io.grpc.StatusRuntimeException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks that a client's transaction passes before it enters the log: the store's own keys, its
+ * author's rights, and its author's share. Each throws what the author is told.
+ */
+final class CommitGate {
+  private final Journal journal;
+  private final Authorizer access;
+
+  /** A transaction as the log gets it. {@code submit} is what {@code encoded} decodes to. */
+  record Checked(Payload encoded, Command.Submit submit) {}
+
+  CommitGate(Journal journal, Authorizer access) {
+    this.journal = journal;
+    this.access = access;
+  }
+
+  /** Checks the rights. The result may differ from what was sent, see {@link StoreKeys}. */
+  Checked check(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
+    Transaction transaction = sent.transaction();
+    boolean skipsKeys = StoreKeys.areWrittenBy(transaction);
+    if (skipsKeys) {
+      transaction = StoreKeys.skippedIn(transaction);
+      requireNoStoreKeys(author, transaction);
+    }
+    access.requireRight(author, transaction);
+    long owner = ownerOfLeases(author, transaction);
+    return skipsKeys || owner != Ownership.NOBODY
+        ? encode(new Command.Submit(transaction, sent.judgedAt(), owner))
+        : new Checked(encoded, sent);
+  }
+
+  private static void requireNoStoreKeys(@Nullable AuthorizedCall author, Transaction transaction) {
+    if (StoreKeys.areWrittenBy(transaction)) {
+      StatusRuntimeException refusal = Errors.storeKeys();
+      if (author != null) {
+        Audit.refused(author.who(), author.method(), refusal.getStatus().getDescription());
+      }
+      throw refusal;
+    }
+  }
+
+  /** To whom the leases count that {@code transaction} makes for a time to live. */
+  private long ownerOfLeases(@Nullable AuthorizedCall author, Transaction transaction) {
+    return author != null
+            && access.isEnforced()
+            && journal.head().settings().level().isAtLeast(FeatureLevel.V0_3)
+            && transaction.hasOperation(CommitGate::hasTimeToLive)
+        ? author.who().ownerId()
+        : Ownership.NOBODY;
+  }
+
+  private static boolean hasTimeToLive(Operation operation) {
+    return operation instanceof Operation.Put put && put.tenure() instanceof Tenure.Limited;
+  }
+
+  /** Decodes it again, as the followers will: it has grown, and may exceed a limit by now. */
+  private static Checked encode(Command.Submit submit) {
+    byte[] encoded = CommandEncoder.encode(submit);
+    Command decoded = CommandCodec.decode(encoded);
+    if (decoded instanceof Command.Malformed malformed) {
+      throw Errors.of(malformed);
+    }
+    return new Checked(Payload.wrap(encoded), (Command.Submit) decoded);
+  }
+
+  /** Reserves the most that {@code checked} can add to its author's share, until it is answered. */
+  Quotas.Reservation reserve(@Nullable AuthorizedCall author, Checked checked) {
+    if (author == null || !access.isEnforced()) {
+      return Quotas.Reservation.NONE;
+    }
+    Transaction transaction = checked.submit().transaction();
+    requireRoomForOutcome(author.who(), transaction.origin());
+    LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
+    if (use.keys() > 0 && !access.shares().hasRoom(author.who(), Quotas.Amounts.of(use))) {
+      use = withoutAttached(transaction);
+    }
+    return access.reserve(
+        author,
+        Quotas.Amounts.of(use)
+            .and(Quotas.Kind.TRANSACTIONS, 1)
+            .and(Quotas.Kind.TRANSACTION_BYTES, checked.encoded().length()));
+  }
+
+  /** With its share used up, an identity must acknowledge each outcome before it gets another. */
+  private void requireRoomForOutcome(Subject who, Origin origin) {
+    if (origin.hasSession()
+        && origin.acknowledgedThrough() < origin.sequence() - 1
+        && !access.shares().hasRoom(who, Quotas.Amounts.of(Quotas.Kind.SESSION_BYTES, 1))) {
+      throw Errors.shareBusy(who.name(), Quotas.Kind.SESSION_BYTES);
+    }
+  }
+
+  /** Slower, but it lets an identity with a full share update its keys and return its claims. */
+  private LeaseUse withoutAttached(Transaction transaction) {
+    Map<Long, Set<Key>> attached = new HashMap<>();
+    return LeaseUse.of(
+        transaction, (lease, key) -> attached.computeIfAbsent(lease, this::keysOf).contains(key));
+  }
+
+  private Set<Key> keysOf(long lease) {
+    Set<Key> keys = new HashSet<>();
+    LeaseImage image = journal.lease(lease);
+    if (image != null) {
+      keys.addAll(image.keys());
+      keys.addAll(image.claims().keySet());
+    }
+    return keys;
+  }
+}
