@@ -44,11 +44,19 @@ public final class JournalVerb extends StoreVerb {
   @Option(names = "--follow", description = "Go on with new transactions as they commit.")
   private boolean follow;
 
+  @Option(
+      names = "--prefix",
+      paramLabel = "PREFIX",
+      description =
+          "Only changes under this prefix; can be repeated. Without --after, those among the"
+              + " last --count transactions of the store.")
+  private List<String> prefixes = List.of();
+
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws InterruptedException {
     OrderId head = client.snapshot().order();
     if (after != null) {
-      lines(out, head).follow(client, OrderId.of(after), List.of());
+      lines(out, head).follow(client, OrderId.of(after), prefixes);
     } else {
       last(client, head, out);
     }
@@ -58,10 +66,10 @@ public final class JournalVerb extends StoreVerb {
   /** The last {@code count} ones, or as many of them as are retained. */
   private void last(OrdinalClient client, OrderId head, Printer out) throws InterruptedException {
     try {
-      lines(out, head).follow(client, OrderId.of(Math.max(0, head.value() - count)), List.of());
+      lines(out, head).follow(client, OrderId.of(Math.max(0, head.value() - count)), prefixes);
     } catch (OrdinalException trimmed) {
       RetainedRange retained = trimmed.retained().orElseThrow(() -> trimmed);
-      lines(out, head).follow(client, retained.floor(), List.of());
+      lines(out, head).follow(client, retained.floor(), prefixes);
     }
   }
 

@@ -50,6 +50,10 @@ public final class Rights {
   }
 
   public boolean allow(RequiredRight need) {
+    return cover(need) || Campaigns.onElection(need).filter(this::cover).isPresent();
+  }
+
+  private boolean cover(RequiredRight need) {
     KeyRange wanted = need.range();
     for (KeyRange range : ranges.getOrDefault(need.right(), List.of())) {
       if (range.contains(wanted.start())) {

@@ -4,6 +4,7 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Transaction;
@@ -205,6 +206,12 @@ public final class Authorizer {
    */
   boolean mayGoOn(@Nullable AuthorizedCall caller) {
     return !isEnforced() || !judged(caller).isRefused();
+  }
+
+  /** Whether {@code caller} has the right to read {@code key}. */
+  boolean mayRead(@Nullable AuthorizedCall caller, Key key) {
+    return !isEnforced()
+        || policy.rights().of(judged(caller).who().name()).allow(RequiredRight.of(Right.READ, key));
   }
 
   /** What the caller is told, and a line for those who look after the store. */

@@ -5,6 +5,7 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command.Malformed;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.Linearizable;
@@ -58,6 +59,10 @@ final class Exchange<R> {
   /** Null: no rules existed when the call began. */
   @Nullable AuthorizedCall caller() {
     return caller;
+  }
+
+  boolean mayRead(Key key) {
+    return backend.access.mayRead(caller, key);
   }
 
   long history() {

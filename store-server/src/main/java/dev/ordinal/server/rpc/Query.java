@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link ReadRequest} asks for, checked.
  *
- * @param keys ascending, each once; empty: {@code range} is meant
+ * @param keys ascending, each once; empty if there is a {@code range}
  * @param resumeAt where to go on after an earlier page; null: at the start
  * @param rowsMax of a page
  */
@@ -28,6 +28,12 @@ record Query(
 
   /** Not more than this in one page, whatever the caller asks for. */
   static final int ROWS_MAX = 65_536;
+
+  /**
+   * The smallest key. Clients read it to learn an order ID, so asking for it takes no right. Its
+   * row is returned only to callers that may read it.
+   */
+  static final Key PROBE = Key.wrap(new byte[1]);
 
   Query {
     keys = List.copyOf(keys);
@@ -66,6 +72,16 @@ record Query(
   /** The page after one that ended before {@code key}. */
   Query from(Key key) {
     return new Query(keys, range, key, rowsMax, keysOnly);
+  }
+
+  boolean hasProbe() {
+    return !keys.isEmpty() && keys.getFirst().equals(PROBE);
+  }
+
+  Query withoutProbe() {
+    return hasProbe()
+        ? new Query(keys.subList(1, keys.size()), range, resumeAt, rowsMax, keysOnly)
+        : this;
   }
 
   /** The keys that no earlier page had. */

@@ -72,7 +72,12 @@ final class Reads {
 
   /** A step of its own: the rules as of {@code order} have to allow it. */
   private void answer(Query query, long order, Exchange<ReadReply> call) {
-    call.run(() -> call.answer(pages.read(query, order)));
+    call.run(() -> call.answer(page(query, order, call)));
+  }
+
+  private ReadReply page(Query query, long order, Exchange<ReadReply> call) {
+    boolean hidesProbe = query.hasProbe() && !call.mayRead(Query.PROBE);
+    return pages.read(hidesProbe ? query.withoutProbe() : query, order);
   }
 
   void readStream(ReadRequest request, Exchange<ReadReply> call) {
@@ -84,7 +89,7 @@ final class Reads {
 
   /** One page after another, as the caller reads them. */
   private void sendPages(Query query, long order, Exchange<ReadReply> call) {
-    ReadReply page = pages.read(query, order);
+    ReadReply page = page(query, order, call);
     if (page.getContinuation().isEmpty()) {
       call.answer(page);
     } else {

@@ -15,14 +15,16 @@ final class RequestRights {
   /** Throws the error for the caller if the request makes no sense. */
   static List<RequiredRight> of(Demand demand, Object request) {
     return switch (demand) {
-      case READ -> read(Query.of((ReadRequest) request));
+      case READ -> read((ReadRequest) request);
       case SUBSCRIBE -> subscribe((SubscribeRequest) request);
       case ADMINISTRATOR -> List.of(RequiredRight.ADMINISTRATOR);
       case NOTHING, SOME_RIGHT, TRANSACTION, GRANTED, OWN_SESSION, OWN_LEASES -> List.of();
     };
   }
 
-  private static List<RequiredRight> read(Query query) {
+  private static List<RequiredRight> read(ReadRequest request) {
+    // A turn makes others wait, so it takes the right to every key.
+    Query query = request.hasTurn() ? Query.of(request) : Query.of(request).withoutProbe();
     KeyRange range = query.range();
     return range == null
         ? query.keys().stream().map(key -> RequiredRight.of(Right.READ, key)).toList()
