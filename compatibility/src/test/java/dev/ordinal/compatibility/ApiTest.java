@@ -2,24 +2,22 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.kit.SchedulerProgram;
-import dev.ordinal.scheduler.chain.Instance;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.BehaviorFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.URISyntaxException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,23 +29,22 @@ class ApiTest {
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
   void compiledProgramsFindEveryClassAndMethod(Release release) throws Exception {
-    compare(release, "ordinal-client.jar", OrdinalClient.class);
-    compare(release, "ordinal-scheduler-kit.jar", SchedulerProgram.class);
-    compare(release, "ordinal-scheduler.jar", Instance.class);
-  }
-
-  /** Looks at the package of {@code one}, and those below it. */
-  private void compare(Release release, String jar, Class<?> one) throws Exception {
+    Set<String> api = ExposedTypes.of(release);
+    List<String> withdrawn = release.withdrawn();
+    withdrawn.forEach(api::remove);
+    BehaviorFilter gone = member -> withdrawn.contains(member.getLongName());
     JarArchiveComparatorOptions how = new JarArchiveComparatorOptions();
+    how.getFilters().getExcludes().add(gone);
     how.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-    JApiCmpArchive before =
-        new JApiCmpArchive(
-            release.folder().resolve("programs").resolve(jar).toFile(), release.name());
-    JApiCmpArchive now = new JApiCmpArchive(archive(one, jar).toFile(), "this build");
+    List<JApiCmpArchive> before =
+        release.programs().stream()
+            .map(jar -> new JApiCmpArchive(jar.toFile(), release.name()))
+            .toList();
+    JApiCmpArchive now = new JApiCmpArchive(archive(api).toFile(), "this build");
     List<JApiClass> broken =
         new JarArchiveComparator(how)
-            .compare(before, now).stream()
-                .filter(type -> type.getFullyQualifiedName().startsWith(one.getPackageName()))
+            .compare(before, List.of(now)).stream()
+                .filter(type -> api.contains(type.getFullyQualifiedName()))
                 .filter(type -> !type.isBinaryCompatible())
                 .toList();
     Options shown = Options.newDefault();
@@ -55,21 +52,31 @@ class ApiTest {
     assertThat(broken).as(() -> new StdoutOutputGenerator(shown, broken).generate()).isEmpty();
   }
 
-  /** What holds the class, as an archive: an IDE has folders of classes. */
-  private Path archive(Class<?> one, String name) throws IOException, URISyntaxException {
-    Path classes = Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());
-    if (Files.isRegularFile(classes)) {
-      return classes;
-    }
-    Path archive = folder.resolve(name);
-    try (OutputStream file = Files.newOutputStream(archive);
-        ZipOutputStream zip = new ZipOutputStream(file);
-        Stream<Path> files = Files.walk(classes)) {
-      for (Path path : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-        zip.putNextEntry(new ZipEntry(classes.relativize(path).toString()));
-        Files.copy(path, zip);
+  @Test
+  void theApiIncludesWhatDocumentedSignaturesExpose() throws Exception {
+    assertThat(ExposedTypes.of(Release.named("460413be")))
+        .contains("dev.ordinal.kit.Policy", "dev.ordinal.client.AccessRule$Grant")
+        .contains("dev.ordinal.manager.catalog.Catalog", "dev.ordinal.manager.model.Service")
+        .doesNotContain("dev.ordinal.client.StoreClient", "dev.ordinal.server.ServerMain");
+  }
+
+  /** The types of this build that have these names, in whichever module they are now. */
+  private Path archive(Set<String> names) throws IOException {
+    Path archive = folder.resolve("api.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+      for (String name : names) {
+        copy(name.replace('.', '/') + ".class", zip);
       }
     }
     return archive;
+  }
+
+  private static void copy(String file, ZipOutputStream zip) throws IOException {
+    try (InputStream bytes = ApiTest.class.getResourceAsStream("/" + file)) {
+      if (bytes != null) {
+        zip.putNextEntry(new ZipEntry(file));
+        bytes.transferTo(zip);
+      }
+    }
   }
 }

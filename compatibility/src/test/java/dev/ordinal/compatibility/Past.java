@@ -2,6 +2,7 @@ package dev.ordinal.compatibility;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
@@ -9,6 +10,8 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.RetentionPolicy;
+import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
@@ -36,6 +39,9 @@ import java.util.zip.ZipOutputStream;
 final class Past {
   /** In the data folder: the rows at each order ID, as {@link #rows} tells them. */
   static final String ROWS = "rows.txt";
+
+  /** In the data folder of releases after the first: the result of {@link #settings}. */
+  static final String SETTINGS = "settings.txt";
 
   private static final int COMMITS = 60;
   private static final int KEYS = 12;
@@ -86,6 +92,36 @@ final class Past {
       client.commit(transaction.build()).orThrow();
     }
     client.commit(Transaction.blind().deleteRange(KeyRange.prefix("row/1")).build()).orThrow();
+    try (Lease ended = client.lease(Duration.ofHours(1))) {
+      Tenure tenure = Tenure.leased(ended);
+      client
+          .commit(Transaction.blind().put(Key.of("leased/gone"), Value.of("soon"), tenure).build())
+          .orThrow();
+    }
+  }
+
+  private static void configure(OrdinalClient client) {
+    client.retention().setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
+    client.retention().hold("backup", OrderId.of(1), Duration.ZERO);
+    client.retention().hold("export", OrderId.of(10), Duration.ofDays(7));
+    List<AccessRule> role =
+        List.of(
+            new AccessRule.Grant("readers", AccessRule.Right.READ, Key.of("row/")),
+            new AccessRule.Member("readers", "ann"));
+    client.access().change(role, List.of());
+  }
+
+  /** The retention policy, the holds and the access rules, one a line. */
+  static List<String> settings(OrdinalClient client) {
+    RetentionStatus retention = client.retention().status();
+    RetentionPolicy policy = retention.policy();
+    List<String> lines = new ArrayList<>();
+    lines.add("policy %d %d %s".formatted(policy.ordersMax(), policy.bytesMax(), policy.ageMax()));
+    for (RetentionStatus.Hold hold : retention.holds()) {
+      lines.add("hold %s %d %s".formatted(hold.name(), hold.order().value(), hold.until()));
+    }
+    client.access().rules().rules().forEach(rule -> lines.add("rule " + rule));
+    return lines;
   }
 
   /** All rows at an order ID, one a line, which begins with it. */
@@ -112,10 +148,12 @@ final class Past {
     try (LocalCluster cluster = open(Store.launcher(), folder);
         OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
       write(client);
+      configure(client);
       long last = client.snapshot().order().value();
       for (long order = 1; order <= last; order++) {
         rows.addAll(rows(client, order));
       }
+      Files.write(folder.resolve(SETTINGS), settings(client));
     }
     Files.write(folder.resolve(ROWS), rows);
     pack(folder, Path.of(arguments[0]));

@@ -29,6 +29,10 @@ record Release(String name, Path folder) {
     }
   }
 
+  static Release named(String name) {
+    return all().stream().filter(release -> release.name.equals(name)).findFirst().orElseThrow();
+  }
+
   private static Release of(Path folder) {
     return new Release(folder.getFileName().toString(), folder);
   }
@@ -37,12 +41,23 @@ record Release(String name, Path folder) {
     return Surface.parse(Files.readAllLines(folder.resolve("surface.txt")));
   }
 
+  /** Types, constructors and methods of its API that a later release has removed. */
+  List<String> withdrawn() throws IOException {
+    Path file = folder.resolve("withdrawn.txt");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  /** The jars of its own classes. */
+  List<Path> programs() throws IOException {
+    try (Stream<Path> jars = Files.list(folder.resolve("programs"))) {
+      return jars.sorted().toList();
+    }
+  }
+
   /** Its own classes, and the libraries of this build. */
   String classPath() throws IOException {
     List<String> path = new ArrayList<>();
-    try (Stream<Path> jars = Files.list(folder.resolve("programs"))) {
-      jars.sorted().map(Path::toString).forEach(path::add);
-    }
+    programs().forEach(jar -> path.add(jar.toString()));
     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> entry.endsWith(".jar"))
         .filter(jar -> !Path.of(jar).getFileName().toString().startsWith("ordinal-"))

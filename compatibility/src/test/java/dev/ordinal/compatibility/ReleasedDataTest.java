@@ -39,6 +39,10 @@ class ReleasedDataTest {
         found.addAll(Past.rows(client, order));
       }
       assertThat(found).isEqualTo(written);
+      Path settings = folder.resolve(Past.SETTINGS);
+      if (Files.exists(settings)) {
+        assertThat(Past.settings(client)).isEqualTo(Files.readAllLines(settings));
+      }
       OrderId now = client.snapshot().order();
       assertThat(Digests.at(client, cluster.addresses(), now, Duration.ofMinutes(1)).values())
           .as("digests of the replicas")

@@ -89,6 +89,16 @@ public class Catalog {
     return view.get(Keys.count(cluster, tally)).map(row -> row.counter().value()).orElse(0L);
   }
 
+  /**
+   * For programs of release 0.1.0.
+   *
+   * @deprecated use {@link #count(String, ClusterCounter)}
+   */
+  @Deprecated
+  public long count(String cluster, Tally tally) {
+    return count(cluster, ClusterCounter.valueOf(tally.name()));
+  }
+
   public Optional<ContainerInstance> instance(String cluster, String instance) {
     return find(Keys.INSTANCES.key(cluster, instance), ContainerInstance.class)
         .map(Versioned::value);

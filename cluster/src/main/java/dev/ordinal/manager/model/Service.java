@@ -186,6 +186,11 @@ public record Service(
     return with(status, desiredCount, taskDefinition, kept, events);
   }
 
+  /** Returns the service with its newest deployment only. */
+  public Service deployed() {
+    return needing(List.of());
+  }
+
   public Service with(DeploymentConfiguration other) {
     return with(other, placementConstraints, placementStrategy);
   }

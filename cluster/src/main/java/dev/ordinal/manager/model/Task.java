@@ -101,6 +101,11 @@ public record Task(
           TaskStatus.PENDING, TaskStatus.RUNNING, containers, null, null, null, null);
     }
 
+    /** Whether the reason says that a scheduler stopped the task. */
+    public boolean wasStoppedByScheduler() {
+      return stoppedReason != null && stoppedReason.startsWith(STOPPED_BY_SCHEDULER);
+    }
+
     public boolean isStopped() {
       return lastStatus == TaskStatus.STOPPED;
     }
@@ -114,7 +119,7 @@ public record Task(
     public boolean hasEndedByItself() {
       return isStopped()
           && switch (stopCode) {
-            case null -> stoppedReason == null || !stoppedReason.startsWith(STOPPED_BY_SCHEDULER);
+            case null -> !wasStoppedByScheduler();
             case TASK_FAILED_TO_START, ESSENTIAL_CONTAINER_EXITED -> true;
             case USER_INITIATED, SERVICE_SCHEDULER_INITIATED -> false;
           };

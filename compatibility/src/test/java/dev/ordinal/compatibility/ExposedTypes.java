@@ -1,0 +1,133 @@
+package dev.ordinal.compatibility;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * The Java API of a release: the public types of its documented packages, and every type of ours
+ * that their signatures expose, transitively.
+ */
+final class ExposedTypes {
+  /** With their subpackages. */
+  private static final List<String> DOCUMENTED =
+      List.of("dev.ordinal.client.", "dev.ordinal.kit.", "dev.ordinal.scheduler.chain.");
+
+  private static final String CLASS = ".class";
+
+  private final Set<Type> seen = new HashSet<>();
+  private final Set<String> names = new TreeSet<>();
+
+  private ExposedTypes() {}
+
+  /** Their binary names. */
+  static Set<String> of(Release release) throws IOException, ClassNotFoundException {
+    List<URL> path = new ArrayList<>();
+    for (String entry : release.classPath().split(File.pathSeparator, -1)) {
+      path.add(Path.of(entry).toUri().toURL());
+    }
+    ExposedTypes exposed = new ExposedTypes();
+    try (URLClassLoader loader =
+        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      for (Path jar : release.programs()) {
+        for (String name : documentedIn(jar)) {
+          exposed.visitIfAccessible(loader.loadClass(name));
+        }
+      }
+    }
+    return exposed.names;
+  }
+
+  private static List<String> documentedIn(Path jar) throws IOException {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.stream()
+          .map(ZipEntry::getName)
+          .filter(file -> file.endsWith(CLASS) && !file.contains("$"))
+          .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
+          .filter(name -> DOCUMENTED.stream().anyMatch(name::startsWith))
+          .toList();
+    }
+  }
+
+  private static boolean isAccessible(int modifiers) {
+    return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+  }
+
+  private void visitIfAccessible(Class<?> type) {
+    if (isAccessible(type.getModifiers())) {
+      visit(type);
+    }
+  }
+
+  private void visit(Type... types) {
+    for (Type type : types) {
+      if (seen.add(type)) {
+        visitParts(type);
+      }
+    }
+  }
+
+  private void visitParts(Type type) {
+    switch (type) {
+      case Class<?> array when array.isArray() -> visit(array.getComponentType());
+      case Class<?> plain -> visitClass(plain);
+      case GenericArrayType array -> visit(array.getGenericComponentType());
+      case TypeVariable<?> variable -> visit(variable.getBounds());
+      case ParameterizedType generic -> {
+        visit(generic.getRawType());
+        visit(generic.getActualTypeArguments());
+      }
+      case WildcardType wildcard -> {
+        visit(wildcard.getLowerBounds());
+        visit(wildcard.getUpperBounds());
+      }
+      default -> throw new IllegalArgumentException("an unknown kind of type: " + type);
+    }
+  }
+
+  private void visitClass(Class<?> type) {
+    if (!type.getName().startsWith("dev.ordinal.")) {
+      return;
+    }
+    names.add(type.getName());
+    visit(type.getTypeParameters());
+    visit(type.getGenericInterfaces());
+    Stream.ofNullable(type.getGenericSuperclass()).forEach(this::visit);
+    Stream.of(type.getDeclaredClasses()).forEach(this::visitIfAccessible);
+    if (type.isSealed()) {
+      Stream.of(type.getPermittedSubclasses()).forEach(this::visitIfAccessible);
+    }
+    Stream.of(type.getDeclaredFields())
+        .filter(field -> isAccessible(field.getModifiers()))
+        .map(Field::getGenericType)
+        .forEach(this::visit);
+    Stream.<Executable[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods())
+        .flatMap(Stream::of)
+        .filter(member -> isAccessible(member.getModifiers()))
+        .forEach(this::visitSignature);
+  }
+
+  private void visitSignature(Executable member) {
+    visit(member.getAnnotatedReturnType().getType());
+    visit(member.getGenericParameterTypes());
+    visit(member.getGenericExceptionTypes());
+  }
+}
