@@ -15,6 +15,7 @@ record OtherProgram(String name) implements Runnable {
           "administrator",
           "format",
           "server",
+          "ready",
           "unsafe-recover",
           "cloud",
           "manager",

@@ -29,6 +29,7 @@ final class Commands {
   static {
     PROGRAMS.put("", "dev.ordinal.cli.OrdinalMain");
     PROGRAMS.put("server", "dev.ordinal.server.ServerCommand");
+    PROGRAMS.put("ready", "dev.ordinal.server.ReadyCommand");
     PROGRAMS.put("format", "dev.ordinal.server.FormatCommand");
     PROGRAMS.put("cert", "dev.ordinal.server.CertCommand");
     PROGRAMS.put("administrator", "dev.ordinal.server.AdministratorCommand");

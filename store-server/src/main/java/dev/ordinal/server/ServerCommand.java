@@ -6,15 +6,22 @@ import dev.ordinal.consensus.driver.DriverSettings.Threading;
 import dev.ordinal.consensus.driver.Halt;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ConfigRefused;
+import dev.ordinal.server.config.FileDefaults;
+import dev.ordinal.server.config.JvmMemory;
+import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.config.ServerConfig.Driving;
+import dev.ordinal.server.data.Formatting;
+import dev.ordinal.server.data.LastAddresses;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.server.wiring.ServerSupervisor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Runs one replica until it is told to stop. */
 @Command(
@@ -37,6 +46,8 @@ final class ServerCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
 
   private final Stores stores;
+
+  @Spec private @Nullable CommandSpec spec;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
@@ -186,7 +197,12 @@ final class ServerCommand implements Callable<Integer> {
     if (config != null) {
       LOG.info("configured by {}", config);
     }
-    ServerSupervisor server = ServerSupervisor.start(config(), stores, ServerCommand::halt);
+    ServerConfig given = config();
+    JvmMemory memory = JvmMemory.ofThisProcess();
+    // The horizon is that of the directory, whatever the option says.
+    memory.require(formattedProfile());
+    memory.require(given.profile());
+    ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
     Thread.sleep(Long.MAX_VALUE);
     return ServerExit.OK.code();
@@ -203,15 +219,35 @@ final class ServerCommand implements Callable<Integer> {
     Runtime.getRuntime().halt(ServerExit.of(failure).code());
   }
 
-  private ServerConfig config() {
+  ServerConfig config() {
     try {
       return new ServerConfig(
           cluster.node(),
           place(),
           driving(),
-          cluster.profile(),
+          isGiven("--profile") ? cluster.profile() : formattedProfile(),
           new ServerConfig.Door(streamCredit, readThreads, readQueueMax, subscribersMax),
           encryption.read());
+    } catch (IllegalArgumentException e) {
+      throw new ConfigRefused(e.getMessage());
+    }
+  }
+
+  private boolean isGiven(String option) {
+    return FileDefaults.isGiven(Objects.requireNonNull(spec), option);
+  }
+
+  /** Opening a directory without a profile explains what is wrong with it. */
+  private Profile formattedProfile() {
+    Path dir = cluster.node().dir();
+    return Formatting.hasProfile(dir) ? Formatting.profile(dir) : cluster.profile();
+  }
+
+  /** Where a server with these options listens. */
+  Addressing.Doors doors() {
+    ServerConfig.Node node = cluster.node();
+    try {
+      return place().doors(LastAddresses.remembered(node.dir()).byNode().get(node.number()));
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }

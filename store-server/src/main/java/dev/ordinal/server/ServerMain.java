@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
     description =
         "Replicas of the store: format their directories, make their certificates, run them.",
     mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "server | format | cert | administrator | unsafe-recover")
+    synopsisSubcommandLabel = "server | ready | format | cert | administrator | unsafe-recover")
 public final class ServerMain {
   private ServerMain() {}
 
@@ -46,6 +46,7 @@ public final class ServerMain {
             new ServerMain(),
             failures,
             new ServerCommand(stores),
+            new ReadyCommand(),
             new FormatCommand(),
             new CertCommand(),
             new AdministratorCommand(),

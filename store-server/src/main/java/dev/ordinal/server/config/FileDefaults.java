@@ -47,7 +47,24 @@ public final class FileDefaults {
         }
       }
     }
-    return new PropertiesDefaultProvider(values);
+    return new Values(values);
+  }
+
+  /** Whether the parsed command line or the file sets {@code option}. */
+  public static boolean isGiven(CommandSpec command, String option) {
+    return command.commandLine().getParseResult().hasMatchedOption(option)
+        || (command.defaultValueProvider() instanceof Values file
+            && file.properties.containsKey(option.substring(2)));
+  }
+
+  /** Picocli's provider, which does not tell which keys it has. */
+  private static final class Values extends PropertiesDefaultProvider {
+    private final Properties properties;
+
+    Values(Properties properties) {
+      super(properties);
+      this.properties = properties;
+    }
   }
 
   private static @Nullable String fileOf(String[] arguments) {

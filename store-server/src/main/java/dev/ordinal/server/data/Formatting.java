@@ -75,8 +75,13 @@ public final class Formatting {
         Head.initial(bits(identity.historyId()), profile.horizon()));
   }
 
+  /** Whether {@code dir} names a profile; an unformatted directory does not. */
+  public static boolean hasProfile(Path dir) {
+    return Files.exists(dir.resolve(PROFILE));
+  }
+
   /** The profile that {@code dir} was formatted with. */
-  static Profile profile(Path dir) {
+  public static Profile profile(Path dir) {
     Path file = dir.resolve(PROFILE);
     try {
       return Profile.valueOf(Files.readString(file).strip().toUpperCase(Locale.ROOT));

@@ -8,6 +8,7 @@ import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.server.disk.WriteGate;
+import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.replica.Counts;
@@ -198,6 +199,16 @@ final class ReplicaMeters {
         "ordinal.outbound.given.up",
         "Calls that ended because their clients did not read while others waited",
         outbound::givenUp);
+    Ledger memory = outbound.memory();
+    gauge("ordinal.client.connections", "Open connections of clients", memory::openConnections);
+    gauge(
+        "ordinal.client.heap.bytes",
+        "Held by the connections, calls and requests of clients",
+        memory::heapBytes);
+    counter(
+        "ordinal.client.connections.shed",
+        "Connections that were closed or refused to stay within the memory bounds",
+        memory::shed);
   }
 
   private void room(LogStore log) {

@@ -21,6 +21,9 @@ final class Buffers extends PooledByteBufAllocator {
   /** Chunks of 256 KiB: larger arrays take whole regions of a small heap. */
   private static final int HEAP_ORDER_MAX = 5;
 
+  /** Netty's caches keep megabytes of freed buffers for each thread, outside every bound. */
+  private static final int CACHED_BUFFERS = 0;
+
   /** Of one HTTP/2 frame, and some. */
   private static final int HEADER_BYTES_MAX = 256;
 
@@ -31,9 +34,9 @@ final class Buffers extends PooledByteBufAllocator {
           0,
           defaultPageSize(),
           HEAP_ORDER_MAX,
-          defaultSmallCacheSize(),
-          defaultNormalCacheSize(),
-          defaultUseCacheForAllThreads());
+          CACHED_BUFFERS,
+          CACHED_BUFFERS,
+          false);
 
   private Buffers() {
     super(
@@ -42,9 +45,9 @@ final class Buffers extends PooledByteBufAllocator {
         defaultNumDirectArena(),
         defaultPageSize(),
         DIRECT_ORDER_MAX,
-        defaultSmallCacheSize(),
-        defaultNormalCacheSize(),
-        defaultUseCacheForAllThreads());
+        CACHED_BUFFERS,
+        CACHED_BUFFERS,
+        false);
   }
 
   /**

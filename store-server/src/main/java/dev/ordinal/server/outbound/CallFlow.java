@@ -28,6 +28,10 @@ public final class CallFlow {
   private final Load load = new Load();
   private @Nullable Runnable whenTaken;
   private long sinceNanos;
+
+  /** The heap that this call adds to the account of its connection; 0 once it has ended. */
+  private long heldBytes;
+
   private volatile boolean ended;
 
   private record Parcel(long bytes, Runnable send) {}
@@ -69,6 +73,14 @@ public final class CallFlow {
     return load.isBelow(1) && connection.hasRoom(cargo) && outbound.hasRoom(cargo);
   }
 
+  /** Counts heap that the call holds, until it ends; negative: it has returned some. */
+  public synchronized void hold(long bytes) {
+    if (!ended && bytes != 0) {
+      heldBytes += bytes;
+      connection.account().addHeap(bytes);
+    }
+  }
+
   /** Sends a message, or keeps it until the connection has room. */
   synchronized void send(long messageBytes, Runnable send) {
     if (ended) {
@@ -79,6 +91,7 @@ public final class CallFlow {
       depart(bytes, send);
     } else {
       waiting.add(new Parcel(bytes, send));
+      hold(bytes);
     }
   }
 
@@ -109,6 +122,7 @@ public final class CallFlow {
     while (!waiting.isEmpty()) {
       Parcel next = waiting.remove();
       if (next.bytes() > 0) {
+        hold(-next.bytes());
         depart(next.bytes(), next.send());
       } else {
         next.send().run();
@@ -162,6 +176,7 @@ public final class CallFlow {
   /** The call is over: nobody waits for what it has not sent. */
   void end() {
     synchronized (this) {
+      hold(-heldBytes);
       ended = true;
       whenTaken = null;
       waiting.clear();

@@ -1,5 +1,6 @@
 package dev.ordinal.server.outbound;
 
+import dev.ordinal.server.memory.Account;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,18 @@ public final class ClientConnection {
   /** More than long answers can be, so that short ones do not wait for them. */
   private static final long BYTES_MAX = 8 << 20;
 
+  private final Account account;
   private final Load load = new Load();
   private final SequencedSet<CallFlow> waiting = new LinkedHashSet<>();
+
+  ClientConnection(Account account) {
+    this.account = account;
+  }
+
+  /** The memory that it holds. */
+  public Account account() {
+    return account;
+  }
 
   boolean hasRoom(TrafficClass cargo) {
     return load.isBelow(cargo.connectionBytesMax());
@@ -39,11 +50,13 @@ public final class ClientConnection {
 
   void comes(long bytes) {
     load.comes(bytes);
+    account.addUnsent(bytes);
   }
 
   /** As {@link Load#leaves}; answers that waited go on. */
   boolean leaves(long bytes) {
     boolean awaited = load.leaves(bytes);
+    account.addUnsent(-bytes);
     for (CallFlow next = next(); next != null; next = next()) {
       next.proceed();
     }

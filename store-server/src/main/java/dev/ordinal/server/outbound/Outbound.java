@@ -1,5 +1,8 @@
 package dev.ordinal.server.outbound;
 
+import dev.ordinal.server.memory.CountedPort;
+import dev.ordinal.server.memory.Ledger;
+import dev.ordinal.server.memory.MemoryLimits;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -47,6 +50,7 @@ public final class Outbound implements AutoCloseable {
   private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
   private final AtomicLong givenUp = new AtomicLong();
   private final long patienceNanos;
+  private final CountedPort port;
 
   /** Of {@code givenUp}, what the log says; for the timer, as is the next. */
   private long told;
@@ -54,10 +58,16 @@ public final class Outbound implements AutoCloseable {
   private long quietUntilNanos = System.nanoTime();
   private final Future<?> looking;
 
+  /** With the limits of the small profile. */
+  public Outbound(ScheduledExecutorService timer, Duration patience) {
+    this(timer, patience, MemoryLimits.SMALL);
+  }
+
   /**
    * @param timer for looks that do not block
    */
-  public Outbound(ScheduledExecutorService timer, Duration patience) {
+  public Outbound(ScheduledExecutorService timer, Duration patience, MemoryLimits limits) {
+    this.port = new CountedPort(limits);
     this.patienceNanos = patience.toNanos();
     long everyNanos = patienceNanos / LOOKS_A_PATIENCE;
     this.looking =
@@ -67,10 +77,16 @@ public final class Outbound implements AutoCloseable {
 
   /** Lets everything that {@code door} sends pass here. */
   public void guard(NettyServerBuilder door) {
+    port.guard(door);
     door.maxConcurrentCallsPerConnection(CALLS_MAX)
         .addTransportFilter(new ConnectionFilter())
         .addStreamTracerFactory(new Calls())
         .intercept(new Way());
+  }
+
+  /** The memory that the connections hold. */
+  public Ledger memory() {
+    return port.ledger();
   }
 
   /** For answers that are made when there is room for them. */
@@ -156,10 +172,11 @@ public final class Outbound implements AutoCloseable {
   }
 
   /** Knows each connection from its first call to its last. */
-  private static final class ConnectionFilter extends ServerTransportFilter {
+  private final class ConnectionFilter extends ServerTransportFilter {
     @Override
     public Attributes transportReady(Attributes attributes) {
-      return attributes.toBuilder().set(CONNECTION, new ClientConnection()).build();
+      ClientConnection connection = new ClientConnection(port.account(attributes));
+      return attributes.toBuilder().set(CONNECTION, connection).build();
     }
   }
 

@@ -10,8 +10,10 @@ import dev.ordinal.proto.store.v1.KeepAliveRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.wire.BytesMarshaller;
 import io.grpc.Context;
+import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -50,6 +52,12 @@ public final class Intake extends ServerStreamTracer.Factory {
 
   /** The Java client sends so many before it hears of its credit. */
   private static final int TRANSACTIONS_AT_START = 256;
+
+  /** The header of an array, and a reference to it. */
+  private static final int ARRAY_BYTES = 24;
+
+  private static final int KEY_WIRE_BYTES_MIN = 3;
+  private static final int KEY_OBJECT_BYTES = 96;
 
   private static final Map<String, Integer> BYTES_MAX_BY_METHOD =
       Map.of(
@@ -133,6 +141,25 @@ public final class Intake extends ServerStreamTracer.Factory {
     return Errors.limit("request bytes", bytes, bytesMax);
   }
 
+  private static StatusRuntimeException noMemory(CallFlow flow) {
+    long bytes = flow.connection().account().sharedHeapBytes();
+    return Errors.overloaded("bytes of calls and requests", bytes, bytes);
+  }
+
+  private static long heapBytes(Metadata headers) {
+    long bytes = 0;
+    for (byte[] nameOrValue : InternalMetadata.serialize(headers)) {
+      bytes += nameOrValue.length + ARRAY_BYTES;
+    }
+    return bytes;
+  }
+
+  /** At most, once it is decoded: the services copy its keys, each into objects of its own. */
+  private static long heapBytes(byte[] request) {
+    long keysMax = Math.min(request.length / KEY_WIRE_BYTES_MIN, Query.KEYS_MAX);
+    return 2L * request.length + keysMax * KEY_OBJECT_BYTES;
+  }
+
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
     return new Receipt(bytesMax(method));
@@ -207,12 +234,33 @@ public final class Intake extends ServerStreamTracer.Factory {
       if (receipt != null) {
         receipt.call = refusable;
       }
+      CallFlow flow = CallFlow.current();
+      if (!flow.connection().account().hasRoomForCall()) {
+        refusable.refuse(noMemory(flow));
+        return new ServerCall.Listener<>() {};
+      }
+      flow.hold(heapBytes(headers));
       return new Visitor<>(
-          this, refusable, method.getServerCallHandler().startCall(refusable, headers));
+          this, refusable, method.getServerCallHandler().startCall(refusable, headers), flow);
+    }
+
+    /**
+     * Counts a call's only request until the call ends: it may wait for long. Throws what the
+     * caller is told if there is no room for it.
+     */
+    private void hold(byte[] request, CallFlow flow) {
+      if (!method.getMethodDescriptor().getType().clientSendsOneMessage()) {
+        return;
+      }
+      long bytes = heapBytes(request);
+      if (request.length > UNCOUNTED_BYTES && !flow.connection().account().hasRoom(bytes)) {
+        throw noMemory(flow);
+      }
+      flow.hold(bytes);
     }
 
     /** Throws what the caller is told if {@code bytes} are no request that it may make. */
-    Q request(byte[] bytes) {
+    Q request(byte[] bytes, CallFlow flow) {
       if (bytes.length > bytesMax) {
         throw tooLarge(bytes.length, bytesMax);
       }
@@ -224,6 +272,7 @@ public final class Intake extends ServerStreamTracer.Factory {
       } catch (InvalidProtocolBufferException e) {
         throw Errors.malformed("not an encoded " + request);
       }
+      hold(bytes, flow);
       try {
         return method.getMethodDescriptor().parseRequest(new BytesMarshaller().stream(bytes));
       } catch (StatusRuntimeException e) {
@@ -237,8 +286,11 @@ public final class Intake extends ServerStreamTracer.Factory {
     private final Door<Q, R> door;
     private final RefusableCall<Q, R> call;
     private final ServerCall.Listener<Q> service;
+    private final CallFlow flow;
 
-    Visitor(Door<Q, R> door, RefusableCall<Q, R> call, ServerCall.Listener<Q> service) {
+    Visitor(
+        Door<Q, R> door, RefusableCall<Q, R> call, ServerCall.Listener<Q> service, CallFlow flow) {
+      this.flow = flow;
       this.door = door;
       this.call = call;
       this.service = service;
@@ -251,7 +303,7 @@ public final class Intake extends ServerStreamTracer.Factory {
       }
       Q request;
       try {
-        request = door.request(bytes);
+        request = door.request(bytes, flow);
       } catch (StatusRuntimeException e) {
         call.refuse(e);
         return;

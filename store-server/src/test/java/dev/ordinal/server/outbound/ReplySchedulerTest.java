@@ -2,6 +2,7 @@ package dev.ordinal.server.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.server.memory.Account;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class ReplySchedulerTest {
   }
 
   private CallFlow callOfAnother() {
-    return callOn(new ClientConnection());
+    return callOn(new ClientConnection(Account.CLOSED));
   }
 
   /** A call that asks for something long. */
@@ -52,7 +53,7 @@ class ReplySchedulerTest {
 
   @Test
   void aClientThatReadsNothingGetsItsShareAndOthersGoOn() {
-    ClientConnection deaf = new ClientConnection();
+    ClientConnection deaf = new ClientConnection(Account.CLOSED);
     List<CallFlow> unread = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
       unread.add(ask("unread " + i, TrafficClass.PAGE, MIB, deaf));
@@ -60,7 +61,7 @@ class ReplySchedulerTest {
     assertThat(proceed()).hasSize(4);
     assertThat(turns.size()).isEqualTo(1_996);
 
-    CallFlow other = ask("other", TrafficClass.PAGE, MIB, new ClientConnection());
+    CallFlow other = ask("other", TrafficClass.PAGE, MIB, new ClientConnection(Account.CLOSED));
     assertThat(proceed()).containsExactly("other");
     other.taken(() -> true);
     unread.getFirst().taken(() -> true);
@@ -70,22 +71,22 @@ class ReplySchedulerTest {
   @Test
   void allTogetherAreBoundedAndLeaveRoomForWhatIsMoreUrgent() {
     for (int i = 0; i < 1_000; i++) {
-      ask("state", TrafficClass.STATE, MIB, new ClientConnection());
+      ask("state", TrafficClass.STATE, MIB, new ClientConnection(Account.CLOSED));
     }
     assertThat(proceed()).hasSize(8);
     for (int i = 0; i < 1_000; i++) {
-      ask("page", TrafficClass.PAGE, MIB, new ClientConnection());
+      ask("page", TrafficClass.PAGE, MIB, new ClientConnection(Account.CLOSED));
     }
     assertThat(proceed()).hasSize(8).containsOnly("page");
     assertThat(outbound.bytes()).isBetween(16 * MIB, 17 * MIB);
-    ask("news", TrafficClass.NEWS, 100, new ClientConnection());
+    ask("news", TrafficClass.NEWS, 100, new ClientConnection(Account.CLOSED));
     assertThat(proceed()).containsExactly("news");
   }
 
   @Test
   void connectionsTakeTurnsWhateverEachAsksFor() {
-    ClientConnection greedy = new ClientConnection();
-    ClientConnection modest = new ClientConnection();
+    ClientConnection greedy = new ClientConnection(Account.CLOSED);
+    ClientConnection modest = new ClientConnection(Account.CLOSED);
     for (int i = 0; i < 3; i++) {
       ask("greedy", TrafficClass.PAGE, 1, greedy);
     }
@@ -95,14 +96,14 @@ class ReplySchedulerTest {
 
   @Test
   void whatHasBegunIsCompletedBeforeOthersBegin() {
-    ask("another state", TrafficClass.STATE, 1, new ClientConnection());
-    ask("the rest", TrafficClass.STATE_REST, 1, new ClientConnection());
+    ask("another state", TrafficClass.STATE, 1, new ClientConnection(Account.CLOSED));
+    ask("the rest", TrafficClass.STATE_REST, 1, new ClientConnection(Account.CLOSED));
     assertThat(proceed()).containsExactly("the rest", "another state");
   }
 
   @Test
   void aStreamThatNobodyReadsHoldsUpNoOtherCallOfItsClient() {
-    ClientConnection connection = new ClientConnection();
+    ClientConnection connection = new ClientConnection(Account.CLOSED);
     CallFlow stream = ask("first page", TrafficClass.PAGE, 1, connection);
     assertThat(proceed()).containsExactly("first page");
     turns.add(TrafficClass.PAGE, stream, () -> stream.send(1, () -> sent.add("second page")));
@@ -114,7 +115,7 @@ class ReplySchedulerTest {
 
   @Test
   void aCallThatEndsWhileItWaitsIsForgotten() {
-    ClientConnection connection = new ClientConnection();
+    ClientConnection connection = new ClientConnection(Account.CLOSED);
     CallFlow left = ask("left", TrafficClass.PAGE, MIB, connection);
     ask("stayed", TrafficClass.PAGE, MIB, connection);
     left.end();
@@ -132,7 +133,7 @@ class ReplySchedulerTest {
         () -> {
           throw new IllegalStateException("planted");
         });
-    ask("next", TrafficClass.PAGE, 1, new ClientConnection());
+    ask("next", TrafficClass.PAGE, 1, new ClientConnection(Account.CLOSED));
     turns.add(TrafficClass.STATE, callOfAnother(), turns::close);
     turns.work();
     assertThat(sent).containsExactly("next");
@@ -140,7 +141,7 @@ class ReplySchedulerTest {
 
   @Test
   void whoLeavesMuchLyingHasToGoWhenOthersWaitAndNotBefore() {
-    ClientConnection connection = new ClientConnection();
+    ClientConnection connection = new ClientConnection(Account.CLOSED);
     long later = System.nanoTime() + Duration.ofDays(2).toNanos();
     ask("slow", TrafficClass.NEWS, 1, connection);
     for (int i = 0; i < 4; i++) {
@@ -158,7 +159,7 @@ class ReplySchedulerTest {
 
   @Test
   void shortAnswersWaitInOrderOnceTooManyLieUnread() {
-    ClientConnection connection = new ClientConnection();
+    ClientConnection connection = new ClientConnection(Account.CLOSED);
     List<CallFlow> calls = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       CallFlow call = callOn(connection);

@@ -1,0 +1,102 @@
+package dev.ordinal.server.memory;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
+
+/** A connection that reports its buffers and calls to its account. */
+final class CountedChannel extends NioSocketChannel {
+  /** Smaller buffers are not worth trimming. */
+  private static final int TRIMMED_BYTES_MIN = 4 << 10;
+
+  private final Account account;
+
+  /** {@code evicted} completes, on any thread, when the connection has to end. */
+  CountedChannel(
+      Channel parent, SocketChannel socket, Account account, CompletableFuture<?> evicted) {
+    super(parent, socket);
+    this.account = account;
+    pipeline().addLast(new Reporter(account, evicted));
+  }
+
+  /** A buffer may be kept until its request is complete, so its unused part is returned. */
+  @Override
+  protected int doReadBytes(ByteBuf buffer) throws Exception {
+    if (!account.mayRead()) {
+      return 0;
+    }
+    int bytes = super.doReadBytes(buffer);
+    int capacity = buffer.capacity();
+    if (bytes > 0 && capacity >= TRIMMED_BYTES_MIN && bytes < capacity / 4 * 3) {
+      buffer.capacity(buffer.writerIndex());
+    }
+    return bytes;
+  }
+
+  /** The first handler of the pipeline. */
+  private static final class Reporter extends ChannelInboundHandlerAdapter {
+    private final Account account;
+    private final CompletableFuture<?> evicted;
+    private boolean countsTls;
+    private boolean countsCalls;
+
+    Reporter(Account account, CompletableFuture<?> evicted) {
+      this.account = account;
+      this.evicted = evicted;
+    }
+
+    /** Closing from here skips gRPC's handler, which would wait for the calls to end. */
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+      context.channel().config().setAllocator(new CountedBuffers(account, context.alloc()));
+      var _ = evicted.thenRunAsync(context::close, context.executor());
+    }
+
+    /** gRPC adds its handler once it knows whether the caller uses TLS. */
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      context.fireChannelRead(bytes);
+      if (!countsCalls && !countsTls && context.pipeline().get(SslHandler.class) != null) {
+        countsTls = true;
+        account.addConnection(Account.TLS_BYTES);
+      }
+      Http2ConnectionHandler http =
+          countsCalls ? null : context.pipeline().get(Http2ConnectionHandler.class);
+      if (http != null) {
+        countsCalls = true;
+        countCalls(http.connection());
+      }
+    }
+
+    private void countCalls(Http2Connection connection) {
+      account.setCalls(connection.numActiveStreams());
+      connection.addListener(
+          new Http2ConnectionAdapter() {
+            @Override
+            public void onStreamActive(Http2Stream stream) {
+              account.setCalls(connection.numActiveStreams());
+            }
+
+            @Override
+            public void onStreamClosed(Http2Stream stream) {
+              account.setCalls(connection.numActiveStreams());
+            }
+          });
+    }
+
+    @Override
+    public void channelUnregistered(ChannelHandlerContext context) {
+      account.close();
+      context.fireChannelUnregistered();
+    }
+  }
+}

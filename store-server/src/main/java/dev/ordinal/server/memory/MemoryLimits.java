@@ -1,0 +1,23 @@
+package dev.ordinal.server.memory;
+
+/**
+ * What all connections of one port may hold together.
+ *
+ * @param connectionBytesMax the part of {@code heapBytesMax} for the connections themselves
+ * @param heapBytesMax for the connections, their calls, and what these have received
+ * @param unsentBytesMax of direct memory, for answers that the callers have not taken
+ */
+public record MemoryLimits(long connectionBytesMax, long heapBytesMax, long unsentBytesMax) {
+  private static final long MIB = 1L << 20;
+
+  public static final MemoryLimits SMALL = new MemoryLimits(24 * MIB, 56 * MIB, 36 * MIB);
+  public static final MemoryLimits LARGE = new MemoryLimits(96 * MIB, 256 * MIB, 96 * MIB);
+
+  /** Consensus bounds what members send; this is for whoever else connects to their port. */
+  public static final MemoryLimits PEERS = new MemoryLimits(8 * MIB, 64 * MIB, Long.MAX_VALUE);
+
+  /** Connections and calls stay below this, so that they leave room for the largest request. */
+  long standingBytesMax() {
+    return heapBytesMax / 8 * 5;
+  }
+}

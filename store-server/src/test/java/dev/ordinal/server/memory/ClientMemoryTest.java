@@ -1,0 +1,132 @@
+package dev.ordinal.server.memory;
+
+import static dev.ordinal.server.testing.Requests.commit;
+import static dev.ordinal.server.testing.Requests.put;
+import static dev.ordinal.server.testing.Requests.reason;
+import static dev.ordinal.server.testing.Requests.transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.proto.store.v1.CommitRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
+import dev.ordinal.server.net.HostPort;
+import dev.ordinal.server.testing.TestCluster;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients that hold a replica's memory, over real connections. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClientMemoryTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final int MIB = 1 << 20;
+
+  private final List<ManagedChannel> channels = new ArrayList<>();
+  private CompletableFuture<StatusRuntimeException> firstEnd = new CompletableFuture<>();
+  private TestCluster cluster;
+
+  @BeforeAll
+  void start(@TempDir Path folder) {
+    cluster = TestCluster.start(folder, 1);
+  }
+
+  @AfterEach
+  void othersAreServedAndAllMemoryIsReturned() {
+    assertThat(cluster.stub(1).commit(commit(transaction(put("a", "1")))).hasCommitted()).isTrue();
+    channels.forEach(ManagedChannel::shutdownNow);
+    channels.clear();
+    await().atMost(PATIENCE).until(() -> ledger().heapBytes() < MIB);
+    firstEnd = new CompletableFuture<>();
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  private Ledger ledger() {
+    return cluster.server(1).outbound().memory();
+  }
+
+  private ManagedChannel client() {
+    HostPort address = cluster.server(1).address();
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(address.host(), address.port()).usePlaintext().build();
+    channels.add(channel);
+    return channel;
+  }
+
+  /** A call whose client never says that it has sent all. */
+  private <Q, A> ClientCall<Q, A> begin(ManagedChannel client, MethodDescriptor<Q, A> method) {
+    CompletableFuture<StatusRuntimeException> end = firstEnd;
+    // The client of a unary method would not flush its request before it half-closes.
+    var streaming = method.toBuilder().setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
+    ClientCall<Q, A> call = client.newCall(streaming, CallOptions.DEFAULT);
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            end.complete(status.asRuntimeException(trailers));
+          }
+        },
+        new Metadata());
+    return call;
+  }
+
+  @Test
+  void completeRequestsThatWaitAreRefusedBeyondTheBound() {
+    CommitRequest large = commit(transaction(put("large", "v".repeat(MIB))));
+    ManagedChannel client = client();
+    for (int i = 0; i < 40 && !firstEnd.isDone(); i++) {
+      long held = 2L * MIB * (i + 1);
+      begin(client, StoreGrpc.getCommitMethod()).sendMessage(large);
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .atMost(PATIENCE)
+          .until(() -> firstEnd.isDone() || ledger().heapBytes() >= held);
+    }
+    await().atMost(PATIENCE).until(firstEnd::isDone);
+    assertThat(reason(firstEnd.join())).isEqualTo("OVERLOADED");
+    assertThat(ledger().heapBytes()).isLessThanOrEqualTo(MemoryLimits.SMALL.heapBytesMax());
+  }
+
+  @Test
+  void callsOfAllConnectionsTogetherAreBounded() {
+    for (int i = 0; i < 5; i++) {
+      ManagedChannel client = client();
+      for (int call = 0; call < 4_000; call++) {
+        begin(client, StoreGrpc.getReadMethod());
+      }
+    }
+    await().atMost(PATIENCE).until(firstEnd::isDone);
+    assertThat(reason(firstEnd.join())).isEqualTo("OVERLOADED");
+  }
+
+  @Test
+  void aConnectionCountsBeforeItHasSentAnything() throws IOException {
+    HostPort address = cluster.server(1).address();
+    await().until(() -> ledger().openConnections() <= 1);
+    int before = ledger().openConnections();
+    try (Socket _ = new Socket(address.host(), address.port())) {
+      await().until(() -> ledger().openConnections() > before);
+    }
+  }
+}
