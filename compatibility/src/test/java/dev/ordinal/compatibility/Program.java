@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,6 +31,12 @@ final class Program {
     String said = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(code, running.waitFor(), () -> process.command() + " said: " + said);
     return said;
+  }
+
+  /** Writes an executable shell script that stands for a program. */
+  static void script(Path file, String body) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + body + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   /** Installs what the {@code package.json} in {@code folder} names, from the user's registry. */
