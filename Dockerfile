@@ -4,7 +4,7 @@ ARG ORDINAL_BASE=eclipse-temurin:25-jre
 FROM ${ORDINAL_BASE} AS production
 
 RUN mkdir /data && chown 10001:10001 /data
-COPY config/find-jdk config/help.txt /ordinal/config/
+COPY config/find-jdk config/help.txt config/supervise /ordinal/config/
 COPY ordinal /ordinal/
 COPY distribution/target/ordinal/lib /ordinal/distribution/target/ordinal/lib
 COPY distribution/target/ordinal/native /ordinal/distribution/target/ordinal/native

@@ -13,20 +13,9 @@ x-replica: &replica
     # From the environment; unset, as Dockerfile says.
     args: [ORDINAL_BASE]
   restart: unless-stopped
-  # Docker would restart a replica after every exit code. After one that needs a person (docs/operations.md), this waits until
+  # Docker restarts a replica after every exit code. After one that needs a person (docs/operations.md), this waits until
   # `docker compose restart`, unhealthy, with the reason at the end of its log.
-  entrypoint:
-    - bash
-    - -c
-    - |
-      trap 'kill "$$replica" 2>/dev/null' TERM INT
-      /ordinal/ordinal "$$@" & replica=$$!
-      while wait "$$replica"; code=$$?; kill -0 "$$replica" 2>/dev/null; do :; done
-      case $$code in 0 | 3 | 70 | 74 | 75 | 137 | 143) exit "$$code" ;; esac
-      echo "ended with exit code $$code, which needs a person: see docs/operations.md, then 'docker compose restart'" >&2
-      trap 'exit "$$code"' TERM INT
-      sleep 2147483647 & wait
-    - replica
+  entrypoint: [/ordinal/config/supervise]
   # The small profile.
   mem_limit: 512m
 

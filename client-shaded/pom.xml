@@ -86,6 +86,10 @@
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>**/*.proto</exclude>
+                    <!-- Annotations that nothing reads at run time. On the module path they would be split packages. -->
+                    <exclude>android/**</exclude>
+                    <exclude>javax/**</exclude>
+                    <exclude>org/codehaus/**</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -6,6 +6,16 @@
   <property name="name" value="ordinal-${package.version}"/>
   <property name="product" location="${out}/product"/>
 
+  <macrodef name="publish">
+    <attribute name="module"/>
+    <sequential>
+      <copy file="${root}/@{module}/target/ordinal-@{module}-${project.version}.jar"
+            todir="${coordinates}/ordinal-@{module}/${project.version}"/>
+      <copy file="${root}/@{module}/pom.xml"
+            tofile="${coordinates}/ordinal-@{module}/${project.version}/ordinal-@{module}-${project.version}.pom"/>
+    </sequential>
+  </macrodef>
+
   <target name="all">
     <!-- It takes some seconds, and is linked again only for another JDK. -->
     <exec executable="bash" failonerror="true">
@@ -57,7 +67,7 @@
                   includes="lab/*,bench/*"/>
     </tar>
 
-    <!-- The Java client, in a folder that Maven and Gradle read as a repository. -->
+    <!-- The Java libraries, in a folder that Maven and Gradle read as a repository. -->
     <property name="coordinates" value="${out}/maven/dev/ordinal"/>
     <delete dir="${out}/maven"/>
     <copy todir="${coordinates}/ordinal-client-shaded/${project.version}" flatten="true">
@@ -71,6 +81,18 @@
       </filterset>
     </copy>
     <copy file="${root}/bom/pom.xml" tofile="${coordinates}/ordinal-bom/${project.version}/ordinal-bom-${project.version}.pom"/>
+    <copy file="${root}/pom.xml" tofile="${coordinates}/ordinal-parent/${project.version}/ordinal-parent-${project.version}.pom"/>
+    <!-- The BOM's other artifacts, and those that they depend on. -->
+    <publish module="client"/>
+    <publish module="scheduler-kit"/>
+    <publish module="schedulers"/>
+    <publish module="cluster"/>
+    <publish module="terminal"/>
+    <publish module="proto"/>
+    <!-- Maven 4 refuses a file without a checksum. -->
+    <checksum algorithm="SHA-1" fileext=".sha1">
+      <fileset dir="${out}/maven" includes="**/*.jar,**/*.pom"/>
+    </checksum>
 
     <antcall target="debian" inheritRefs="true"/>
   </target>
@@ -97,7 +119,7 @@
         <mapper type="perm" strip="1" prefix="usr/lib/ordinal"/>
       </data>
       <data type="file" src="${basedir}/debian/ordinal@.service">
-        <mapper type="perm" prefix="lib/systemd/system"/>
+        <mapper type="perm" prefix="usr/lib/systemd/system"/>
       </data>
       <data type="file" src="${basedir}/debian/environment" conffile="true">
         <mapper type="perm" prefix="etc/ordinal"/>

@@ -53,6 +53,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only so that it is built first: the Maven repository has it. -->
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-scheduler-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Only so that its folder is there first: the second archive has the tools of the laboratory from it. -->
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -103,11 +103,15 @@ spec:
           image: ordinal
           imagePullPolicy: IfNotPresent
           envFrom: *settings
+          # Kubernetes restarts a container after every exit code. After one that needs a person, this file keeps the replica
+          # from starting until its pod is deleted.
+          env:
+            - {name: ORDINAL_HALT_FILE, value: /run/ordinal/halted}
           command:
             - bash
             - -euc
             - |
-              exec /ordinal/ordinal server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$STORE_peers" \
+              exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$STORE_peers" \
                 --address "$HOSTNAME.ordinal-peers:7101/$HOSTNAME.ordinal-peers:7001" \
                 --listen-peers 0.0.0.0:7101 --listen-clients 0.0.0.0:7001 ${STORE_options:-}
           ports:
@@ -132,7 +136,10 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: certs, mountPath: /certs, readOnly: true}
+            - {name: run, mountPath: /run/ordinal}
       volumes:
+        - name: run
+          emptyDir: {medium: Memory, sizeLimit: 1Mi}
         - name: certs
           secret: {secretName: ordinal-tls, optional: true, defaultMode: 288} # 0440
   volumeClaimTemplates:

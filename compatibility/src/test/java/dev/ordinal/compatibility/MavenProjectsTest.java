@@ -95,6 +95,32 @@ class MavenProjectsTest {
   }
 
   @Test
+  void aSchedulerBuildsWithTheKitOfTheRepository() throws Exception {
+    Path project = Files.createDirectories(folder.resolve("kit"));
+    String version;
+    try (Stream<Path> versions = Files.list(repository.resolve("dev/ordinal/ordinal-bom"))) {
+      version = versions.findFirst().orElseThrow().getFileName().toString();
+    }
+    String dependency =
+        """
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-scheduler-kit</artifactId>
+          <version>%s</version>
+        </dependency>
+        """;
+    Files.writeString(project.resolve("pom.xml"), pom(dependency.formatted(version)));
+    maven(project, "dependency:copy-dependencies");
+    Path policy =
+        Files.writeString(
+            project.resolve("Idle.java"),
+            PROGRAM.replace("class Hello {", "class Hello { dev.ordinal.kit.Policy policy;"));
+    String address = store.addresses().getFirst();
+    String[] java = {JAVA.toString(), "-cp", "target/dependency/*", policy.toString(), address};
+    assertThat(Program.run(0, Program.of(project, java))).contains("the store says hello");
+  }
+
+  @Test
   void aSpringBootApplicationCountsItsVisitsInTheStore() throws Exception {
     Path project = folder.resolve("spring-boot");
     copy(Page.PROJECT.resolve("examples/spring-boot"), project, Set.of("target"));

@@ -3,6 +3,10 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import java.io.IOException;
@@ -10,6 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +46,82 @@ class PackagesTest {
                   0, Program.of(folder, link.toString(), "get", "a", "--addresses", address)))
           .contains("a", "1");
     }
+  }
+
+  @Test
+  void aSmallReplicaLivesThroughTheLargestValuesAndSaysWhenItIsReady() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    String ordinal = folder.resolve("ordinal").toString();
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
+    ProcessBuilder ready = Program.of(folder, ordinal, "ready", "--config", "1.conf");
+    try (LocalCluster cluster =
+            LocalCluster.start(new Launcher(List.of(ordinal), List.of()), layout, false);
+        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      byte[] bytes = new byte[1 << 20];
+      new Random(1).nextBytes(bytes);
+      for (int round = 0; round < 20; round++) {
+        IntStream.range(4 * round, 4 * round + 4)
+            .mapToObj(key -> Transaction.blind().put(Key.of("k" + key), Value.of(bytes)).build())
+            .map(client::commitAsync)
+            .toList()
+            .forEach(outcome -> outcome.join().orThrow());
+      }
+      Files.writeString(
+          folder.resolve("1.conf"),
+          "dir=%s\nnode=1\nlisten-metrics=%s"
+              .formatted(cluster.directory(1), cluster.metricsAddress(1)));
+      assertThat(Program.run(0, ready)).isEqualTo("ready; node 1 leads\n");
+    }
+    assertThat(Program.run(1, ready)).startsWith("no answer from ");
+  }
+
+  @Test
+  void aLargeReplicaRefusesASmallHeap() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
+    String command = "JAVA_TOOL_OPTIONS=-Xmx128m ./ordinal server --dir data --node 1";
+    assertThat(Program.run(2, Program.of(folder, "bash", "-c", command)))
+        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1024m");
+  }
+
+  @Test
+  void theDebianPackageInstallsNothingIntoLib() throws Exception {
+    Program.require("dpkg-deb", "ORDINAL_DPKG");
+    String deb = Program.built("ordinal_", ".deb").toString();
+    assertThat(Program.run(0, Program.of(folder, "dpkg-deb", "--contents", deb)))
+        .contains(" ./usr/lib/systemd/system/ordinal@.service")
+        .doesNotContain(" ./lib/");
+  }
+
+  @Test
+  void theShadedClientHasClassesOfNoForeignPackage() throws Exception {
+    try (Stream<Path> files = Files.walk(repository().resolve("ordinal-client-shaded"))) {
+      Path shaded =
+          files
+              .filter(file -> file.toString().matches(".*(?<!-sources|-javadoc)\\.jar"))
+              .findFirst()
+              .orElseThrow();
+      try (ZipFile jar = new ZipFile(shaded.toFile())) {
+        assertThat(jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")))
+            .isNotEmpty()
+            .allMatch(name -> name.startsWith("dev/ordinal/"));
+      }
+    }
+  }
+
+  @Test
+  void everyFileOfTheMavenRepositoryHasItsChecksum() throws Exception {
+    try (Stream<Path> files = Files.walk(repository())) {
+      assertThat(files.filter(file -> file.toString().matches(".*\\.(jar|pom)")))
+          .isNotEmpty()
+          .allSatisfy(file ->
+              assertThat(file)
+                  .hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip()));
+    }
+  }
+
+  private static Path repository() throws IOException {
+    return Program.built("ordinal-", ".tar.gz").resolveSibling("maven/dev/ordinal");
   }
 
   @Test

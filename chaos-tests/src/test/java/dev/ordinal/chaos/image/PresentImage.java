@@ -25,7 +25,13 @@ final class PresentImage {
   static String build(Path folder) {
     ImageFromDockerfile image = new ImageFromDockerfile().withTarget("lab");
     for (String file :
-        List.of("Dockerfile", "ordinal", "config/find-jdk", "config/help.txt", "config/lab")) {
+        List.of(
+            "Dockerfile",
+            "ordinal",
+            "config/find-jdk",
+            "config/help.txt",
+            "config/lab",
+            "config/supervise")) {
       image.withFileFromPath(file, PROJECT.resolve(file));
     }
     // RocksDB takes its library from the jar.
