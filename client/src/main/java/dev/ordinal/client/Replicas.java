@@ -5,13 +5,12 @@ import dev.ordinal.client.tls.TlsCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -60,7 +59,7 @@ final class Replicas {
   private String reader;
 
   /** Of the certificate that the channels show. */
-  private Optional<Instant> expiry;
+  private List<X509Certificate> shown;
 
   private String problem = "no replica could be reached";
 
@@ -77,7 +76,7 @@ final class Replicas {
     this.known = new ArrayList<>(settings.addresses());
     this.leader = known.get(0);
     this.reader = known.get(readerIndex % known.size());
-    this.expiry = expiry();
+    this.shown = ownCertificates();
   }
 
   /** How long one replica may take for a commit before another is turned to. */
@@ -220,9 +219,9 @@ final class Replicas {
    * certificate that it began with: once that was renewed, new ones take over.
    */
   ManagedChannel channelAfterFailure(String address) {
-    Optional<Instant> present = expiry();
-    if (!present.equals(expiry)) {
-      expiry = present;
+    List<X509Certificate> present = ownCertificates();
+    if (!present.equals(shown)) {
+      shown = present;
       retire(any -> true);
     }
     ManagedChannel channel = channel(address);
@@ -230,9 +229,9 @@ final class Replicas {
     return channel;
   }
 
-  private Optional<Instant> expiry() {
+  private List<X509Certificate> ownCertificates() {
     TlsCredentials tls = settings.wire().tls();
-    return tls == null ? Optional.empty() : tls.expiry();
+    return tls == null ? List.of() : tls.chain();
   }
 
   private ManagedChannel open(String address) {

@@ -6,6 +6,7 @@ import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.terminal.TlsOptions;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,12 +34,14 @@ final class EncryptionOptions {
 
   /** Reads the files; throws {@link IllegalArgumentException} if they are of no use. */
   ServerConfig.Tls read() {
-    Encryption clients =
-        new Encryption(tls.settings().map(TlsCredentials::new).orElse(null), required);
-    Encryption peers =
-        TlsSettings.of(peerCertificate, peerKey, peerAuthorities)
-            .map(settings -> new Encryption(new TlsCredentials(settings), required))
-            .orElse(clients);
-    return new ServerConfig.Tls(clients, peers);
+    Optional<TlsSettings> clients = tls.settings();
+    Optional<TlsSettings> peers = TlsSettings.of(peerCertificate, peerKey, peerAuthorities);
+    return new ServerConfig.Tls(
+        encryption(clients, TlsCredentials.Use.CLIENT_PORT),
+        encryption(peers.or(() -> clients), TlsCredentials.Use.PEERS));
+  }
+
+  private Encryption encryption(Optional<TlsSettings> files, TlsCredentials.Use use) {
+    return new Encryption(files.map(each -> new TlsCredentials(each, use)).orElse(null), required);
   }
 }

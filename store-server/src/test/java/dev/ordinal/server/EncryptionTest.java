@@ -194,10 +194,10 @@ class EncryptionTest {
   @Test
   void peersAreThoseWithTheCertificateOfAServer() {
     assertThat(refusalByPeers(certificate("peers", ALICE, DAY)))
-        .contains("shows the certificate of a client, CN=alice", "needs one for servers");
+        .contains("shows the certificate of a client, alice", "needs one for servers");
     assertThat(refusalByPeers(certificate(NODE, DAY)))
         .as("the authority of clients")
-        .contains("UNAVAILABLE");
+        .contains("is not trusted", "an authority that the server does not trust");
   }
 
   private String refusalByPeers(Path certificate) {

@@ -36,7 +36,8 @@ public class TlsOptions {
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
-      description = "The authorities that are trusted, if they are in another file.")
+      description =
+          "The trusted authorities, if they are in another file; 'system': all that Java trusts.")
   void authorities(@Nullable Path file) {
     authorities = file;
     tell(TlsSettings.AUTHORITIES, file);

@@ -5,6 +5,7 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
+import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
@@ -58,8 +59,11 @@ class Store extends StoreOptions {
 
   /** What to do when no replica could serve. */
   private String advice() {
-    return "asked %s; './ordinal up' starts a store, --addresses or %s names another"
-        .formatted(String.join(", ", addresses()), VARIABLE);
+    String text =
+        TlsSettings.ofProcess().isPresent()
+            ? "asked %s with TLS; --addresses or %s names other replicas"
+            : "asked %s; './ordinal up' starts a store, --addresses or %s names another";
+    return text.formatted(String.join(", ", addresses()), VARIABLE);
   }
 
   /** How long an answer may take. */

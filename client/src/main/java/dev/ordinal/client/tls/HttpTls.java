@@ -20,13 +20,21 @@ public final class HttpTls {
       """
           .getBytes(StandardCharsets.US_ASCII);
 
+  private final @Nullable TlsCredentials credentials;
   private final @Nullable SslContext context;
   private final boolean required;
 
   public HttpTls(Encryption encryption) {
-    TlsCredentials credentials = encryption.credentials();
+    this.credentials = encryption.credentials();
     this.context = credentials == null ? null : NettyTls.httpServer(credentials);
     this.required = encryption.required();
+    warnOfExpiry();
+  }
+
+  private void warnOfExpiry() {
+    if (credentials != null) {
+      credentials.warnOfExpiry();
+    }
   }
 
   /** How the HTTP ports of this process are called best: {@code https} if they answer that. */
@@ -46,6 +54,7 @@ public final class HttpTls {
   public void guard(Channel connection) {
     SslContext tls = context;
     if (tls != null) {
+      warnOfExpiry();
       connection.pipeline().addLast(new Choice(tls.newHandler(connection.alloc())));
     }
   }

@@ -1,18 +1,18 @@
 package dev.ordinal.client.tls;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,20 +20,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chain the own certificate, then those between it and its authority; may be empty
  * @param key null if {@code chain} is empty
- * @param authorities who is trusted; empty: whom the Java runtime trusts
+ * @param authorities those that the files name
+ * @param trustsSystem whether the operator named the authorities of the Java runtime instead
  */
 record Material(
-    List<X509Certificate> chain, @Nullable PrivateKey key, List<X509Certificate> authorities) {
+    List<X509Certificate> chain,
+    @Nullable PrivateKey key,
+    List<X509Certificate> authorities,
+    boolean trustsSystem) {
   private static final char[] NO_PASSWORD = new char[0];
 
   /** The texts of the files: as long as they are the same, so is what is made of them. */
-  record Texts(@Nullable Pem certificate, @Nullable Pem key, @Nullable Pem authorities) {
+  record Texts(
+      @Nullable Pem certificate, @Nullable Pem key, @Nullable Pem authorities, boolean system) {
     static Texts read(TlsSettings settings) {
       Pem certificate = settings.certificate() == null ? null : Pem.read(settings.certificate());
+      Path authorities = settings.authorities();
+      boolean system = TlsSettings.SYSTEM.equals(authorities);
       return new Texts(
           certificate,
           settings.key() == null ? certificate : Pem.read(settings.key()),
-          settings.authorities() == null ? null : Pem.read(settings.authorities()));
+          authorities == null || system ? null : Pem.read(authorities),
+          system);
     }
   }
 
@@ -42,24 +50,17 @@ record Material(
     Pem certificate = texts.certificate();
     Pem key = texts.key();
     Pem authorities = texts.authorities();
-    List<X509Certificate> trusted = authorities == null ? List.of() : authorities.certificates();
+    List<X509Certificate> named = authorities == null ? List.of() : authorities.certificates();
     if (certificate == null || key == null) {
-      return new Material(List.of(), null, trusted);
+      return new Material(List.of(), null, named, texts.system());
     }
     List<X509Certificate> beside = certificate.certificates();
-    PrivateKey secret = key.privateKey();
-    X509Certificate own =
-        beside.stream()
-            .filter(each -> fits(secret, each))
-            .findFirst()
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "the private key in %s belongs to no certificate in %s"
-                        .formatted(key.file(), certificate.file())));
+    boolean isNamed = authorities != null || texts.system();
     return new Material(
-        chain(own, beside),
-        secret,
-        authorities == null ? beside.stream().filter(Material::isRoot).toList() : trusted);
+        chain(certificate.certificateOf(key), beside),
+        key.privateKey(),
+        isNamed ? named : beside.stream().filter(Certificates::isRoot).toList(),
+        texts.system());
   }
 
   private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> beside) {
@@ -69,40 +70,39 @@ record Material(
       X509Certificate last = next.get();
       next =
           beside.stream()
-              .filter(each ->
-                  !isRoot(each)
-                      && !chain.contains(each)
-                      && each.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
-              .findFirst();
+              .filter(each -> Certificates.isSignedBy(last, each) && !Certificates.isRoot(each))
+              .filter(each -> chain.stream().noneMatch(taken -> isSameHolder(taken, each)))
+              .max(Certificates.BY_REMAINING_VALIDITY);
       next.ifPresent(chain::add);
     }
-    return chain;
+    return List.copyOf(chain);
   }
 
-  private static boolean isRoot(X509Certificate certificate) {
-    return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+  private static boolean isSameHolder(X509Certificate one, X509Certificate other) {
+    return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
+        && one.getPublicKey().equals(other.getPublicKey());
   }
 
-  /** Whether {@code certificate} verifies what {@code key} signs. */
-  private static boolean fits(PrivateKey key, X509Certificate certificate) {
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "EC" -> "SHA256withECDSA";
-          case "RSA" -> "SHA256withRSA";
-          default -> key.getAlgorithm();
-        };
-    byte[] anything = {1};
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(key);
-      signature.update(anything);
-      byte[] signed = signature.sign();
-      signature.initVerify(certificate.getPublicKey());
-      signature.update(anything);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
+  boolean hasAuthority() {
+    return trustsSystem || !authorities.isEmpty();
+  }
+
+  /** Of the chain and the authorities. An authority does not count if its renewal is beside it. */
+  Optional<X509Certificate> firstToExpire() {
+    return Stream.concat(chain.stream(), authorities.stream().filter(each -> !isRenewed(each)))
+        .min(Comparator.comparing(Certificates::end));
+  }
+
+  private boolean isRenewed(X509Certificate authority) {
+    return authorities.stream()
+        .anyMatch(other ->
+            isSameHolder(authority, other)
+                && Certificates.end(other).isAfter(Certificates.end(authority)));
+  }
+
+  /** What the own certificate lacks for {@code usage}. */
+  Optional<String> missing(Usage usage) {
+    return chain.stream().findFirst().flatMap(usage::missingIn);
   }
 
   KeyManager @Nullable [] keyManagers() throws GeneralSecurityException, IOException {
@@ -117,20 +117,7 @@ record Material(
     return factory.getKeyManagers();
   }
 
-  TrustManager[] trustManagers() throws GeneralSecurityException, IOException {
-    KeyStore store = authorities.isEmpty() ? null : emptyStore();
-    if (store != null) {
-      for (X509Certificate each : authorities) {
-        store.setCertificateEntry("authority-" + store.size(), each);
-      }
-    }
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(store);
-    return factory.getTrustManagers();
-  }
-
-  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+  static KeyStore emptyStore() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     return store;

@@ -9,19 +9,15 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The text of a PEM file, whatever editor saved it: line ends, byte order marks and words between
@@ -36,7 +32,10 @@ public record Pem(Path file, String text) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-  private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
+  private static final Pattern BEGIN =
+      Pattern.compile("^-----BEGIN [A-Z0-9 ]+-----", Pattern.MULTILINE);
+
+  private record Block(String label, String content) {}
 
   /** Throws {@link IllegalArgumentException} if the file cannot be read. */
   public static Pem read(Path file) {
@@ -69,13 +68,7 @@ public record Pem(Path file, String text) {
    * @throws IllegalArgumentException if there is none, or one is damaged
    */
   public List<X509Certificate> certificates() {
-    List<X509Certificate> found = new ArrayList<>();
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      if (block.group(1).endsWith("CERTIFICATE")) {
-        found.add(certificate(block.group(2)));
-      }
-    }
+    List<X509Certificate> found = blocks("CERTIFICATE").map(this::certificate).toList();
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
           "%s has no certificate: there is no line '-----BEGIN CERTIFICATE-----'".formatted(file));
@@ -83,11 +76,28 @@ public record Pem(Path file, String text) {
     return found;
   }
 
-  private X509Certificate certificate(String base64) {
+  /**
+   * The certificate that belongs to the private key in {@code key}. Of several, it is the valid one
+   * that expires last.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public X509Certificate certificateOf(Pem key) {
+    PrivateKey secret = key.privateKey();
+    return certificates().stream()
+        .filter(each -> PrivateKeys.match(secret, each.getPublicKey()))
+        .max(Certificates.BY_REMAINING_VALIDITY)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the private key in %s belongs to no certificate in %s"
+                    .formatted(key.file(), file)));
+  }
+
+  private X509Certificate certificate(Block block) {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(decoded(base64)));
+              .generateCertificate(new ByteArrayInputStream(decoded(block)));
     } catch (CertificateException e) {
       throw new IllegalArgumentException(
           "a certificate in %s is damaged: %s".formatted(file, e.getMessage()), e);
@@ -95,55 +105,58 @@ public record Pem(Path file, String text) {
   }
 
   /**
-   * The first private key.
+   * The first private key, in the format PKCS #8, PKCS #1 or SEC 1.
    *
    * @throws IllegalArgumentException if there is none that can be used
    */
   public PrivateKey privateKey() {
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      if (block.group(1).endsWith("PRIVATE KEY")) {
-        return privateKey(block.group(1), block.group(2));
-      }
+    Block key =
+        blocks("PRIVATE KEY")
+            .findFirst()
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "%s has no private key; name its file with tls-key".formatted(file)));
+    if (key.label().startsWith("ENCRYPTED") || key.content().contains(",ENCRYPTED")) {
+      throw new IllegalArgumentException(
+          ("the private key in %s has a password: it is encrypted; 'openssl pkey -in %s -out NEW'"
+                  + " writes it without one, for tls-key")
+              .formatted(file, file));
     }
-    throw new IllegalArgumentException(
-        "%s has no private key; name its file with tls-key".formatted(file));
+    Optional<PrivateKey> decoded =
+        switch (key.label()) {
+          case "PRIVATE KEY" -> PrivateKeys.ofPkcs8(decoded(key));
+          case "RSA PRIVATE KEY" -> PrivateKeys.ofPkcs1(decoded(key));
+          case "EC PRIVATE KEY" -> PrivateKeys.ofSec1(decoded(key), curve());
+          default -> Optional.empty();
+        };
+    return decoded.orElseThrow(() ->
+        new IllegalArgumentException(
+            ("the '%s' in %s is damaged or not supported: use RSA, Ed25519, Ed448, or EC with the"
+                    + " named curve P-256, P-384 or P-521")
+                .formatted(key.label(), file)));
   }
 
-  private PrivateKey privateKey(String type, String content) {
-    if (type.startsWith("ENCRYPTED") || content.contains("ENCRYPTED")) {
-      throw new IllegalArgumentException(
-          "the private key in %s has a password; %s writes it without one, for tls-key"
-              .formatted(file, advice()));
-    }
-    if (!type.equals("PRIVATE KEY")) {
-      throw new IllegalArgumentException(
-          "%s has a '%s', and a 'PRIVATE KEY' (PKCS #8) is needed; %s converts it"
-              .formatted(file, type, advice()));
-    }
-    PKCS8EncodedKeySpec key = new PKCS8EncodedKeySpec(decoded(content));
-    return KEY_ALGORITHMS.stream()
-        .flatMap(algorithm -> privateKey(algorithm, key).stream())
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "the private key in %s is damaged, or of none of the kinds %s"
-                    .formatted(file, KEY_ALGORITHMS)));
+  private byte[] curve() {
+    return blocks("EC PARAMETERS").findFirst().map(this::decoded).orElseGet(() -> new byte[0]);
   }
 
-  private static Optional<PrivateKey> privateKey(String algorithm, PKCS8EncodedKeySpec key) {
+  /** A file that is being written must not pass for one with fewer certificates. */
+  private Stream<Block> blocks(String labelEnd) {
+    List<Block> blocks =
+        BLOCK.matcher(text).results().map(each -> new Block(each.group(1), each.group(2))).toList();
+    if (BEGIN.matcher(text).results().count() > blocks.size()) {
+      throw new IllegalArgumentException(
+          "%s is incomplete: a line '-----BEGIN' has no line '-----END'".formatted(file));
+    }
+    return blocks.stream().filter(block -> block.label().endsWith(labelEnd));
+  }
+
+  private byte[] decoded(Block block) {
     try {
-      return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(key));
-    } catch (GeneralSecurityException otherKind) {
-      return Optional.empty();
+      return Base64.getMimeDecoder().decode(block.content());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "the '%s' in %s is damaged: %s".formatted(block.label(), file, e.getMessage()), e);
     }
-  }
-
-  private String advice() {
-    return "'openssl pkey -in %s -out NEW'".formatted(file);
-  }
-
-  private static byte[] decoded(String base64) {
-    return Base64.getMimeDecoder().decode(base64);
   }
 }

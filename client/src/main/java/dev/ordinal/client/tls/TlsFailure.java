@@ -1,9 +1,6 @@
 package dev.ordinal.client.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
-import java.security.cert.CertPathBuilderException;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateExpiredException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -32,17 +29,8 @@ public final class TlsFailure {
     if (failure instanceof NotSslRecordException) {
       return "it does not speak TLS: start it with --tls-cert, or leave that out here";
     }
-    if (failure instanceof CertificateExpiredException) {
-      return "its certificate has expired (%s): './ordinal cert --replace' makes a new one"
-          .formatted(message);
-    }
-    if (failure instanceof CertPathBuilderException) {
-      return "its certificate is signed by nobody who is trusted here: --tls-ca names the"
-          + " authority";
-    }
-    if (failure instanceof CertificateException && message.contains("name")) {
-      return "its certificate is for other hosts (%s): './ordinal cert' takes all their names"
-          .formatted(message);
+    if (failure instanceof CertificateRefused) {
+      return message;
     }
     if (failure instanceof SSLException && message.contains("fatal alert")) {
       return "it refused the certificate of this program, or needs one (%s): see --tls-cert"

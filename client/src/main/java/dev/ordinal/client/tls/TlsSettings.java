@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate the program's own, and those between it and its authority; null: it has none
  * @param key the private key of {@code certificate}; null: it is in the same file
- * @param authorities the certificates of all that are trusted; null: those in the file of {@code
- *     certificate} that signed themselves
+ * @param authorities the certificates of all that are trusted, or {@link #SYSTEM}; null: the roots
+ *     in the file of {@code certificate}. Without any, a client trusts the servers that Java
+ *     trusts, and a server trusts no caller
  */
 public record TlsSettings(
     @Nullable Path certificate, @Nullable Path key, @Nullable Path authorities) {
@@ -26,6 +27,9 @@ public record TlsSettings(
 
   /** The system property for {@link #authorities}. */
   public static final String AUTHORITIES = "ordinal.tls.ca";
+
+  /** As {@link #authorities}: all that the Java runtime trusts. A file is {@code ./system}. */
+  public static final Path SYSTEM = Path.of("system");
 
   public TlsSettings {
     if (certificate == null && (key != null || authorities == null)) {

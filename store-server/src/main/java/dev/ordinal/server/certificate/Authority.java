@@ -9,6 +9,8 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECKey;
+import java.security.interfaces.RSAKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.util.Set;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -34,7 +37,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * Signs certificates (RFC 5280) with elliptic keys, which every TLS 1.3 program takes.
+ * Signs certificates (RFC 5280). New keys are elliptic, which every TLS 1.3 program takes; the key
+ * of an existing authority may also be RSA or EdDSA.
  *
  * @param certificate what others trust
  * @param key what must stay secret, above all others
@@ -70,7 +74,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     KeyPair pair = keyPair();
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     var issued = builder(issuer, name(holder.name()), pair.getPublic(), validity);
-    var signer = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate);
+    var signer = keyIdentifier();
     issued.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
     issued.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
     issued.addExtension(Extension.extendedKeyUsage, false, usage(holder));
@@ -79,6 +83,20 @@ record Authority(X509Certificate certificate, PrivateKey key) {
       issued.addExtension(Extension.subjectAlternativeName, false, names(hosts));
     }
     return new Issued(sign(issued, key), pair.getPrivate());
+  }
+
+  /** Without the serial number, so that it still fits after the authority is renewed. */
+  private AuthorityKeyIdentifier keyIdentifier() throws GeneralSecurityException {
+    var full = new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate);
+    return new AuthorityKeyIdentifier(full.getKeyIdentifierOctets());
+  }
+
+  private static String algorithm(PrivateKey key) {
+    return switch (key) {
+      case EdECKey edwards -> edwards.getParams().getName();
+      case RSAKey _ -> key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withRSAandMGF1";
+      default -> "SHA256withECDSA";
+    };
   }
 
   private static ExtendedKeyUsage usage(Holder holder) {
@@ -126,7 +144,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
   private static X509Certificate sign(JcaX509v3CertificateBuilder certificate, PrivateKey key)
       throws GeneralSecurityException {
     try {
-      var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key);
+      var signer = new JcaContentSignerBuilder(algorithm(key)).build(key);
       return new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.util.io.pem.PemObject;
 
@@ -31,7 +32,11 @@ public final class CertificateFolder {
   private final Path dir;
   private final Authority authority;
 
-  private CertificateFolder(Path dir, Authority authority) {
+  /** All of {@link #AUTHORITY}: an intermediate comes with its root, a new root with the old. */
+  private final List<X509Certificate> authorities;
+
+  private CertificateFolder(Path dir, Authority authority, List<X509Certificate> authorities) {
+    this.authorities = authorities;
     this.dir = dir;
     this.authority = authority;
   }
@@ -39,26 +44,35 @@ public final class CertificateFolder {
   /**
    * The folder {@code dir}, with a new authority if it has none.
    *
-   * @throws IllegalArgumentException if it has half of one
+   * @throws IllegalArgumentException if it has half of one, or one that cannot sign
    */
   public static CertificateFolder open(Path dir) {
     Path certificate = dir.resolve(AUTHORITY);
     Path key = dir.resolve(AUTHORITY_KEY);
     if (Files.exists(certificate) || Files.exists(key)) {
-      return new CertificateFolder(
-          dir,
-          new Authority(
-              Pem.read(certificate).certificates().getFirst(), Pem.read(key).privateKey()));
+      return existing(dir, Pem.read(certificate), Pem.read(key));
     }
     try {
       Authority created = Authority.create(AUTHORITY_VALIDITY);
       Files.createDirectories(dir);
       writeSecret(key, pem(created.key()));
       Files.writeString(certificate, pem(created.certificate()));
-      return new CertificateFolder(dir, created);
+      return new CertificateFolder(dir, created, List.of(created.certificate()));
     } catch (IOException | GeneralSecurityException e) {
       throw failure(dir, e);
     }
+  }
+
+  private static CertificateFolder existing(Path dir, Pem certificates, Pem key) {
+    X509Certificate own = certificates.certificateOf(key);
+    // Certificates of version 1 have no extensions.
+    if (own.getVersion() > 1 && own.getBasicConstraints() < 0) {
+      throw new IllegalArgumentException(
+          "the certificate in %s is no authority: it lacks the basic constraint CA:TRUE"
+              .formatted(certificates.file()));
+    }
+    return new CertificateFolder(
+        dir, new Authority(own, key.privateKey()), certificates.certificates());
   }
 
   /** The file for {@code holder}, which may be there or not. */
@@ -71,8 +85,11 @@ public final class CertificateFolder {
     Path file = file(dir, holder);
     try {
       Authority.Issued issued = authority.issue(holder, validity);
-      writeSecret(
-          file, pem(issued.key()) + pem(issued.certificate()) + pem(authority.certificate()));
+      StringBuilder text = new StringBuilder(pem(issued.key()) + pem(issued.certificate()));
+      for (X509Certificate each : authorities) {
+        text.append(pem(each));
+      }
+      writeSecret(file, text.toString());
       return issued.certificate();
     } catch (IOException | GeneralSecurityException e) {
       throw failure(file, e);

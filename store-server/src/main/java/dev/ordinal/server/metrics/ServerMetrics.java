@@ -69,7 +69,7 @@ public final class ServerMetrics implements AutoCloseable {
   public void certificate(String use, Encryption encryption) {
     Gauge.builder("ordinal.certificate.remaining", encryption, ServerMetrics::remainingSeconds)
         .baseUnit("seconds")
-        .description("Until the TLS certificate ends")
+        .description("Until the first certificate of the TLS chain or its authorities ends")
         .tag("use", use)
         .register(registry);
   }

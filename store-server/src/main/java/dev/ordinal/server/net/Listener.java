@@ -99,6 +99,7 @@ public final class Listener implements AutoCloseable {
     if (credentials != null) {
       builder.protocolNegotiator(
           new Negotiation(credentials, offer.callers().certificate, offer.encryption().required()));
+      builder.addTransportFilter(new CallerCertificate.Port(credentials, offer.callers()));
     }
     if (offer.callers() == Callers.PEERS) {
       builder.intercept(new NodesOnly());

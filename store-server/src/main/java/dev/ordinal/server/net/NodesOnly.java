@@ -1,51 +1,68 @@
 package dev.ordinal.server.net;
 
+import dev.ordinal.client.Printable;
+import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.tls.Usage;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.List;
-import javax.net.ssl.SSLPeerUnverifiedException;
+import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses callers whose certificate is not that of a server: who may read the store must not be
- * able to vote in it, although the same authority may have signed both.
+ * Guards the port for peers. It refuses callers whose certificate is not trusted, or is not also
+ * that of a server, and tells the services the name of all others.
  */
-final class NodesOnly implements ServerInterceptor {
-  /** The extended key usage of servers, and the one for everything (RFC 5280, 4.2.1.12). */
-  private static final List<String> USAGES = List.of("1.3.6.1.5.5.7.3.1", "2.5.29.37.0");
+public final class NodesOnly implements ServerInterceptor {
+  private static final Context.Key<String> NAME =
+      Context.keyWithDefault("certificate name", CertificateNames.NONE);
+
+  NodesOnly() {}
+
+  /** The certificate name of the node whose call this thread serves. */
+  public static String callerName() {
+    return NAME.get();
+  }
 
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    String problem = problem(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-    if (problem == null) {
-      return next.startCall(call, headers);
+    String name;
+    try {
+      name = name(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    } catch (CertificateRefused e) {
+      String why = "is not trusted: " + e.getMessage();
+      call.close(Status.FAILED_PRECONDITION.withDescription(why), new Metadata());
+      return new ServerCall.Listener<>() {};
     }
-    call.close(Status.FAILED_PRECONDITION.withDescription(problem), new Metadata());
-    return new ServerCall.Listener<>() {};
+    return Contexts.interceptCall(Context.current().withValue(NAME, name), call, headers, next);
   }
 
-  /** Null: none. There is no session in plaintext, which the port has let pass. */
-  private static @Nullable String problem(@Nullable SSLSession session) {
+  /** There is no session in plaintext, which the port has let pass. */
+  private static String name(@Nullable SSLSession session) throws CertificateRefused {
     if (session == null) {
-      return null;
+      return CertificateNames.NONE;
     }
-    try {
-      X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
-      List<String> usages = shown.getExtendedKeyUsage();
-      return usages == null || usages.stream().anyMatch(USAGES::contains)
-          ? null
-          : "shows the certificate of a client, %s; a node needs one for servers"
-              .formatted(shown.getSubjectX500Principal());
-    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
-      return "shows no certificate that can be read: " + e.getMessage();
+    CallerCertificate shown = CallerCertificate.of(session);
+    if (shown == null) {
+      throw new CertificateRefused("is missing");
     }
+    X509Certificate own = shown.verified();
+    String name = CertificateNames.ofNode(own);
+    Optional<String> missing = Usage.SERVER.missingIn(own);
+    if (missing.isPresent()) {
+      throw shown.logged(
+          new CertificateRefused(
+              "lacks %s: it shows the certificate of a client, %s; a node needs one for servers"
+                  .formatted(missing.get(), Printable.of(name))));
+    }
+    return name;
   }
 }

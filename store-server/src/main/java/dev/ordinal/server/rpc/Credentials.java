@@ -1,16 +1,15 @@
 package dev.ordinal.server.rpc;
 
+import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.net.CallerCertificate;
+import dev.ordinal.server.net.CertificateNames;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /** Finds out who calls: by the token of the call, or else the certificate of its connection. */
@@ -49,30 +48,35 @@ final class Credentials {
     }
   }
 
-  /** Whose certificate a connection has shown. */
+  /** Whose certificate a connection has shown; nobody without one that counts. */
   static Subject subject(SSLSession connection) {
-    if (connection.getValue(SUBJECT) instanceof Subject known) {
-      return known;
+    CallerCertificate shown = CallerCertificate.of(connection);
+    if (shown == null) {
+      return Subject.NOBODY;
     }
-    Subject found = found(connection);
-    connection.putValue(SUBJECT, found);
-    return found;
+    try {
+      X509Certificate own = shown.verified();
+      if (connection.getValue(SUBJECT) instanceof Subject known) {
+        return known;
+      }
+      Subject found =
+          new Subject(name(own, shown), own.getNotAfter().toInstant().toEpochMilli(), null);
+      connection.putValue(SUBJECT, found);
+      return found;
+    } catch (CertificateRefused refused) {
+      return Subject.NOBODY;
+    }
   }
 
-  /** By the common name; nobody without a certificate, or if that is no identity. */
-  private static Subject found(SSLSession connection) {
-    try {
-      X509Certificate shown = (X509Certificate) connection.getPeerCertificates()[0];
-      long until = shown.getNotAfter().toInstant().toEpochMilli();
-      for (Rdn part :
-          new LdapName(shown.getSubjectX500Principal().getName()).getRdns().reversed()) {
-        if (part.getType().equalsIgnoreCase("CN") && part.getValue() instanceof String name) {
-          return IdentityRights.isIdentity(name) ? new Subject(name, until, null) : Subject.NOBODY;
-        }
-      }
-      return Subject.NOBODY;
-    } catch (SSLPeerUnverifiedException | InvalidNameException e) {
-      return Subject.NOBODY;
-    }
+  private static String name(X509Certificate own, CallerCertificate shown)
+      throws CertificateRefused {
+    return CertificateNames.ofClient(own)
+        .filter(IdentityRights::isIdentity)
+        .orElseThrow(() ->
+            shown.logged(
+                new CertificateRefused(
+                    ("has no usable name (serial number %x): it needs a common name or a URI, of"
+                            + " at most 512 bytes of printable text, other than '*'")
+                        .formatted(own.getSerialNumber()))));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.server.wiring;
 
+import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.driver.Answers;
@@ -34,6 +35,7 @@ import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.rpc.AccessFacts;
 import dev.ordinal.server.rpc.AccessInterceptor;
 import dev.ordinal.server.rpc.AdminBootstrap;
 import dev.ordinal.server.rpc.Authorizer;
@@ -49,7 +51,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -68,9 +69,6 @@ import org.slf4j.LoggerFactory;
 /** One replica process, top to bottom: state, log, peers, consensus, the door. */
 public final class StoreServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
-
-  /** A certificate that ends sooner is worth a warning. */
-  private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(14);
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
@@ -111,6 +109,7 @@ public final class StoreServer implements AutoCloseable {
     try {
       folder =
           opened(new DataFolder(config.node(), config.profile().memory(), stores, this::failed));
+      TlsRequirements.checkPeers(config.tls(), folder.configuration().nodes().size() != 1);
       addresses = new AddressTracker(folder, config.node().number());
       doors = config.place().doors(addresses.own());
       addresses.settle(doors.address());
@@ -129,6 +128,7 @@ public final class StoreServer implements AutoCloseable {
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
       replica = opened(startReplica());
       features = new FeatureGate(replica, peers::nodesBelow, this::requiredLevel);
+      TlsRequirements.checkClients(config.tls(), AccessFacts.needsCertificates(access));
       ReplicaFacts facts =
           new ReplicaFacts(config, folder, peers, leaderChanges::get, monitorDisks());
       metrics.serve(replica, facts, outbound);
@@ -177,7 +177,7 @@ public final class StoreServer implements AutoCloseable {
     every(second, blocking, new FloorProposer(replica)::look);
     every(second, blocking, new AdminBootstrap(access, replica, config.node().dir())::look);
     every(second, blocking, access::review);
-    every(Duration.ofHours(1), blocking, this::warnOfExpiry);
+    every(second, blocking, this::watchCertificates);
     long scrubMib = config.driving().rates().scrubMib();
     if (scrubMib > 0) {
       Scrubber.Pace pace = new Scrubber.Pace(scrubMib << 20, TimeUnit.HOURS.toMillis(1));
@@ -200,17 +200,11 @@ public final class StoreServer implements AutoCloseable {
     open.push(() -> runs.cancel(false));
   }
 
-  private void warnOfExpiry() {
+  /** Also reads renewed files, so that the log names their defects before a connection does. */
+  private void watchCertificates() {
     Stream.of(config.tls().clients(), config.tls().peers())
         .flatMap(tls -> Stream.ofNullable(tls.credentials()))
-        .flatMap(credentials -> credentials.expiry().stream())
-        .filter(Instant.now().plus(CERTIFICATE_NOTICE)::isAfter)
-        .distinct()
-        .forEach(end ->
-            LOG.warn(
-                "the TLS certificate ends at {}: './ordinal cert --replace' makes a new one, which"
-                    + " is taken without a restart",
-                end));
+        .forEach(TlsCredentials::warnOfExpiry);
   }
 
   private PeerIdentity identity() {
