@@ -83,7 +83,9 @@ final class MemberCodec {
         guest.getIncarnation(),
         guest.getAddress(),
         guest.getPeerAddress(),
-        guest.hasProgress() ? progress(guest.getProgress()) : null);
+        guest.hasProgress() ? progress(guest.getProgress()) : null,
+        guest.getCertificateName(),
+        guest.getAwaitsAdmission());
   }
 
   private static MemberList.Role role(Role role) {

@@ -49,13 +49,31 @@ public record MemberList(
       String peerAddress,
       @Nullable Progress progress) {}
 
-  /** A node that is connected and no member: it waits to be added, or was removed. */
+  /**
+   * A node that is no member: it waits to be added, or was removed.
+   *
+   * @param address empty if it is admitted and not connected
+   * @param certificateName empty: none
+   * @param awaitsAdmission whether it gets no data until an administrator admits it
+   */
   public record Guest(
       int node,
       String incarnation,
       String address,
       String peerAddress,
-      @Nullable Progress progress) {}
+      @Nullable Progress progress,
+      String certificateName,
+      boolean awaitsAdmission) {
+    /** One without a certificate, which is let in. */
+    public Guest(
+        int node,
+        String incarnation,
+        String address,
+        String peerAddress,
+        @Nullable Progress progress) {
+      this(node, incarnation, address, peerAddress, progress, "", false);
+    }
+  }
 
   /**
    * How far a node is.

@@ -5,7 +5,9 @@ import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.MemberChange;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.MemberVerdict;
+import dev.ordinal.client.Printable;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,14 +57,37 @@ public final class MemberVerb {
           guest.address(),
           guest.peerAddress(),
           applied(guest.progress()),
-          state(guest.progress()));
+          state(guest));
     }
-    return "cluster %s, configuration %d, decided slot %,d%n%s"
-        .formatted(list.cluster(), list.configuration(), list.decidedSlot(), table.text());
+    return "cluster %s, configuration %d, decided slot %,d%n%s%s"
+        .formatted(
+            list.cluster(), list.configuration(), list.decidedSlot(), table.text(), names(list));
+  }
+
+  /** Below the table, which may cut long cells: an administrator decides by the whole name. */
+  private static String names(MemberList list) {
+    return list.guests().stream()
+        .filter(guest -> guest.awaitsAdmission() || !guest.certificateName().isEmpty())
+        .map(guest ->
+            "%nguest %d%s has %s"
+                .formatted(
+                    guest.node(),
+                    guest.peerAddress().isEmpty() ? "" : " at " + Printable.of(guest.peerAddress()),
+                    guest.certificateName().isEmpty()
+                        ? "no certificate"
+                        : "the certificate name " + Printable.of(guest.certificateName())))
+        .collect(Collectors.joining());
   }
 
   private static Object applied(MemberList.@Nullable Progress progress) {
     return progress == null ? "-" : progress.appliedSlot();
+  }
+
+  private static String state(MemberList.Guest guest) {
+    if (guest.awaitsAdmission()) {
+      return "waits for admission";
+    }
+    return guest.address().isEmpty() ? "admitted, not connected" : state(guest.progress());
   }
 
   private static String state(MemberList.@Nullable Progress progress) {
@@ -110,7 +135,7 @@ public final class MemberVerb {
     }
   }
 
-  @Command(name = "add", description = "Makes a node that waits a learner.")
+  @Command(name = "add", description = "Admits a node that waits, and makes it a learner.")
   int add(
       @Mixin Change change,
       @Parameters(paramLabel = "NODE", description = "The number it was formatted with.")
@@ -135,7 +160,8 @@ public final class MemberVerb {
       name = "replace",
       description = {
         "Puts a node that waits, or a learner, in the place of a member, in one step.",
-        "With the same number twice: a new disk in the place of a lost one."
+        "A node that waits for admission is admitted first.",
+        "With the same number twice: a new disk or certificate name in the place of the old one."
       })
   int replace(
       @Mixin Change change,
@@ -146,10 +172,13 @@ public final class MemberVerb {
 
   @Command(
       name = "remove",
-      description = "Removes a member, the leader too; its process can be stopped afterwards.")
+      description = {
+        "Removes a member, the leader too; its process can be stopped afterwards.",
+        "Withdraws the admission of a guest."
+      })
   int remove(
       @Mixin Change change,
-      @Parameters(paramLabel = "NODE", description = "The member.") int node) {
+      @Parameters(paramLabel = "NODE", description = "The member or guest.") int node) {
     return change.ask(new MemberChange.Remove(node));
   }
 

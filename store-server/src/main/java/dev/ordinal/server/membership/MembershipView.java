@@ -49,6 +49,14 @@ public record MembershipView(
   /** A connected node that the configuration does not name. */
   public record Waiting(Incarnation incarnation, String address, @Nullable Standing standing) {}
 
+  /** The same with {@code applicant} among the guests. It has got nothing so far. */
+  public MembershipView with(Claim applicant, String address) {
+    Map<Integer, Waiting> more = new TreeMap<>(guests);
+    Standing behind = new Standing(0, 0, 0, Health.NOT_READY);
+    more.put(applicant.node(), new Waiting(applicant.disk(), address, behind));
+    return new MembershipView(leader, now, decided, standings, more);
+  }
+
   /** How far {@code member} is with its disk. */
   Standing standing(Configuration.Member member) {
     Waiting waiting = guests.get(member.node());

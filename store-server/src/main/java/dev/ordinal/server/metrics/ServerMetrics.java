@@ -119,6 +119,9 @@ public final class ServerMetrics implements AutoCloseable {
   /** Measures {@code replica} too, until {@link #stop}. */
   public synchronized void serve(StoreReplica replica, ReplicaFacts facts, Outbound outbound) {
     serving = new ReplicaMeters(registry, replica, facts, outbound);
+    Gauge.builder("ordinal.nodes.waiting", facts.peers(), peers -> peers.applicants().size())
+        .description("Connected nodes that get no data until an administrator admits them")
+        .register(registry);
   }
 
   /** Must be called before the replica closes: from now on nobody looks into it. */

@@ -1,5 +1,7 @@
 package dev.ordinal.server.net;
 
+import com.google.common.hash.Hashing;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -18,6 +20,9 @@ public final class CertificateNames {
   /** The name of a node that shows no certificate. */
   public static final String NONE = "";
 
+  /** Names of nodes are stored and sent in headers: a longer one is replaced by its hash. */
+  private static final int NODE_CHARACTERS_MAX = 512;
+
   // Types of subject alternative names (RFC 5280, 4.2.1.6).
   private static final int DNS = 2;
   private static final int URI = 6;
@@ -32,10 +37,15 @@ public final class CertificateNames {
 
   /** As {@link #ofClient}, or else the first DNS name, IP address, or the whole subject. */
   public static String ofNode(X509Certificate certificate) {
-    return ofClient(certificate)
-        .or(() -> alternative(certificate, DNS))
-        .or(() -> alternative(certificate, IP))
-        .orElseGet(() -> "subject " + certificate.getSubjectX500Principal().getName());
+    String name =
+        ofClient(certificate)
+            .or(() -> alternative(certificate, DNS))
+            .or(() -> alternative(certificate, IP))
+            .orElseGet(() -> "subject " + certificate.getSubjectX500Principal().getName());
+    if (name.length() <= NODE_CHARACTERS_MAX) {
+      return name;
+    }
+    return "sha256:" + Hashing.sha256().hashString(name, StandardCharsets.UTF_8);
   }
 
   /** The name of the node that this process has dialled; {@code session} is null in plaintext. */

@@ -2,6 +2,7 @@ package dev.ordinal.server.peer;
 
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.client.tls.TlsFailure;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
@@ -101,6 +102,12 @@ final class Discovery implements AutoCloseable {
     } else if (status.getCause() instanceof UnknownHostException) {
       lastProblem = problem;
       LOG.warn("cannot ask {} for the members: {}", seed, status.getDescription());
+    } else {
+      TlsFailure.explain(status.getCause())
+          .ifPresent(why -> {
+            lastProblem = problem;
+            LOG.warn("cannot ask {} for the members: {}", seed, why);
+          });
     }
   }
 

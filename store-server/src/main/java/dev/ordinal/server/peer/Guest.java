@@ -1,10 +1,16 @@
 package dev.ordinal.server.peer;
 
 import dev.ordinal.consensus.quorum.Incarnation;
+import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.net.NodeAddress;
 
 /**
- * A node that is connected and that the configuration does not name with this disk: it waits to be
- * added, or was removed.
+ * A node that is connected and is no member: it waits to be admitted or added, or was removed.
+ *
+ * @param name in its certificate; empty without TLS
  */
-public record Guest(int node, Incarnation incarnation, NodeAddress address) {}
+public record Guest(int node, Incarnation incarnation, NodeAddress address, String name) {
+  public Claim claim() {
+    return new Claim(node, incarnation, name);
+  }
+}

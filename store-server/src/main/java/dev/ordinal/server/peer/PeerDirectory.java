@@ -1,10 +1,14 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.client.Printable;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.Known;
+import dev.ordinal.server.membership.Claim;
+import dev.ordinal.server.membership.NodePolicy;
+import dev.ordinal.server.net.CertificateNames;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import java.util.ArrayList;
@@ -13,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +37,21 @@ final class PeerDirectory {
   /** The feature level that each node supported in its last hello. */
   private final Map<Integer, FeatureLevel> supported = new TreeMap<>();
 
+  /**
+   * The members and their certificate names, as a node named by the operator told them. A new node
+   * replays old configurations, which may not know the members that it catches up from.
+   */
+  private final Map<Integer, String> vouched = new TreeMap<>();
+
+  private final Supplier<String> ownName;
   private Configuration configuration;
+  private NodePolicy policy = NodePolicy.OPEN;
 
   /** A node with lanes open to this one; its newest hello. */
   private static final class Present {
     private final Incarnation disk;
     private NodeAddress address;
+    private String name = CertificateNames.NONE;
     private int lanes;
 
     Present(Incarnation disk, NodeAddress address) {
@@ -46,17 +60,77 @@ final class PeerDirectory {
     }
   }
 
-  PeerDirectory(PeerIdentity self, Configuration configuration) {
+  PeerDirectory(PeerIdentity self, Supplier<String> ownName, Configuration configuration) {
     this.self = self;
+    this.ownName = ownName;
     this.configuration = configuration;
   }
 
   synchronized void enter(Configuration next) {
     configuration = next;
+    if (isSelfMember()) {
+      vouched.clear();
+    }
   }
 
-  /** The sender of {@code hello} opened a lane. Why it may not; null if it may. */
-  synchronized @Nullable Refusal arrive(Hello hello) {
+  private boolean isSelfMember() {
+    return configuration.names(self.node(), self.disk().asConfigured());
+  }
+
+  synchronized void enforce(NodePolicy next) {
+    policy = next;
+  }
+
+  synchronized NodePolicy policy() {
+    return policy;
+  }
+
+  /** {@code answer} came from an address that the operator named. */
+  synchronized void vouch(Hello answer) {
+    if (!isSelfMember() && answer.getKnownCount() > 0) {
+      vouched.clear();
+      answer.getKnownList().forEach(each -> vouched.put(each.getNode(), each.getCertificateName()));
+    }
+  }
+
+  /** Why nothing is exchanged with {@code claim} yet; null if it is let in. */
+  synchronized @Nullable String objection(Claim claim) {
+    String name = vouched.get(claim.node());
+    boolean isVouchedFor =
+        name != null && (name.isEmpty() || !policy.encrypted() || name.equals(claim.name()));
+    String objection = isVouchedFor ? null : policy.objection(claim, configuration);
+    return objection == null ? null : Printable.line(objection);
+  }
+
+  /** Whether {@code node} is let in under {@code name}, with the disk that it is known by. */
+  synchronized boolean admits(int node, String name) {
+    Configuration.Member member = configuration.member(node);
+    Incarnation disk = member == null ? new Incarnation(0, 0) : member.incarnation();
+    return objection(new Claim(node, disk, name)) == null;
+  }
+
+  /** The certificate names that the connected members show, this node among them. */
+  synchronized Map<Integer, String> memberNames() {
+    Map<Integer, String> names = new TreeMap<>();
+    present.forEach((node, there) -> {
+      if (configuration.names(node, there.disk)) {
+        names.put(node, there.name);
+      }
+    });
+    if (isSelfMember()) {
+      names.put(self.node(), ownName.get());
+    }
+    return names;
+  }
+
+  /** The name that member {@code node} is bound to, or else the one that it shows. */
+  synchronized String memberName(int node) {
+    String bound = policy.roster().nameOf(node, configuration);
+    return bound.isEmpty() ? memberNames().getOrDefault(node, CertificateNames.NONE) : bound;
+  }
+
+  /** What is wrong with the number or the address in {@code hello}; null if nothing is. */
+  synchronized @Nullable Refusal flawOf(Hello hello) {
     int node = hello.getNode();
     Incarnation disk = PeerIdentity.disk(hello);
     NodeAddress address = NodeAddress.parseOrNull(hello.getAddress());
@@ -70,6 +144,14 @@ final class PeerDirectory {
           "says that it is at '%s', which others cannot dial: start it with another --address"
               .formatted(address.peers()));
     }
+    return null;
+  }
+
+  /** The sender of {@code hello}, which has no flaw, opened a lane. Why it may not; else null. */
+  synchronized @Nullable Refusal arrive(Hello hello, String name) {
+    int node = hello.getNode();
+    Incarnation disk = PeerIdentity.disk(hello);
+    NodeAddress address = NodeAddress.parse(hello.getAddress());
     Refusal refusal = refusalOf(node, disk);
     if (refusal != null) {
       return refusal;
@@ -80,6 +162,7 @@ final class PeerDirectory {
       present.put(node, there);
     }
     there.address = address;
+    there.name = name;
     there.lanes++;
     noteVersion(hello);
     return null;
@@ -158,7 +241,12 @@ final class PeerDirectory {
     for (int node : configuration.nodes()) {
       NodeAddress address = address(node);
       if (address != null) {
-        known.add(Known.newBuilder().setNode(node).setAddress(address.toString()).build());
+        known.add(
+            Known.newBuilder()
+                .setNode(node)
+                .setAddress(address.toString())
+                .setCertificateName(memberName(node))
+                .build());
       }
     }
     return known;
@@ -171,7 +259,7 @@ final class PeerDirectory {
   synchronized Map<Integer, HostPort> wanted() {
     Set<Integer> nodes = new TreeSet<>(configuration.nodes());
     nodes.addAll(present.keySet());
-    if (!configuration.names(self.node(), self.disk().asConfigured())) {
+    if (!isSelfMember()) {
       nodes.addAll(told.keySet());
     }
     nodes.remove(self.node());
@@ -204,7 +292,7 @@ final class PeerDirectory {
     List<Guest> guests = new ArrayList<>();
     present.forEach((node, there) -> {
       if (!configuration.names(node, there.disk)) {
-        guests.add(new Guest(node, there.disk, there.address));
+        guests.add(new Guest(node, there.disk, there.address, there.name));
       }
     });
     return guests;

@@ -1,11 +1,15 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.TlsFailure;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
+import dev.ordinal.server.membership.Claim;
+import dev.ordinal.server.net.CertificateNames;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -48,11 +52,14 @@ final class PeerLink implements AutoCloseable {
 
   /** Told of what becomes of a link, outside of its lock. */
   interface Watch {
+    /** Whether anything may be sent to {@code claim}. Asked inside the lock. */
+    boolean admits(Claim claim);
+
     /** The peer answered: what is sent from now on is on its way. */
     void greeted(Hello answer);
 
-    /** The peer knows better than this node's disk what that has been through. */
-    void doubted(String why);
+    /** The peer, with the certificate {@code name}, says that this node's disk has forgotten. */
+    void doubted(String name, String why);
 
     /** The connection broke after it had been in use: messages could have been lost. */
     void lost();
@@ -102,9 +109,25 @@ final class PeerLink implements AutoCloseable {
     }
   }
 
-  private synchronized boolean greeted(Attempt by) {
-    if (by != attempt) {
+  /** Dials again if the admission of the peer has changed. */
+  synchronized void review() {
+    Attempt now = attempt;
+    if (now != null && now.answered != null && watch.admits(now.answered) != now.greeted) {
+      now.channel.shutdownNow();
+    }
+  }
+
+  /** A connection to a peer that is not admitted stays open, and carries nothing. */
+  private synchronized boolean greeted(Attempt by, Hello answer) {
+    Claim claim = new Claim(peer, PeerIdentity.disk(answer), by.peerName());
+    by.answered = claim;
+    if (by != attempt || !watch.admits(claim)) {
       return false;
+    }
+    if (lane == Lane.CONTROL && !answer.getWaits().isEmpty()) {
+      LOG.atWarn()
+          .addKeyValue("peer", peer)
+          .log("waits for admission: this node {}", Printable.line(answer.getWaits()));
     }
     by.greeted = true;
     backOffMillis = BACK_OFF_MILLIS_MIN;
@@ -166,6 +189,7 @@ final class PeerLink implements AutoCloseable {
   private final class Attempt extends ClientCall.Listener<PeerFrame> {
     private final ManagedChannel channel;
     private final ClientCall<PeerFrame, PeerFrame> call;
+    private @Nullable Claim answered;
     private boolean greeted;
 
     Attempt(ManagedChannel channel) {
@@ -179,6 +203,10 @@ final class PeerLink implements AutoCloseable {
       call.sendMessage(PeerFrame.newBuilder().setHello(self.hello(peer, lane)).build());
     }
 
+    String peerName() {
+      return CertificateNames.ofServer(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    }
+
     void drain() {
       while (!outbox.isEmpty() && call.isReady()) {
         PeerFrame frame = outbox.poll();
@@ -190,7 +218,7 @@ final class PeerLink implements AutoCloseable {
 
     @Override
     public void onMessage(PeerFrame frame) {
-      if (greeted(this)) {
+      if (greeted(this, frame.getHello())) {
         watch.greeted(frame.getHello());
       }
     }
@@ -206,7 +234,7 @@ final class PeerLink implements AutoCloseable {
         watch.lost();
       }
       if (Refusal.isForgetful(status)) {
-        watch.doubted("this disk " + status.getDescription());
+        watch.doubted(peerName(), "this disk " + status.getDescription());
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.server.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Configuration;
@@ -10,11 +11,15 @@ import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.StateDigest;
+import dev.ordinal.server.membership.Claim;
+import dev.ordinal.server.membership.NodePolicy;
+import dev.ordinal.server.net.CertificateNames;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.net.NodeAddress;
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,13 +29,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All connections of one replica to its peers, both ways: to the members of the configuration, and
  * to whoever is connected to it. So a member that was removed is spoken to until it ends, and a
- * node that is not one yet is served. Sending never blocks and never fails: a message that cannot
- * leave is lost, as it could be on any network.
+ * node that is not one yet is served, unless the {@link NodePolicy} objects. Sending never blocks
+ * and never fails: a message that cannot leave is lost, as it could be on any network.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** A Sync or a Promise carries a whole window, and a command may exceed it by itself. */
@@ -46,7 +52,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private @Nullable Discovery introduction;
   private volatile boolean closed;
 
-  private record Sockets(EventLoops loops, Listener listener, DiskVerifier doorman) {}
+  private record Sockets(
+      EventLoops loops, Listener listener, DiskVerifier doorman, PeerService service) {}
 
   /** What peers say besides the messages of consensus. Called on their threads; never blocks. */
   public interface Watch {
@@ -113,7 +120,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     EventLoops loops = start.loops();
     AtomicReference<PeerTransport.@Nullable Inbound> inbound = new AtomicReference<>();
     AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
-    PeerDirectory book = new PeerDirectory(self, start.configuration());
+    PeerDirectory book = new PeerDirectory(self, () -> ownName(loops), start.configuration());
     DiskVerifier doorman =
         new DiskVerifier(new KnownDisks(start.disks(), book::isMember), loops.timer());
     Runnable onChange =
@@ -124,11 +131,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
           }
         };
     List<ServerServiceDefinition> offered = new ArrayList<>();
-    offered.add(
-        new PeerService(self, book, doorman, new PeerService.Ears(onChange, start.watch()), inbound)
-            .bindService());
+    PeerService service =
+        new PeerService(
+            self, book, doorman, new PeerService.Ears(onChange, start.watch()), inbound);
+    offered.add(service.bindService());
+    AdmittedOnly guard = new AdmittedOnly(book, () -> inbound.get() != null);
     for (BindableService other : more) {
-      offered.add(other.bindService());
+      offered.add(ServerInterceptors.intercept(other, guard));
     }
     Listener listener;
     try {
@@ -147,9 +156,18 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
       throw e;
     }
     PeerNetwork opened =
-        new PeerNetwork(self, new Sockets(loops, listener, doorman), book, start, inbound);
+        new PeerNetwork(self, new Sockets(loops, listener, doorman, service), book, start, inbound);
     network.set(opened);
     return opened;
+  }
+
+  private static String ownName(EventLoops loops) {
+    TlsCredentials own = loops.encryption().credentials();
+    return Stream.ofNullable(own)
+        .flatMap(credentials -> credentials.chain().stream())
+        .findFirst()
+        .map(CertificateNames::ofNode)
+        .orElse(CertificateNames.NONE);
   }
 
   @Override
@@ -157,7 +175,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     inbound.set(inbox);
     follow();
     if (!seeds.isEmpty()) {
-      introduction = new Discovery(self, seeds, sockets.loops(), this::learn, watch::doubted);
+      introduction = new Discovery(self, seeds, sockets.loops(), this::discovered, watch::doubted);
       introduction.start(this::isConnected);
     }
   }
@@ -165,7 +183,44 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** {@code next} is in force. Never blocks; safe from any thread. */
   public void configure(Configuration next) {
     book.enter(next);
-    follow();
+    review();
+  }
+
+  /** {@code policy} is in force, also for open connections. Never blocks; safe from any thread. */
+  public void enforce(NodePolicy policy) {
+    book.enforce(policy);
+    review();
+  }
+
+  public NodePolicy policy() {
+    return book.policy();
+  }
+
+  private void review() {
+    sockets.loops().timer().execute(this::reviewNow);
+  }
+
+  private void reviewNow() {
+    if (!closed) {
+      sockets.service().review();
+      lines.values().forEach(line -> line.lanes().values().forEach(PeerLink::review));
+      followNow();
+    }
+  }
+
+  /** Nodes that are connected, and get nothing until an administrator admits them. */
+  public List<Guest> applicants() {
+    return sockets.service().applicants();
+  }
+
+  /** The certificate names that the connected members show, this node among them. */
+  public Map<Integer, String> memberNames() {
+    return book.memberNames();
+  }
+
+  /** The name that member {@code node} is bound to, or else shows; empty if there is none. */
+  public String memberName(int node) {
+    return book.memberName(node);
   }
 
   /** Where peers come in, with the port that was really taken. */
@@ -178,7 +233,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return book.address(node);
   }
 
-  /** Nodes that are connected, and that the configuration does not name. */
+  /** Nodes that are connected and let in, and that the configuration does not name. */
   public List<Guest> guests() {
     return book.guests();
   }
@@ -186,6 +241,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** Other members and guests that are not known to support {@code level}. */
   public List<Integer> nodesBelow(FeatureLevel level) {
     return book.nodesBelow(level);
+  }
+
+  /** The answer of a node at an address that the operator named. */
+  private void discovered(Hello answer) {
+    book.vouch(answer);
+    book.learn(answer);
+    review();
   }
 
   /** The answer to a hello of this node. */
@@ -246,6 +308,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
 
     @Override
+    public boolean admits(Claim claim) {
+      return book.objection(claim) == null;
+    }
+
+    @Override
     public void greeted(Hello answer) {
       if (lane == Lane.CONTROL) {
         learn(answer);
@@ -254,8 +321,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
 
     @Override
-    public void doubted(String why) {
-      watch.doubted(why);
+    public void doubted(String name, String why) {
+      if (book.admits(peer, name)) {
+        watch.doubted(why);
+      }
     }
 
     @Override

@@ -8,7 +8,13 @@ import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
 import dev.ordinal.proto.peer.v1.StateDigest;
+import dev.ordinal.server.membership.Claim;
+import dev.ordinal.server.net.NodeAddress;
+import dev.ordinal.server.net.NodesOnly;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,9 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The receiving end of all lanes. */
+/**
+ * The receiving end of all lanes. The lane of a node that is not admitted stays open, so that an
+ * administrator sees it; the node learns where the members are, and nothing else.
+ */
 final class PeerService extends PeerGrpc.PeerImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+  private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
+  private static final int WAITING_LANES_MAX = PeerDirectory.GUESTS_MAX * Lane.values().length;
 
   private final PeerIdentity self;
   private final PeerDirectory book;
@@ -30,6 +41,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   /** By node: whose messages count. Of two that run on copies of one disk, the first must stop. */
   private final Map<Integer, Start> newest = new ConcurrentHashMap<>();
+
+  /** The lanes that are in use. */
+  private final Map<Reception, Claim> admitted = new ConcurrentHashMap<>();
+
+  /** The lanes of nodes that wait for an administrator. */
+  private final Map<Reception, Guest> waiting = new ConcurrentHashMap<>();
 
   /**
    * Who is told of what is no message of consensus.
@@ -53,20 +70,44 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public StreamObserver<PeerFrame> talk(StreamObserver<PeerFrame> answers) {
-    return new Reception(answers);
+    return new Reception(answers, NodesOnly.callerName());
+  }
+
+  /** The nodes that wait for an administrator, ascending by node. */
+  List<Guest> applicants() {
+    return waiting.values().stream()
+        .distinct()
+        .sorted(Comparator.comparingInt(Guest::node).thenComparing(Guest::name))
+        .toList();
+  }
+
+  /** Ends the lanes whose admission has changed; their nodes dial again. For the peers' thread. */
+  void review() {
+    admitted.forEach((lane, claim) -> {
+      if (book.objection(claim) != null) {
+        lane.end(Status.UNAVAILABLE.withDescription("is no longer admitted"));
+      }
+    });
+    waiting.forEach((lane, guest) -> {
+      if (book.objection(guest.claim()) == null) {
+        lane.end(Status.UNAVAILABLE.withDescription("is admitted now"));
+      }
+    });
   }
 
   /** Calls of one lane come one after the other, the doorman's answer among them. */
   private final class Reception implements StreamObserver<PeerFrame> {
     private final StreamObserver<PeerFrame> answers;
+    private final String name;
     private int from;
     private @Nullable Incarnation disk;
     private @Nullable Start start;
     private boolean examined;
     private boolean ended;
 
-    Reception(StreamObserver<PeerFrame> answers) {
+    Reception(StreamObserver<PeerFrame> answers, String name) {
       this.answers = answers;
+      this.name = name;
     }
 
     @Override
@@ -78,7 +119,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         receive(frame);
       } else if (frame.hasHello() && !examined) {
         examine(frame.getHello());
-      } else {
+      } else if (!waiting.containsKey(this)) {
         refuse(Refusal.plain("did not say hello and wait for the answer"));
       }
     }
@@ -86,18 +127,50 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     private void examine(Hello hello) {
       examined = true;
       String strange = self.refusalOf(hello);
-      if (strange == null) {
+      Refusal flaw = strange == null ? book.flawOf(hello) : Refusal.plain(strange);
+      if (flaw != null) {
+        turnAway(hello, flaw);
+      } else if (!hold(hello)) {
+        // Only now: what is noted of a disk can make its true owner give up its log.
         doorman.examine(hello, ofDisk -> greet(hello, ofDisk));
-      } else {
-        turnAway(hello, Refusal.plain(strange));
       }
     }
 
-    private void greet(Hello hello, @Nullable Refusal ofDisk) {
-      if (ended) {
-        return; // it did not wait
+    private Claim claim(Hello hello) {
+      return new Claim(hello.getNode(), PeerIdentity.disk(hello), name);
+    }
+
+    /** Lets the sender of {@code hello} wait for an administrator. False if it need not. */
+    private boolean hold(Hello hello) {
+      String objection = book.objection(claim(hello));
+      if (objection == null) {
+        return false;
       }
-      Refusal refusal = ofDisk == null ? book.arrive(hello) : ofDisk;
+      if (waiting.size() >= WAITING_LANES_MAX) {
+        turnAway(hello, Refusal.plain("is one too many: others wait for admission; stop them"));
+        return true;
+      }
+      int node = hello.getNode();
+      NodeAddress address = NodeAddress.parse(hello.getAddress());
+      waiting.put(this, new Guest(node, PeerIdentity.disk(hello), address, name));
+      if (!objection.equals(refusals.put(node, objection))) {
+        AUDIT
+            .atWarn()
+            .addKeyValue("node", node)
+            .addKeyValue("certificate", name)
+            .addKeyValue("why", objection)
+            .log("a node waits for admission");
+      }
+      Hello answer = self.answer(node, book.members()).toBuilder().setWaits(objection).build();
+      answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
+      return true;
+    }
+
+    private void greet(Hello hello, @Nullable Refusal ofDisk) {
+      if (ended || hold(hello)) {
+        return; // it did not wait, or the rules have changed meanwhile
+      }
+      Refusal refusal = ofDisk == null ? book.arrive(hello, name) : ofDisk;
       if (refusal != null) {
         turnAway(hello, refusal);
         return;
@@ -106,6 +179,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       disk = PeerIdentity.disk(hello);
       start = PeerIdentity.start(hello);
       newest.put(from, PeerIdentity.start(hello));
+      admitted.put(this, claim(hello));
       refusals.remove(from);
       Hello answer = self.answer(from, book.members());
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
@@ -147,6 +221,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private void left() {
+      admitted.remove(this);
+      waiting.remove(this);
       if (disk != null) {
         book.leave(from, disk);
         disk = null;
@@ -155,9 +231,13 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private void refuse(Refusal refusal) {
+      end(refusal.status());
+    }
+
+    private void end(Status status) {
       ended = true;
       left();
-      answers.onError(refusal.status().asRuntimeException());
+      answers.onError(status.asRuntimeException());
     }
 
     /** The caller dials again every second: only news is worth a line. */

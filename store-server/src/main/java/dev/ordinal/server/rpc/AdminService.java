@@ -3,28 +3,36 @@ package dev.ordinal.server.rpc;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.proto.admin.v1.ChangeMembersReply;
 import dev.ordinal.proto.admin.v1.ChangeMembersRequest;
 import dev.ordinal.proto.admin.v1.ListMembersReply;
 import dev.ordinal.proto.admin.v1.TransferLeadershipReply;
 import dev.ordinal.proto.admin.v1.TransferLeadershipRequest;
+import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.MemberPlan;
 import dev.ordinal.server.membership.MemberPlanner;
 import dev.ordinal.server.membership.MembershipView;
+import dev.ordinal.server.membership.Roster;
+import dev.ordinal.server.peer.Guest;
+import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.StoreReplica;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The service {@code ordinal.admin.v1.Admin}: translates, plans, asks consensus, answers. */
 final class AdminService {
   private final StoreReplica replica;
   private final Topology topology;
+  private final PeerNetwork peers;
   private final Leaders leaders;
 
-  AdminService(StoreReplica replica, Topology topology, Leaders leaders) {
+  AdminService(StoreReplica replica, ReplicaFacts facts, Leaders leaders) {
     this.replica = replica;
-    this.topology = topology;
+    this.topology = new Topology(facts);
+    this.peers = facts.peers();
     this.leaders = leaders;
   }
 
@@ -35,7 +43,136 @@ final class AdminService {
 
   void changeMembers(ChangeMembersRequest request, Exchange<ChangeMembersReply> call) {
     MembershipView members = topology.of(leading());
-    switch (plan(new MemberPlanner(members), request)) {
+    Roster roster = peers.policy().roster();
+    Guest applicant = applicant(newcomer(request), members);
+    Claim leaving = roster.guests().get(request.getRemove().getNode());
+    if (applicant != null) {
+      admit(applicant, members, request, call);
+    } else if (leaving != null && !members.now().names(leaving.node(), leaving.disk())) {
+      dismiss(leaving, members, request, call);
+    } else {
+      carryOut(members, request, call);
+    }
+  }
+
+  /** The node that {@code request} brings in; 0 if there is none. */
+  private static int newcomer(ChangeMembersRequest request) {
+    return request.hasAdd() ? request.getAdd().getNode() : request.getReplace().getWith();
+  }
+
+  /** Who waits for admission under the number {@code node}, unless its holder is connected. */
+  private @Nullable Guest applicant(int node, MembershipView members) {
+    if (members.guests().containsKey(node) || peers.memberNames().containsKey(node)) {
+      return null;
+    }
+    List<Guest> all = peers.applicants().stream().filter(each -> each.node() == node).toList();
+    if (all.size() > 1) {
+      throw Errors.changeRefused(
+          "SEVERAL_APPLICANTS",
+          "%d nodes wait under the number %d: 'member list' shows them; stop all but one"
+              .formatted(all.size(), node));
+    }
+    return all.isEmpty() ? null : all.getFirst();
+  }
+
+  /** Admits {@code applicant} if the change lacks nothing else, and goes on with the change. */
+  private void admit(
+      Guest applicant,
+      MembershipView without,
+      ChangeMembersRequest request,
+      Exchange<ChangeMembersReply> call) {
+    MembershipView members = without.with(applicant.claim(), applicant.address().toString());
+    MemberPlan plan = plan(new MemberPlanner(members), request);
+    boolean isPossible = plan instanceof MemberPlan.Next || waitsForNode(plan);
+    if (request.getDryRun() || !isPossible) {
+      carryOut(members, request, call);
+      return;
+    }
+    Roster next = peers.policy().roster().admitting(applicant.claim());
+    if (next.guests().size() > Roster.GUESTS_MAX) {
+      throw Errors.changeRefused(
+          "TOO_MANY_GUESTS",
+          "%d guests are admitted already: 'member remove NODE' withdraws an admission"
+              .formatted(Roster.GUESTS_MAX));
+    }
+    record(
+        next,
+        members,
+        call,
+        () -> {
+          Audit.admittedNode(call.caller(), applicant.claim());
+          carryOut(members, request, call);
+        });
+  }
+
+  private void dismiss(
+      Claim guest,
+      MembershipView members,
+      ChangeMembersRequest request,
+      Exchange<ChangeMembersReply> call) {
+    if (request.getDryRun()) {
+      answerDismissal(guest, members, request, call);
+      return;
+    }
+    record(
+        peers.policy().roster().dismissing(guest.node()),
+        members,
+        call,
+        () -> {
+          Audit.dismissedNode(call.caller(), guest);
+          answerDismissal(guest, members, request, call);
+        });
+  }
+
+  private void answerDismissal(
+      Claim guest,
+      MembershipView members,
+      ChangeMembersRequest request,
+      Exchange<ChangeMembersReply> call) {
+    if (members.now().member(guest.node()) == null) {
+      call.answer(described(members.now(), members).build());
+    } else {
+      carryOut(members, request, call);
+    }
+  }
+
+  /** Runs {@code then} once {@code next} is in force. */
+  private void record(
+      Roster next, MembershipView members, Exchange<ChangeMembersReply> call, Runnable then) {
+    Roster now = peers.policy().roster();
+    if (next.equals(now)) {
+      then.run();
+      return;
+    }
+    NodeAdmission.propose(
+        replica,
+        now,
+        next,
+        outcome ->
+            call.run(() -> {
+              var _ = call.expect(Outcome.Committed.class, outcome);
+              then.run();
+            }),
+        verdict -> call.run(() -> requireDone(verdict, members, members.now())));
+  }
+
+  private static boolean waitsForNode(MemberPlan plan) {
+    return plan instanceof MemberPlan.Refused(MemberPlan.Reason reason, String _)
+        && (reason == MemberPlan.Reason.NODE_NOT_READY
+            || reason == MemberPlan.Reason.NODE_NOT_CONNECTED);
+  }
+
+  private void carryOut(
+      MembershipView members, ChangeMembersRequest request, Exchange<ChangeMembersReply> call) {
+    MemberPlan plan = plan(new MemberPlanner(members), request);
+    int newcomer = newcomer(request);
+    if (waitsForNode(plan) && peers.policy().roster().guests().containsKey(newcomer)) {
+      throw Errors.changeLater(
+          "NODE_CATCHING_UP",
+          "node %d is admitted, and has not caught up; ask again when 'member list' shows it ready"
+              .formatted(newcomer));
+    }
+    switch (plan) {
       case MemberPlan.AlreadySo(String why) ->
           call.answer(described(members.now(), members).setUnchanged(true).setWhy(why).build());
       case MemberPlan.Refused refused -> throw error(refused);

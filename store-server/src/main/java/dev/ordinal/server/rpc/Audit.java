@@ -1,8 +1,11 @@
 package dev.ordinal.server.rpc;
 
+import dev.ordinal.server.membership.Claim;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** Lines {@code audit} of the log: each refusal, and each change by an administrator. */
 final class Audit {
@@ -21,6 +24,43 @@ final class Audit {
   /** By whoever can write into the data directory of this replica. */
   static void appointed(String identity) {
     LOG.atWarn().addKeyValue("identity", identity).log("became an administrator, by a file");
+  }
+
+  /** {@code by} is null if no rules existed when the call came. */
+  static void admittedNode(@Nullable AuthorizedCall by, Claim node) {
+    ofNode(by, node).log("admitted a node");
+  }
+
+  static void dismissedNode(@Nullable AuthorizedCall by, Claim node) {
+    ofNode(by, node).log("withdrew the admission of a node");
+  }
+
+  private static LoggingEventBuilder ofNode(@Nullable AuthorizedCall by, Claim node) {
+    return LOG.atInfo()
+        .addKeyValue("identity", (by == null ? Subject.NOBODY : by.who()).name())
+        .addKeyValue("node", node.node())
+        .addKeyValue("certificate", node.name())
+        .addKeyValue("disk", node.disk());
+  }
+
+  static void boundNode(int node, String name) {
+    LOG.atInfo()
+        .addKeyValue("node", node)
+        .addKeyValue("certificate", name)
+        .log("bound a member to its certificate name");
+  }
+
+  /** By the leader itself, for a member that lost its disk. */
+  static void replacedDisk(int node, String name) {
+    LOG.atInfo()
+        .addKeyValue("node", node)
+        .addKeyValue("certificate", name)
+        .log("admitted the new disk of a member");
+  }
+
+  /** By whoever can write into the data directory of this replica. */
+  static void trustedNodes(Set<String> names) {
+    LOG.atWarn().addKeyValue("certificates", names).log("admits nodes by a file");
   }
 
   /** {@code change}: in the words of its request, on one line. */

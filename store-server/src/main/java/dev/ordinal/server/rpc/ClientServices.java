@@ -57,7 +57,7 @@ public final class ClientServices {
     LeaseService leases = new LeaseService(replica.journal(), access);
     RetentionService retention =
         new RetentionService(replica.journal(), facts.node(), access::heldUpBy);
-    AdminService admin = new AdminService(replica, new Topology(facts), leaders);
+    AdminService admin = new AdminService(replica, facts, leaders);
     AccessService rules = new AccessService(access);
     return List.of(
         store(),

@@ -6,6 +6,7 @@ import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.server.membership.MemberPlan;
 import dev.ordinal.server.membership.MemberPlanner;
 import dev.ordinal.server.membership.MembershipView;
+import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.StoreReplica;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,17 +14,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the seat of a member that lost its disk: as soon as another disk waits under its number and
  * has caught up, the leader proposes that it takes the place of the lost one. Nobody has to ask for
- * it, as no other node can wait under that number while the old disk is connected.
+ * it, as no other node can wait under that number while the old disk is connected. With rules on,
+ * only a node with the member's certificate name catches up.
  */
 public final class MemberReplacer {
   private static final Logger LOG = LoggerFactory.getLogger(MemberReplacer.class);
 
   private final StoreReplica replica;
   private final Topology topology;
+  private final PeerNetwork peers;
 
   public MemberReplacer(StoreReplica replica, ReplicaFacts facts) {
     this.replica = replica;
     this.topology = new Topology(facts);
+    this.peers = facts.peers();
   }
 
   /** Never blocks. */
@@ -57,9 +61,12 @@ public final class MemberReplacer {
   }
 
   /** What was refused is asked for again at the next look. */
-  private static void replaced(int node, RequestAnswer verdict) {
+  private void replaced(int node, RequestAnswer verdict) {
     if (verdict instanceof RequestAnswer.Reconfigured) {
       LOG.info("node {} is back with another disk, which counts from now on", node);
+      if (peers.policy().enforced()) {
+        Audit.replacedDisk(node, peers.memberName(node));
+      }
     }
   }
 }

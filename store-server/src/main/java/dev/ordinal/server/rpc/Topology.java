@@ -9,10 +9,14 @@ import dev.ordinal.proto.admin.v1.Progress;
 import dev.ordinal.proto.admin.v1.Role;
 import dev.ordinal.proto.store.v1.LeaderHint;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.MembershipView;
 import dev.ordinal.server.membership.MembershipView.Health;
 import dev.ordinal.server.membership.MembershipView.Standing;
 import dev.ordinal.server.net.NodeAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -82,18 +86,43 @@ final class Topology {
     for (Configuration.Member member : view.configuration().members()) {
       reply.addMembers(member(member, members));
     }
-    members.guests().forEach((node, guest) -> reply.addGuests(guest(node, guest)));
-    return reply.build();
+    return reply.addAllGuests(guests(view)).build();
   }
 
-  private static Guest guest(int node, MembershipView.Waiting guest) {
-    NodeAddress address = NodeAddress.parse(guest.address());
-    var shown = Guest.newBuilder().setNode(node).setIncarnation(guest.incarnation().toString());
-    shown.setAddress(address.clients().toString()).setPeerAddress(address.peers().toString());
-    if (guest.standing() != null) {
-      shown.setProgress(progress(guest.standing()));
+  /** Those that are let in, those that wait for it, and those that are admitted and away. */
+  private List<Guest> guests(ReplicaView view) {
+    List<Guest> guests = new ArrayList<>();
+    Map<Integer, Claim> away = new TreeMap<>(facts.peers().policy().roster().guests());
+    for (dev.ordinal.server.peer.Guest guest : facts.peers().guests()) {
+      if (!view.configuration().names(guest.node(), guest.incarnation())) {
+        guests.add(guest(guest, standing(view, guest)).build());
+        away.remove(guest.node(), guest.claim());
+      }
     }
-    return shown.build();
+    for (dev.ordinal.server.peer.Guest applicant : facts.peers().applicants()) {
+      guests.add(guest(applicant, null).setAwaitsAdmission(true).build());
+    }
+    away.values().stream()
+        .filter(claim -> !view.configuration().names(claim.node(), claim.disk()))
+        .forEach(claim -> guests.add(guest(claim).build()));
+    guests.sort(Comparator.comparingInt(Guest::getNode));
+    return guests;
+  }
+
+  private static Guest.Builder guest(
+      dev.ordinal.server.peer.Guest guest, @Nullable Standing standing) {
+    Guest.Builder shown =
+        guest(guest.claim())
+            .setAddress(guest.address().clients().toString())
+            .setPeerAddress(guest.address().peers().toString());
+    return standing == null ? shown : shown.setProgress(progress(standing));
+  }
+
+  private static Guest.Builder guest(Claim claim) {
+    return Guest.newBuilder()
+        .setNode(claim.node())
+        .setIncarnation(claim.disk().toString())
+        .setCertificateName(claim.name());
   }
 
   private Member member(Configuration.Member member, MembershipView members) {

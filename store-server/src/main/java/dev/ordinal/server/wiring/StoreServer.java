@@ -44,6 +44,7 @@ import dev.ordinal.server.rpc.ConnectionQuota;
 import dev.ordinal.server.rpc.FeedThread;
 import dev.ordinal.server.rpc.Intake;
 import dev.ordinal.server.rpc.MemberReplacer;
+import dev.ordinal.server.rpc.NodeAdmission;
 import dev.ordinal.server.rpc.ReadPool;
 import dev.ordinal.server.rpc.ReplicaFacts;
 import io.grpc.ServerInterceptors;
@@ -90,6 +91,7 @@ public final class StoreServer implements AutoCloseable {
   private final StateWatch states;
   private final PeerNetwork peers;
   private final Authorizer access;
+  private final NodeAdmission admission;
   private final StoreReplica replica;
   private final FeatureGate features;
   private final Listener door;
@@ -126,6 +128,7 @@ public final class StoreServer implements AutoCloseable {
           opened(new SnapshotExchange(folder, identity, config, this::peerAddress, restarter));
       states = new StateWatch(config.node().number(), folder.configuration(), restarter, halt);
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
+      admission = new NodeAdmission(access, folder.journal(), peers, config);
       replica = opened(startReplica());
       features = new FeatureGate(replica, peers::nodesBelow, this::requiredLevel);
       TlsRequirements.checkClients(config.tls(), AccessFacts.needsCertificates(access));
@@ -177,6 +180,7 @@ public final class StoreServer implements AutoCloseable {
     every(second, blocking, new FloorProposer(replica)::look);
     every(second, blocking, new AdminBootstrap(access, replica, config.node().dir())::look);
     every(second, blocking, access::review);
+    every(second, blocking, () -> admission.look(replica));
     every(second, blocking, this::watchCertificates);
     long scrubMib = config.driving().rates().scrubMib();
     if (scrubMib > 0) {
@@ -238,6 +242,7 @@ public final class StoreServer implements AutoCloseable {
 
   private void applied(AppliedSlot slot) {
     metrics.applied(slot);
+    admission.applied();
     states.applied(slot.tip(), peers);
   }
 

@@ -157,15 +157,16 @@ class PeerNetworkTest {
   @Test
   void aNewNodeThatNobodyCouldDialIsTurnedAway() {
     PeerIdentity there = new PeerIdentity(CLUSTER, new UUID(2, 2), 4, DISK, at(UNDIALLABLE));
-    PeerDirectory strangers = new PeerDirectory(identity(2), Configuration.NONE);
-    assertThat(Objects.requireNonNull(strangers.arrive(there.hello(2, Lane.CONTROL))).why())
+    PeerDirectory strangers = new PeerDirectory(identity(2), () -> "", Configuration.NONE);
+    assertThat(Objects.requireNonNull(strangers.flawOf(there.hello(2, Lane.CONTROL))).why())
         .isEqualTo(
             "says that it is at 'node_4:7101', which others cannot dial: start it with another"
                 + " --address");
 
-    PeerDirectory members = new PeerDirectory(identity(2), configuration(Map.of(1, UNDIALLABLE)));
+    PeerDirectory members =
+        new PeerDirectory(identity(2), () -> "", configuration(Map.of(1, UNDIALLABLE)));
     PeerIdentity member = new PeerIdentity(CLUSTER, new UUID(2, 2), 1, DISK, at(UNDIALLABLE));
-    assertThat(members.arrive(member.hello(2, Lane.CONTROL))).isNull();
+    assertThat(members.flawOf(member.hello(2, Lane.CONTROL))).isNull();
   }
 
   @Test
@@ -259,20 +260,21 @@ class PeerNetworkTest {
 
   @Test
   void aNumberBelongsToOneNodeAtATime() {
-    PeerDirectory book = new PeerDirectory(identity(2), configuration(Map.of(1, NOWHERE)));
+    PeerDirectory book =
+        new PeerDirectory(identity(2), () -> "", configuration(Map.of(1, NOWHERE)));
     UUID wiped = new UUID(9, 9);
-    assertThat(book.arrive(hello(DISK.incarnation(), 5))).isNull();
-    assertThat(book.arrive(hello(DISK.incarnation(), 5))).isNull();
+    assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
+    assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
     assertThat(book.guests()).isEmpty();
-    assertThat(String.valueOf(book.arrive(hello(wiped, 1))))
+    assertThat(String.valueOf(book.arrive(hello(wiped, 1), "")))
         .contains("forgetful=false")
         .contains("another node 1");
     for (int lane = 0; lane < 2; lane++) {
       book.leave(1, DISK.asConfigured());
     }
-    assertThat(book.arrive(hello(wiped, 1))).isNull();
+    assertThat(book.arrive(hello(wiped, 1), "")).isNull();
     assertThat(book.guests()).extracting(Guest::node).containsExactly(1);
-    assertThat(book.arrive(hello(DISK.incarnation(), 8))).isNull();
+    assertThat(book.arrive(hello(DISK.incarnation(), 8), "")).isNull();
     assertThat(book.guests()).isEmpty();
   }
 
@@ -300,7 +302,7 @@ class PeerNetworkTest {
 
     awaitConnected(four, inboxOfTwo);
     assertThat(inboxOfOne.met).contains(2);
-    assertThat(two.guests()).containsExactly(new Guest(4, fresh.asConfigured(), at(free)));
+    assertThat(two.guests()).containsExactly(new Guest(4, fresh.asConfigured(), at(free), ""));
     Message answer = new Message.Want(1, false, 0);
     await()
         .until(() -> {
