@@ -71,10 +71,10 @@ public final class CertificateRefused extends CertificateException {
     String text =
         switch (usage) {
           case SERVER ->
-              "is signed by nobody who is trusted here (%s, issued by %s): --tls-ca names the"
+              "is signed by nobody who is trusted here (%s, issued under %s): --tls-ca names the"
                   + " authority";
           case CLIENT ->
-              "is signed by an authority that the server does not trust (%s, issued by %s): use"
+              "is signed by an authority that the server does not trust (%s, issued under %s): use"
                   + " one of the server's --tls-ca, and include intermediate certificates";
         };
     return new CertificateRefused(text.formatted(subject, issuer));

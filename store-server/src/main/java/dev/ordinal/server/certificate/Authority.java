@@ -32,6 +32,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
@@ -144,7 +145,12 @@ record Authority(X509Certificate certificate, PrivateKey key) {
   private static X509Certificate sign(JcaX509v3CertificateBuilder certificate, PrivateKey key)
       throws GeneralSecurityException {
     try {
-      var signer = new JcaContentSignerBuilder(algorithm(key)).build(key);
+      var builder = new JcaContentSignerBuilder(algorithm(key));
+      if (key.getAlgorithm().equals("RSASSA-PSS")) {
+        // The JDK knows this signature by another name than Bouncy Castle asks for.
+        builder.setProvider(new BouncyCastleProvider());
+      }
+      var signer = builder.build(key);
       return new JcaX509CertificateConverter().getCertificate(certificate.build(signer));
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);

@@ -110,7 +110,7 @@ class ForeignFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"RSA", "Ed25519", "EC"})
+  @ValueSource(strings = {"RSA", "RSASSA-PSS", "Ed25519", "EC"})
   void certSignsWithAnExistingIntermediateOfAnyAlgorithm(String algorithm) throws IOException {
     var middle = ForeignCertificate.of("CN=middle").authority().key(algorithm).signedBy(root);
     Files.writeString(dir.resolve("ca.pem"), root.pem() + middle.pem());
