@@ -15,6 +15,8 @@ import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.proto.admin.v1.AdminGrpc;
+import dev.ordinal.proto.admin.v1.ChangeMembersRequest;
 import dev.ordinal.proto.admin.v1.Right;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.SnapshotRequest;
@@ -56,6 +58,7 @@ class NodeAdmissionTest {
   private final ForeignCertificate root = ForeignCertificate.authority("CN=root");
   private final Map<Integer, ServerConfig.Tls> tls = new ConcurrentHashMap<>();
   private final List<ServerSupervisor> joined = new ArrayList<>();
+  private final List<ManagedChannel> channels = new ArrayList<>();
 
   @TempDir private Path dir;
   private TestCluster cluster;
@@ -83,6 +86,7 @@ class NodeAdmissionTest {
   @AfterEach
   void stop() {
     admin.close();
+    channels.forEach(ManagedChannel::shutdownNow);
     joined.forEach(ServerSupervisor::close);
     cluster.close();
   }
@@ -101,8 +105,8 @@ class NodeAdmissionTest {
     awaitBound(4, "four");
 
     var _ = admin.membership().change(new MemberChange.Remove(4));
+    long later = admin.commit(PUT).orThrow().order().value();
     awaitApplicant(4, "four");
-    long later = awaitCaughtUp(cluster.server(cluster.aFollower()));
     assertThat(order(four.server())).isLessThan(later);
   }
 
@@ -114,6 +118,24 @@ class NodeAdmissionTest {
 
     assertThat(admin.membership().change(new MemberChange.Replace(old, 4)).voters()).contains(4);
     awaitCaughtUp(four.server());
+    await("the old one learns of its removal")
+        .until(() -> cluster.server(old).replica().consensus().configuration().member(old) == null);
+  }
+
+  @Test
+  void removeWithdrawsTheAdmissionOfAGuest() {
+    ServerSupervisor four = join(4, "four");
+    awaitApplicant(4, "four");
+    var admit = ChangeMembersRequest.newBuilder();
+    admit.getReplaceBuilder().setNode(cluster.aFollower()).setWith(4);
+    ManagedChannel channel =
+        channel(cluster.members().member(cluster.awaitLeader()).clients(), "admin");
+    assertThatThrownBy(() -> AdminGrpc.newBlockingStub(channel).changeMembers(admit.build()))
+        .hasMessageContaining("node 4 is admitted");
+    awaitCaughtUp(four.server());
+
+    assertThat(admin.membership().change(new MemberChange.Remove(4)).unchanged()).isFalse();
+    awaitApplicant(4, "four");
   }
 
   @Test
@@ -249,16 +271,17 @@ class NodeAdmissionTest {
 
   private void assertSnapshotRefused(int node, String name, String why) {
     HostPort port = cluster.members().member(admin.membership().list().leader()).peers();
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress(port.host(), port.port())
-            .sslContext(NettyTls.grpcClient(new TlsCredentials(certificate(name))))
-            .build();
     var request = SnapshotRequest.newBuilder().setHello(Hello.newBuilder().setNode(node)).build();
-    try {
-      assertThatThrownBy(() -> SnapshotsGrpc.newBlockingStub(channel).offer(request))
-          .hasMessageContaining(why);
-    } finally {
-      channel.shutdownNow();
-    }
+    assertThatThrownBy(() -> SnapshotsGrpc.newBlockingStub(channel(port, name)).offer(request))
+        .hasMessageContaining(why);
+  }
+
+  private ManagedChannel channel(HostPort port, String name) {
+    var files = TlsSettings.of(dir.resolve(name + ".pem"));
+    channels.add(
+        NettyChannelBuilder.forAddress(port.host(), port.port())
+            .sslContext(NettyTls.grpcClient(new TlsCredentials(files)))
+            .build());
+    return channels.getLast();
   }
 }

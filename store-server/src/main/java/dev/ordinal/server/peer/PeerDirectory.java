@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,9 @@ final class PeerDirectory {
    */
   private final Map<Integer, String> vouched = new TreeMap<>();
 
+  /** By node. Read without the lock, for every message that is sent. */
+  private final Map<Integer, Farewell> farewells = new ConcurrentHashMap<>();
+
   private final Supplier<String> ownName;
   private Configuration configuration;
   private NodePolicy policy = NodePolicy.OPEN;
@@ -67,10 +71,32 @@ final class PeerDirectory {
   }
 
   synchronized void enter(Configuration next) {
+    farewells.keySet().removeAll(next.nodes());
+    present.forEach((node, there) -> {
+      if (policy.enforced() && configuration.names(node, there.disk) && next.member(node) == null) {
+        farewells.put(node, new Farewell(new Claim(node, there.disk, there.name), next.number()));
+      }
+    });
     configuration = next;
     if (isSelfMember()) {
       vouched.clear();
     }
+  }
+
+  /** Null unless {@code node} was removed a moment ago, while rules were on. */
+  @Nullable Farewell farewell(int node) {
+    return farewells.get(node);
+  }
+
+  /** Ends those that began with the configuration {@code successor}. */
+  void endFarewells(long successor) {
+    farewells.values().removeIf(farewell -> farewell.successor() == successor);
+  }
+
+  /** Whether lanes to and from {@code claim} stay in use. */
+  boolean keeps(Claim claim) {
+    Farewell farewell = farewell(claim.node());
+    return (farewell != null && farewell.member().equals(claim)) || objection(claim) == null;
   }
 
   private boolean isSelfMember() {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -184,6 +185,21 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   public void configure(Configuration next) {
     book.enter(next);
     review();
+    Runnable part = () -> endFarewells(next.number());
+    var _ = loop().schedule(part, Farewell.DURATION.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The lanes end before the filter does, so that nothing more leaves on them. */
+  private void endFarewells(long successor) {
+    lines.forEach((node, line) -> {
+      Farewell farewell = book.farewell(node);
+      if (farewell != null && farewell.successor() == successor) {
+        lines.remove(node);
+        line.close();
+      }
+    });
+    book.endFarewells(successor);
+    reviewNow();
   }
 
   /** {@code policy} is in force, also for open connections. Never blocks; safe from any thread. */
@@ -309,7 +325,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
     @Override
     public boolean admits(Claim claim) {
-      return book.objection(claim) == null;
+      return book.keeps(claim);
     }
 
     @Override
@@ -349,8 +365,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** Callable from any thread; what is sent to a stranger is lost. */
   @Override
   public void send(int to, Message message) {
-    if (lines.containsKey(to)) {
-      send(to, Lane.of(message), PeerCodec.encode(message));
+    Farewell farewell = book.farewell(to);
+    Message allowed = farewell == null ? message : farewell.allowed(message);
+    if (allowed != null && lines.containsKey(to)) {
+      send(to, Lane.of(allowed), PeerCodec.encode(allowed));
     }
   }
 

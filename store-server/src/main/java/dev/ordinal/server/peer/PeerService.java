@@ -84,7 +84,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** Ends the lanes whose admission has changed; their nodes dial again. For the peers' thread. */
   void review() {
     admitted.forEach((lane, claim) -> {
-      if (book.objection(claim) != null) {
+      if (!book.keeps(claim)) {
         lane.end(Status.UNAVAILABLE.withDescription("is no longer admitted"));
       }
     });

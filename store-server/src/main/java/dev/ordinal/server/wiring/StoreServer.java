@@ -180,7 +180,7 @@ public final class StoreServer implements AutoCloseable {
     every(second, blocking, new FloorProposer(replica)::look);
     every(second, blocking, new AdminBootstrap(access, replica, config.node().dir())::look);
     every(second, blocking, access::review);
-    every(second, blocking, () -> admission.look(replica));
+    every(Duration.ofMillis(200), blocking, () -> admission.look(replica));
     every(second, blocking, this::watchCertificates);
     long scrubMib = config.driving().rates().scrubMib();
     if (scrubMib > 0) {
