@@ -64,7 +64,7 @@ final class Credentials {
       connection.putValue(SUBJECT, found);
       return found;
     } catch (CertificateRefused refused) {
-      return Subject.NOBODY;
+      return Subject.refused(refused);
     }
   }
 

@@ -7,6 +7,7 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
+import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.GroupOutcome;
@@ -265,6 +266,13 @@ final class Errors {
 
   /** What the caller asks for is not its right; whether it exists is not said. */
   static StatusRuntimeException denied(Subject who, String why) {
+    CertificateRefused refusal = who.refusal();
+    if (refusal != null) {
+      return error(
+          Code.UNAUTHENTICATED,
+          refusal.hasExpired() ? "EXPIRED" : "BAD_CERTIFICATE",
+          "the store refuses this caller: " + refusal.getMessage());
+    }
     return who.isNobody()
         ? error(
             Code.UNAUTHENTICATED,

@@ -1,5 +1,6 @@
 package dev.ordinal.server.rpc;
 
+import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.server.access.IdentityRights;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +11,28 @@ import org.jspecify.annotations.Nullable;
  * @param untilMillis when the proof ends, on the clock of this machine
  * @param key that signed the token, if it is one
  * @param ownerId stands for {@code name} in the state, see {@link Ownership}
+ * @param refusal why the certificate that it showed does not count; it is nobody then
  */
-record Subject(String name, long untilMillis, @Nullable TrustedKey key, long ownerId) {
+record Subject(
+    String name,
+    long untilMillis,
+    @Nullable TrustedKey key,
+    long ownerId,
+    @Nullable CertificateRefused refusal) {
   /** Who proves nothing. */
   static final Subject NOBODY = new Subject(IdentityRights.EVERYBODY, Long.MAX_VALUE, null);
 
   Subject(String name, long untilMillis, @Nullable TrustedKey key) {
-    this(name, untilMillis, key, Ownership.idOf(name));
+    this(name, untilMillis, key, Ownership.idOf(name), null);
+  }
+
+  /** Nobody, because its certificate does not count. */
+  static Subject refused(CertificateRefused refusal) {
+    return new Subject(NOBODY.name, NOBODY.untilMillis, null, NOBODY.ownerId, refusal);
   }
 
   boolean isNobody() {
-    return equals(NOBODY);
+    return name.equals(IdentityRights.EVERYBODY);
   }
 
   /** The issuer that the key of its token was added for; null: none. */
