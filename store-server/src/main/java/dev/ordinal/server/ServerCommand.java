@@ -18,6 +18,7 @@ import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.server.wiring.ServerSupervisor;
+import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,24 +99,29 @@ final class ServerCommand implements Callable<Integer> {
       description = "The local address that connections to peers leave from, if it matters.")
   private @Nullable String dialFrom;
 
+  @Within(min = 1)
   @Option(names = "--tick-millis", paramLabel = "MILLIS", description = "The unit of time.")
   private int tickMillis = (int) Driving.DEFAULT.tick().toMillis();
 
+  @Within(min = 1)
   @Option(names = "--heartbeat-ticks", paramLabel = "TICKS", description = "Between heartbeats.")
   private int heartbeatTicks = Timing.DEFAULT.heartbeatTicks();
 
+  @Within(min = 3)
   @Option(
       names = "--election-ticks-min",
       paramLabel = "TICKS",
       description = "Silence after which a leader counts as lost.")
   private int electionTicksMin = Timing.DEFAULT.electionTicksMin();
 
+  @Within(min = 4)
   @Option(
       names = "--election-ticks-max",
       paramLabel = "TICKS",
       description = "The longest silence before a follower campaigns.")
   private int electionTicksMax = Timing.DEFAULT.electionTicksMax();
 
+  @Within(min = 1)
   @Option(
       names = "--retry-ticks",
       paramLabel = "TICKS",
@@ -136,54 +142,63 @@ final class ServerCommand implements Callable<Integer> {
       description = "${COMPLETION-CANDIDATES}; fused by default on one or two cores.")
   private @Nullable Threading threads;
 
+  @Within(min = 1)
   @Option(
       names = "--queue-commands-max",
       paramLabel = "N",
       description = "Commands that may wait to be logged.")
   private int queueCommandsMax = Driving.DEFAULT.queue().countMax();
 
+  @Within(min = 1)
   @Option(
       names = "--queue-bytes-max",
       paramLabel = "BYTES",
       description = "Bytes of the commands that may wait to be logged.")
   private long queueBytesMax = Driving.DEFAULT.queue().bytesMax();
 
+  @Within(min = 1)
   @Option(
       names = "--log-bytes-max",
       paramLabel = "BYTES",
       description = "Log kept for members that are behind; further behind, they get a snapshot.")
   private long logBytesMax = Driving.DEFAULT.logBytesMax();
 
+  @Within(min = 1, max = 65_536)
   @Option(
       names = "--snapshot-rate",
       paramLabel = "MIB",
       description = "MiB a second for members that fetch a snapshot here.")
   private long snapshotRate = ServerConfig.Rates.DEFAULT.snapshotMib();
 
+  @Within(min = 0, max = 65_536)
   @Option(
       names = "--scrub-rate",
       paramLabel = "MIB",
       description = "MiB a second of own files that are read again, to find damage; 0: none.")
   private long scrubRate = ServerConfig.Rates.DEFAULT.scrubMib();
 
+  @Within(min = 1, max = 65_536)
   @Option(
       names = "--stream-credit",
       paramLabel = "N",
       description = "Transactions that may be unanswered on one stream.")
   private int streamCredit = ServerConfig.Door.DEFAULT.streamCredit();
 
+  @Within(min = 1, max = 64)
   @Option(
       names = "--read-threads",
       paramLabel = "N",
       description = "For long reads, and for those that had to wait.")
   private int readThreads = ServerConfig.Door.DEFAULT.readThreads();
 
+  @Within(min = 1, max = 65_536)
   @Option(
       names = "--read-queue-max",
       paramLabel = "N",
       description = "Reads that may wait at a time, for a thread or for what they are to see.")
   private int readQueueMax = ServerConfig.Door.DEFAULT.readQueueMax();
 
+  @Within(min = 1, max = 65_536)
   @Option(names = "--subscribers-max", paramLabel = "N", description = "Subscriptions at a time.")
   private int subscribersMax = ServerConfig.Door.DEFAULT.subscribersMax();
 

@@ -54,13 +54,13 @@ class ServerMainTest {
     assertThat(run("server", "--dir", "d", "--node", "one")).isEqualTo(ServerExit.USAGE.code());
     assertThat(said()).contains("--node").contains("'one'");
     assertThat(server("--read-threads", "0")).isEqualTo(ServerExit.USAGE.code());
-    assertThat(said()).contains("read-threads must be from 1 to 64, was 0");
+    assertThat(said()).contains("--read-threads must be 1 to 64, was 0");
     assertThat(server("--scrub-rate", "-1")).isEqualTo(ServerExit.USAGE.code());
-    assertThat(said()).contains("scrub-rate must be from 0 to 65536, was -1");
+    assertThat(said()).contains("--scrub-rate must be 0 to 65536, was -1");
     assertThat(server("--scrub-rate", "0")).isEqualTo(ServerExit.UNFORMATTED.code());
     assertThat(said()).contains("is not formatted");
     assertThat(server("--snapshot-rate", "0")).isEqualTo(ServerExit.USAGE.code());
-    assertThat(said()).contains("snapshot-rate must be from 1 to 65536, was 0");
+    assertThat(said()).contains("--snapshot-rate must be 1 to 65536, was 0");
     assertThat(server("--tick-millis", "0")).isEqualTo(ServerExit.USAGE.code());
     assertThat(server("--log-bytes-max", "0")).isEqualTo(ServerExit.USAGE.code());
     assertThat(server("--heartbeat-ticks", "90")).isEqualTo(ServerExit.USAGE.code());

@@ -56,6 +56,7 @@ public final class ChaosMain extends Verb {
       description = "Number of runs; default ${DEFAULT-VALUE}.")
   private int runs = 1;
 
+  @Within(min = 1)
   @Option(
       names = "--seconds",
       paramLabel = "S",
@@ -69,18 +70,21 @@ public final class ChaosMain extends Verb {
       description = "Faults of each run; by default the four least used so far. See --list.")
   private List<String> faults = List.of();
 
+  @Within(min = 3, max = 7)
   @Option(
       names = "--nodes",
       paramLabel = "N",
       description = "Number of replicas; default ${DEFAULT-VALUE}.")
   private int nodes = 3;
 
+  @Within(min = 1)
   @Option(
       names = "--clients",
       paramLabel = "N",
       description = "Number of clients; default ${DEFAULT-VALUE}.")
   private int clients = 8;
 
+  @Within(min = Long.MIN_VALUE)
   @Option(
       names = "--seed",
       paramLabel = "S",

@@ -6,6 +6,7 @@ import dev.ordinal.client.MemberChange;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.MemberVerdict;
 import dev.ordinal.client.Printable;
+import dev.ordinal.terminal.Within;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +139,8 @@ public final class MemberVerb {
   @Command(name = "add", description = "Admits a node that waits, and makes it a learner.")
   int add(
       @Mixin Change change,
-      @Parameters(paramLabel = "NODE", description = "The number it was formatted with.")
+      @Within(min = 1)
+          @Parameters(paramLabel = "NODE", description = "The number it was formatted with.")
           int node) {
     return change.ask(new MemberChange.Add(node));
   }
@@ -146,13 +148,14 @@ public final class MemberVerb {
   @Command(name = "promote", description = "Makes a learner that is ready a voter.")
   int promote(
       @Mixin Change change,
-      @Parameters(paramLabel = "NODE", description = "The learner.") int node) {
+      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The learner.") int node) {
     return change.ask(new MemberChange.Promote(node));
   }
 
   @Command(name = "demote", description = "Makes a voter a learner.")
   int demote(
-      @Mixin Change change, @Parameters(paramLabel = "NODE", description = "The voter.") int node) {
+      @Mixin Change change,
+      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The voter.") int node) {
     return change.ask(new MemberChange.Demote(node));
   }
 
@@ -165,8 +168,12 @@ public final class MemberVerb {
       })
   int replace(
       @Mixin Change change,
-      @Parameters(index = "0", paramLabel = "OLD", description = "The member that goes.") int old,
-      @Parameters(index = "1", paramLabel = "NEW", description = "The node that comes.") int with) {
+      @Within(min = 1)
+          @Parameters(index = "0", paramLabel = "OLD", description = "The member that goes.")
+          int old,
+      @Within(min = 1)
+          @Parameters(index = "1", paramLabel = "NEW", description = "The node that comes.")
+          int with) {
     return change.ask(new MemberChange.Replace(old, with));
   }
 
@@ -178,7 +185,8 @@ public final class MemberVerb {
       })
   int remove(
       @Mixin Change change,
-      @Parameters(paramLabel = "NODE", description = "The member or guest.") int node) {
+      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The member or guest.")
+          int node) {
     return change.ask(new MemberChange.Remove(node));
   }
 
@@ -187,8 +195,10 @@ public final class MemberVerb {
       description = "Sets a member's priority: a leader hands over to a voter of a higher one.")
   int priority(
       @Mixin Change change,
-      @Parameters(index = "0", paramLabel = "NODE", description = "The member.") int node,
-      @Parameters(index = "1", paramLabel = "PRIORITY", description = "0 unless it was set.")
+      @Within(min = 1) @Parameters(index = "0", paramLabel = "NODE", description = "The member.")
+          int node,
+      @Within(min = Long.MIN_VALUE)
+          @Parameters(index = "1", paramLabel = "PRIORITY", description = "0 unless it was set.")
           int priority) {
     return change.ask(new MemberChange.SetPriority(node, priority));
   }
@@ -196,7 +206,8 @@ public final class MemberVerb {
   @Command(name = "transfer", description = "Hands leadership to another voter.")
   int transfer(
       @Mixin Store store,
-      @Parameters(paramLabel = "NODE", description = "The voter that shall lead.") int node) {
+      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The voter that shall lead.")
+          int node) {
     return store.run((client, out) -> {
       client.membership().transferLeadership(node);
       out.print(node, () -> "node %d leads".formatted(node));

@@ -16,11 +16,14 @@ import picocli.CommandLine.Spec;
 
 /** The store that a verb talks to, and how its result is printed: a picocli mixin. */
 class Store extends StoreOptions {
+  /** 366 days, the longest timeout of the client. */
+  private static final int TIMEOUT_SECONDS_MAX = 366 * 24 * 60 * 60;
+
   @SuppressWarnings("NullAway.Init") // picocli sets it before the verb runs
   @Spec(Spec.Target.MIXEE)
   private CommandSpec verb;
 
-  @Within(min = 1)
+  @Within(min = 1, max = TIMEOUT_SECONDS_MAX)
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
