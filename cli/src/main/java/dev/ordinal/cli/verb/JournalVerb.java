@@ -93,7 +93,8 @@ public final class JournalVerb extends StoreVerb {
               paramLabel = "ORDER",
               converter = LastOrder.class,
               description =
-                  "First raise the floor to this order ID, or as far as holds allow. 'last' drops all of the past, which frees its disk space.")
+                  "First raise the floor to this order ID, or as far as holds allow."
+                      + " 'last' drops all of the past, which frees its disk space.")
           @Nullable Long wanted) {
     return store.run((client, out) -> {
       if (wanted != null) {
@@ -127,7 +128,8 @@ public final class JournalVerb extends StoreVerb {
       mixinStandardHelpOptions = true,
       description = {
         "Shows how full the store is, and sets its quota.",
-        "A full store refuses writes that add data. By default the smallest disk of the members gives the quota."
+        "A full store refuses writes that add data.",
+        "By default the smallest disk of the members gives the quota."
       })
   int quota(
       @Mixin Store store,
@@ -136,7 +138,8 @@ public final class JournalVerb extends StoreVerb {
               names = "--mib",
               paramLabel = "N",
               description =
-                  "The state takes at most so many MiB on each disk: 16 or more. 0: only the disks limit it.")
+                  "The state takes at most so many MiB on each disk: 16 or more."
+                      + " 0: only the disks limit it.")
           @Nullable Long mebibytes) {
     return store.run((client, out) -> {
       if (mebibytes != null) {
