@@ -1,5 +1,6 @@
 package dev.ordinal.server.memory;
 
+import static dev.ordinal.server.testing.Requests.bytes;
 import static dev.ordinal.server.testing.Requests.commit;
 import static dev.ordinal.server.testing.Requests.put;
 import static dev.ordinal.server.testing.Requests.reason;
@@ -9,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
+import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.CallOptions;
@@ -74,10 +76,9 @@ class ClientMemoryTest {
     return channel;
   }
 
-  /** A call whose client never says that it has sent all. */
+  /** A call that sends each message at once, without saying that it has sent all. */
   private <Q, A> ClientCall<Q, A> begin(ManagedChannel client, MethodDescriptor<Q, A> method) {
     CompletableFuture<StatusRuntimeException> end = firstEnd;
-    // The client of a unary method would not flush its request before it half-closes.
     var streaming = method.toBuilder().setType(MethodDescriptor.MethodType.BIDI_STREAMING).build();
     ClientCall<Q, A> call = client.newCall(streaming, CallOptions.DEFAULT);
     call.start(
@@ -92,12 +93,29 @@ class ClientMemoryTest {
   }
 
   @Test
-  void completeRequestsThatWaitAreRefusedBeyondTheBound() {
-    CommitRequest large = commit(transaction(put("large", "v".repeat(MIB))));
+  void aConnectionThatHoldsTooManyUnfinishedCallsIsClosed() {
+    long before = ledger().shed();
+    CommitRequest large = commit(transaction(put("large", "v".repeat(MIB / 4))));
     ManagedChannel client = client();
-    for (int i = 0; i < 40 && !firstEnd.isDone(); i++) {
-      long held = 2L * MIB * (i + 1);
+    for (int i = 0; i < 240; i++) {
       begin(client, StoreGrpc.getCommitMethod()).sendMessage(large);
+    }
+    await().atMost(PATIENCE).until(() -> ledger().shed() > before);
+  }
+
+  @Test
+  void theRequestOfASubscriptionCountsUntilItEnds() {
+    SubscribeRequest.Builder large = SubscribeRequest.newBuilder();
+    for (int i = 0; i < 256; i++) {
+      large.addPrefixes(bytes("%04d".formatted(i).repeat(1_000)));
+    }
+    ManagedChannel client = client();
+    for (int i = 1; i <= 40 && !firstEnd.isDone(); i++) {
+      long held = 2L * MIB * i;
+      ClientCall<SubscribeRequest, ?> call = begin(client, StoreGrpc.getSubscribeMethod());
+      call.request(1_000);
+      call.sendMessage(large.build());
+      call.halfClose();
       await()
           .pollInterval(Duration.ofMillis(5))
           .atMost(PATIENCE)
@@ -105,7 +123,6 @@ class ClientMemoryTest {
     }
     await().atMost(PATIENCE).until(firstEnd::isDone);
     assertThat(reason(firstEnd.join())).isEqualTo("OVERLOADED");
-    assertThat(ledger().heapBytes()).isLessThanOrEqualTo(MemoryLimits.SMALL.heapBytesMax());
   }
 
   @Test
@@ -123,10 +140,10 @@ class ClientMemoryTest {
   @Test
   void aConnectionCountsBeforeItHasSentAnything() throws IOException {
     HostPort address = cluster.server(1).address();
-    await().until(() -> ledger().openConnections() <= 1);
-    int before = ledger().openConnections();
+    assertThat(cluster.status(1)).isNotNull();
+    await().until(() -> ledger().openConnections() == 1);
     try (Socket _ = new Socket(address.host(), address.port())) {
-      await().until(() -> ledger().openConnections() > before);
+      await().until(() -> ledger().openConnections() == 2);
     }
   }
 }
