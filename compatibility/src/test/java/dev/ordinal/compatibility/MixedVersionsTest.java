@@ -12,15 +12,24 @@ import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Tenure;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.local.Digests;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.ReplicaProcess;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +37,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs of a release and of this build serve together. */
 class MixedVersionsTest {
+  /** The release 0.1.0. */
+  private static final String WITHOUT_RULES = "52d86cf";
+
   private static final int NODES = 3;
   private static final int CLIENTS = 4;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -80,7 +92,7 @@ class MixedVersionsTest {
               "upgrade",
               "one replica after the other is upgraded",
               true,
-              scene -> upgrade(cluster, scene));
+              scene -> upgrade(release, cluster, scene));
       Scenario scenario = new Scenario(seed, NODES, CLIENTS, 1, List.of(upgrade));
       RunResult result = ChaosRun.run(scenario, cluster, System.out::println);
       assertThat(result.complaints()).as("seed %d; %s", seed, folder).isEmpty();
@@ -88,9 +100,66 @@ class MixedVersionsTest {
     }
   }
 
-  private static Harm upgrade(ProcessCluster cluster, FaultScene scene) {
+  @Test
+  void theFeatureLevelRisesAfterTheLastUpgradeAndThenRefusesTheOldVersion() throws Exception {
+    Launcher old = Release.named("460413be").launcher();
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, NODES);
+    try (LocalCluster cluster = LocalCluster.start(old, layout, false);
+        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      cluster.restart(1, Store.launcher());
+      cluster.restart(2, Store.launcher());
+      assertThatAllAgreeUnder(1, cluster, client);
+      awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
+      // A member that is away holds the level too, and may return with its version.
+      cluster.replica(3).stop();
+      client.commit(Transaction.blind().put(Key.of("k"), Value.of("away")).build()).orThrow();
+      cluster.restart(3, old);
+      assertThatAllAgreeUnder(3, cluster, client);
+      assertThatAllAgreeUnder(2, cluster, client);
+      awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
+
+      cluster.restart(3, Store.launcher());
+      awaitLevel("0.3", cluster.addresses(), client);
+      assertThatAllAgreeUnder(3, cluster, client);
+
+      ReplicaProcess late = cluster.join(client.membership().list().cluster());
+      String refusal = "runs version 0.2, but the store is at feature level 0.3: start a newer";
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(() -> assertThat(Files.readString(late.output())).contains(refusal));
+    }
+  }
+
+  /** {@code leader} takes a commit with a time to live, and all replicas reach the same digest. */
+  private static void assertThatAllAgreeUnder(
+      int leader, LocalCluster cluster, OrdinalClient client) throws InterruptedException {
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> {
+          client.membership().transferLeadership(leader);
+          return client.membership().list().leader() == leader;
+        });
+    Tenure hour = Tenure.limited(Duration.ofHours(1));
+    Transaction put = Transaction.blind().put(Key.of("k"), Value.of("v" + leader), hour).build();
+    OrderId order = client.commit(put).orThrow().order();
+    assertThat(Set.copyOf(Digests.at(client, cluster.addresses(), order, PATIENCE).values()))
+        .hasSize(1);
+  }
+
+  /** The level never falls, so a wait for a level that has been passed fails. */
+  private static void awaitLevel(String level, List<String> addresses, OrdinalClient client) {
+    for (String address : addresses) {
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .until(() -> client.health(address).orElseThrow().featureLevel(), level::equals);
+    }
+  }
+
+  private static Harm upgrade(Release release, ProcessCluster cluster, FaultScene scene) {
     for (int node = 1; node <= NODES; node++) {
-      if (node == NODES) {
+      if (node == NODES && release.name().equals(WITHOUT_RULES)) {
         assertThatNoRuleIsMade(cluster);
       }
       cluster.restart(node, Store.launcher());
