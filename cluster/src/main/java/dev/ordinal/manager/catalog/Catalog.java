@@ -95,6 +95,7 @@ public class Catalog {
    * @deprecated use {@link #count(String, ClusterCounter)}
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // its callers are compiled already
   public long count(String cluster, Tally tally) {
     return count(cluster, ClusterCounter.valueOf(tally.name()));
   }
