@@ -1,13 +1,13 @@
 # Any verb of Ordinal, a replica first of all, from what `./ordinal build` has built (docs/operations.md). The base has a Java 25
-# runtime, bash and the usual small programs; where no registry is, `config/base-image NAME` makes one.
+# runtime, bash and the usual small programs; where no registry is, `packaging/scripts/base-image NAME` makes one.
 ARG ORDINAL_BASE=eclipse-temurin:25-jre
 FROM ${ORDINAL_BASE} AS production
 
 RUN mkdir /data && chown 10001:10001 /data
-COPY config/find-jdk config/help.txt config/supervise /ordinal/config/
+COPY packaging/scripts/find-jdk packaging/scripts/help.txt packaging/scripts/supervise /ordinal/config/
 COPY ordinal /ordinal/
-COPY distribution/target/ordinal/lib /ordinal/distribution/target/ordinal/lib
-COPY distribution/target/ordinal/native /ordinal/distribution/target/ordinal/native
+COPY packaging/distribution/target/ordinal/lib /ordinal/lib
+COPY packaging/distribution/target/ordinal/native /ordinal/native
 
 # As they are where this is built, perhaps for their owner alone.
 RUN find /ordinal ! -perm -o=r -exec chmod a+rX {} +
@@ -22,8 +22,8 @@ ENTRYPOINT ["/ordinal/ordinal"]
 
 # `docker build --target lab` adds what tests the store, for `./ordinal chaos --image`.
 FROM production AS lab
-COPY config/lab /ordinal/config/
-COPY distribution/target/ordinal/lab /ordinal/distribution/target/ordinal/lab
+COPY packaging/scripts/lab /ordinal/config/
+COPY packaging/distribution/target/ordinal/lab /ordinal/lab
 USER 0
 RUN find /ordinal ! -perm -o=r -exec chmod a+rX {} +
 USER 10001:10001

@@ -20,30 +20,30 @@
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
-    <module>lint</module>
-    <module>terminal</module>
+    <module>lab/lint</module>
+    <module>tools/terminal</module>
     <module>store-server</module>
-    <module>simulation</module>
-    <module>scheduler</module>
-    <module>cluster</module>
-    <module>cluster-manager</module>
-    <module>agent</module>
-    <module>schedulers</module>
-    <module>scheduler-kit</module>
-    <module>local-cluster</module>
-    <module>cloud</module>
-    <module>ecs-cli</module>
-    <module>cli</module>
-    <module>bench</module>
-    <module>bench-systems</module>
-    <module>experiment</module>
+    <module>lab/simulation</module>
+    <module>tools/demo-scheduler</module>
+    <module>cluster/core</module>
+    <module>cluster/manager</module>
+    <module>cluster/agent</module>
+    <module>cluster/schedulers</module>
+    <module>packaging/scheduler-kit</module>
+    <module>tools/local-cluster</module>
+    <module>cluster/local</module>
+    <module>cluster/ecs-cli</module>
+    <module>tools/cli</module>
+    <module>lab/bench</module>
+    <module>lab/bench-systems</module>
+    <module>lab/experiment</module>
     <module>chaos-tests</module>
-    <module>distribution</module>
-    <module>bom</module>
-    <module>client-shaded</module>
-    <module>release</module>
-    <module>architecture</module>
-    <module>compatibility</module>
+    <module>packaging/distribution</module>
+    <module>packaging/bom</module>
+    <module>packaging/client-shaded</module>
+    <module>packaging/release</module>
+    <module>lab/architecture</module>
+    <module>lab/compatibility</module>
   </modules>
 
   <properties>

@@ -13,8 +13,8 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 /** The image that users build, but of the classes under test: the distribution is built later. */
 final class PresentImage {
   private static final Path PROJECT = Path.of("..");
-  private static final String LIBRARIES = "distribution/target/ordinal/lib/";
-  private static final String LABORATORY = "distribution/target/ordinal/lab/";
+  private static final String LIBRARIES = "packaging/distribution/target/ordinal/lib/";
+  private static final String LABORATORY = "packaging/distribution/target/ordinal/lab/";
 
   /** A variable of the environment and an argument of the build: what the image begins with. */
   private static final String BASE = "ORDINAL_BASE";
@@ -28,14 +28,14 @@ final class PresentImage {
         List.of(
             "Dockerfile",
             "ordinal",
-            "config/find-jdk",
-            "config/help.txt",
-            "config/lab",
-            "config/supervise")) {
+            "packaging/scripts/find-jdk",
+            "packaging/scripts/help.txt",
+            "packaging/scripts/lab",
+            "packaging/scripts/supervise")) {
       image.withFileFromPath(file, PROJECT.resolve(file));
     }
     // RocksDB takes its library from the jar.
-    image.withFileFromString("distribution/target/ordinal/native/none", "");
+    image.withFileFromString("packaging/distribution/target/ordinal/native/none", "");
     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(Path::of)
         .filter(entry -> Files.exists(entry) && !entry.endsWith("test-classes"))

@@ -1,0 +1,96 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * How the package's postinst restarts the replicas a, b and c. Scripts stand for systemd and for
+ * {@code ordinal ready}; files in the folder say how a replica behaves.
+ */
+class DebianUpgradeTest {
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void install() throws IOException {
+    String postinst =
+        Files.readString(Page.PROJECT.resolve("packaging/release/debian/control/postinst"))
+            .replace("/run/systemd/system", folder.toString())
+            .replace("/var/lib/ordinal", folder.toString());
+    Files.writeString(folder.resolve("postinst"), postinst);
+    Files.createFile(folder.resolve("events"));
+    script("getent", "");
+    script("sleep", "");
+    script("deb-systemd-invoke", "echo \"$1 $2\" >>events");
+    script(
+        "systemctl",
+        """
+        case "$*" in
+          *daemon-reload) ;;
+          *--state=active*) printf 'ordinal@%s.service loaded\\n' a b c ;;
+          *--state=failed*) cat failed 2>/dev/null ;;
+          is-active*) [ ! -e "$3.ends" ] ;;
+          *) exit 64 ;;
+        esac
+        """);
+    // Every replica is ready at the second question.
+    script(
+        "ordinal",
+        """
+        name=$(basename "$3" .conf)
+        [ -e "$name.asked" ] || { touch "$name.asked"; exit 1; }
+        [ ! -e "$name.hangs" ] || { echo 'no leader is known'; exit 1; }
+        echo "ready $name" >>events
+        """);
+  }
+
+  private void script(String name, String body) throws IOException {
+    Program.script(folder.resolve(name), body);
+  }
+
+  private String upgrade(int code) throws IOException, InterruptedException {
+    ProcessBuilder postinst = Program.of(folder, "sh", "postinst", "configure", "0.2.0");
+    postinst.environment().merge("PATH", folder + ":", (usual, own) -> own + usual);
+    return Program.run(code, postinst);
+  }
+
+  private List<String> events() throws IOException {
+    return Files.readAllLines(folder.resolve("events"));
+  }
+
+  @Test
+  void eachReplicaIsReadyBeforeTheNextRestarts() throws Exception {
+    upgrade(0);
+    assertThat(String.join(", ", events()))
+        .isEqualTo(
+            "restart ordinal@a.service, ready a, restart ordinal@b.service, ready b,"
+                + " restart ordinal@c.service, ready c");
+  }
+
+  @Test
+  void aReplicaThatEndsStopsTheUpgrade() throws Exception {
+    Files.createFile(folder.resolve("ordinal@b.service.ends"));
+    assertThat(upgrade(1)).contains("ordinal@b.service ended", "dpkg --configure ordinal");
+    assertThat(events()).last().isEqualTo("restart ordinal@b.service");
+  }
+
+  @Test
+  void aReplicaThatIsNeverReadyStopsTheUpgrade() throws Exception {
+    Files.createFile(folder.resolve("a.hangs"));
+    assertThat(upgrade(1)).contains("ordinal@a.service is not ready", "no leader is known");
+    assertThat(events()).containsExactly("restart ordinal@a.service");
+  }
+
+  @Test
+  void aSecondAttemptRestartsNothingWhileAReplicaIsDown() throws Exception {
+    Files.writeString(folder.resolve("failed"), "ordinal@d.service loaded failed\n");
+    assertThat(upgrade(1)).contains("ordinal@d.service is not running");
+    assertThat(events()).isEmpty();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code ./ordinal} gives to the JVM. A script that prints its arguments stands for that. */
+class LauncherTest {
+  @TempDir Path folder;
+
+  @BeforeEach
+  void install() throws IOException {
+    for (String inner : List.of("lib", "config")) {
+      Files.createDirectories(folder.resolve(inner));
+    }
+    Files.copy(Page.PROJECT.resolve("ordinal"), folder.resolve("ordinal"));
+    for (String file : List.of("lab", "help.txt")) {
+      Files.copy(
+          Page.PROJECT.resolve("packaging/scripts/" + file), folder.resolve("config/" + file));
+    }
+    jdk("runtime", "25.0.1");
+    Files.createFile(folder.resolve("server.aot"));
+  }
+
+  /** The JVM takes a class from the cache, whatever stands first on the class path. */
+  @ParameterizedTest
+  @ValueSource(strings = {"server", "faulty"})
+  void aReplicaWithPlantedClassesRunsWithoutTheCacheOfClasses(String verb) throws Exception {
+    assertThat(arguments("", verb)).contains("-XX:AOTCache=");
+    assertThat(arguments("planted", verb)).contains("-cp planted:").doesNotContain("-XX:AOTCache=");
+  }
+
+  private Path jdk(String name, String version) throws IOException {
+    Path home = folder.resolve(name);
+    Program.script(Files.createDirectories(home.resolve("bin")).resolve("java"), "echo \"$@\"");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"%s\"\n".formatted(version));
+    return home;
+  }
+
+  @Test
+  void aLargeReplicaGetsItsMemoryWhereverTheProfileIsNamed() throws Exception {
+    Files.writeString(Files.createDirectory(folder.resolve("a b")).resolve("profile"), "large\n");
+    Files.writeString(folder.resolve("dir.conf"), "#dir=x\n DIR : a b \r\nnode=1");
+    Files.writeString(folder.resolve("profile.conf"), "dir=x\nprofile=large");
+    for (String options :
+        List.of(
+            "--dir 'a b'",
+            "'--dir=a b' --profile small",
+            "--dir x --profile=LARGE",
+            "--config dir.conf",
+            "--config=profile.conf")) {
+      assertThat(shell("bash ordinal server " + options)).contains("-Xmx1g", "MemorySize=128m");
+    }
+    assertThat(shell("bash ordinal server --config dir.conf --dir x")).contains("-Xmx192m");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "ORDINAL_JAVA_OPTS"})
+  void theOptionsOfAnOperatorAreNotOverridden(String variable) throws Exception {
+    String with = variable + "='%s' bash ordinal %s";
+    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("192m");
+    assertThat(shell(with.formatted("-XX:MaxRAMPercentage=75", "get"))).doesNotContain("-Xmx1g");
+    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("192m");
+    assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx192m");
+    assertThat(shell(with.formatted("-XX:+UseZGC", "server"))).doesNotContain("G1", "Tenuring");
+    assertThat(shell(with.formatted("-XX:+UseG1GC", "server"))).contains("G1HeapRegionSize");
+    assertThat(shell(with.formatted("-Da=b -XX:MaxDirectMemorySize=1g", "server")))
+        .doesNotContain("48m")
+        .contains("-Xmx192m", "-XX:+UseG1GC");
+    Files.writeString(folder.resolve("options"), "# -Xmx1g\n-XX:+UseZGC\n");
+    assertThat(shell(with.formatted("-XX:VMOptionsFile=options", "server")))
+        .doesNotContain("G1")
+        .contains("-Xmx192m");
+  }
+
+  @Test
+  void aNewerJavaGetsNoFlagsThatItMayHaveRemoved() throws Exception {
+    assertThat(shell("bash ordinal server")).contains("InitiatingHeap", "AOTReplay");
+    jdk("runtime", "28");
+    assertThat(shell("bash ordinal server")).doesNotContain("InitiatingHeap", "AOTReplay");
+  }
+
+  /** No machine has these versions, so only the JDKs of this test count. */
+  @Test
+  void theWantedJdkIsPreferredToANewerOneUnlessThatIsNamed() throws Exception {
+    Path newer = jdk(".jdks/a", "902");
+    Path wanted = jdk(".jdks/b", "900.0.1");
+    String find =
+        "HOME='%s' '%s' ".formatted(folder, Page.PROJECT.resolve("packaging/scripts/find-jdk"));
+    assertThat(shell(find + "900 java").strip()).isEqualTo(wanted.toString());
+    assertThat(shell(find + "901 java").strip()).isEqualTo(newer.toString());
+    assertThat(shell("JAVA_HOME='%s' %s900 java".formatted(newer, find)).strip())
+        .isEqualTo(newer.toString());
+  }
+
+  private String shell(String command) throws IOException, InterruptedException {
+    return Program.run(0, Program.of(folder, "bash", "-c", command));
+  }
+
+  private String arguments(String patch, String verb) throws IOException, InterruptedException {
+    return Program.run(
+        0, Program.of(folder, "env", "ORDINAL_PATCH=" + patch, "bash", "ordinal", verb));
+  }
+}

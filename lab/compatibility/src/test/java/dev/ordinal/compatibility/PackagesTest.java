@@ -1,0 +1,192 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.local.Launcher;
+import dev.ordinal.local.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What {@code mvn package} makes for people who install it. */
+class PackagesTest {
+  @TempDir private Path folder;
+
+  @Test
+  void theArchiveRunsFromAnyFolderThroughALinkAndWithoutHome() throws Exception {
+    Path unpacked = Files.createDirectory(folder.resolve("an odd f\u00f6lder"));
+    unpack(Program.built("ordinal-", ".tar.gz"), unpacked);
+    Path link = folder.resolve("ordinal");
+    Files.createSymbolicLink(link, unpacked.resolve("ordinal"));
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
+    Launcher launcher =
+        new Launcher(List.of("env", "-i", "PATH=/usr/bin:/bin", link.toString()), List.of());
+    try (LocalCluster cluster = LocalCluster.start(launcher, layout, false)) {
+      String address = cluster.addresses().getFirst();
+      Program.run(0, Program.of(folder, link.toString(), "put", "a", "1", "--addresses", address));
+      assertThat(
+              Program.run(
+                  0, Program.of(folder, link.toString(), "get", "a", "--addresses", address)))
+          .contains("a", "1");
+    }
+  }
+
+  @Test
+  void aSmallReplicaLivesThroughTheLargestValuesAndSaysWhenItIsReady() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    String ordinal = folder.resolve("ordinal").toString();
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
+    ProcessBuilder ready = Program.of(folder, ordinal, "ready", "--config", "1.conf");
+    try (LocalCluster cluster =
+            LocalCluster.start(new Launcher(List.of(ordinal), List.of()), layout, false);
+        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      byte[] bytes = new byte[1 << 20];
+      new Random(1).nextBytes(bytes);
+      for (int round = 0; round < 20; round++) {
+        IntStream.range(4 * round, 4 * round + 4)
+            .mapToObj(key -> Transaction.blind().put(Key.of("k" + key), Value.of(bytes)).build())
+            .map(client::commitAsync)
+            .toList()
+            .forEach(outcome -> outcome.join().orThrow());
+      }
+      Files.writeString(
+          folder.resolve("1.conf"),
+          "dir=%s\nnode=1\nlisten-metrics=%s"
+              .formatted(cluster.directory(1), cluster.metricsAddress(1)));
+      assertThat(Program.run(0, ready)).isEqualTo("ready; node 1 leads\n");
+    }
+    assertThat(Program.run(1, ready)).startsWith("no answer from ");
+  }
+
+  @Test
+  void aLargeReplicaRefusesASmallHeap() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
+    String command = "JAVA_TOOL_OPTIONS=-Xmx128m ./ordinal server --dir data --node 1";
+    assertThat(Program.run(2, Program.of(folder, "bash", "-c", command)))
+        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1024m");
+  }
+
+  @Test
+  void theDebianPackageInstallsNothingIntoLib() throws Exception {
+    Program.require("dpkg-deb", "ORDINAL_DPKG");
+    String deb = Program.built("ordinal_", ".deb").toString();
+    assertThat(Program.run(0, Program.of(folder, "dpkg-deb", "--contents", deb)))
+        .contains(" ./usr/lib/systemd/system/ordinal@.service")
+        .doesNotContain(" ./lib/");
+  }
+
+  @Test
+  void theShadedClientHasClassesOfNoForeignPackage() throws Exception {
+    try (Stream<Path> files = Files.walk(repository().resolve("ordinal-client-shaded"))) {
+      Path shaded =
+          files
+              .filter(file -> file.toString().matches(".*(?<!-sources|-javadoc)\\.jar"))
+              .findFirst()
+              .orElseThrow();
+      try (ZipFile jar = new ZipFile(shaded.toFile())) {
+        assertThat(jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")))
+            .isNotEmpty()
+            .allMatch(name -> name.startsWith("dev/ordinal/"));
+      }
+    }
+  }
+
+  @Test
+  void everyFileOfTheMavenRepositoryHasItsChecksum() throws Exception {
+    try (Stream<Path> files = Files.walk(repository())) {
+      assertThat(files.filter(file -> file.toString().matches(".*\\.(jar|pom)")))
+          .isNotEmpty()
+          .allSatisfy(file ->
+              assertThat(file)
+                  .hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip()));
+    }
+  }
+
+  private static Path repository() throws IOException {
+    return Program.built("ordinal-", ".tar.gz").resolveSibling("maven/dev/ordinal");
+  }
+
+  @Test
+  void productionHasNothingOfTheLaboratory() throws Exception {
+    assertThat(names(Program.built("ordinal-", ".tar.gz")))
+        .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
+        .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
+        .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
+    assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");
+    assertThat(names(Program.built("ordinal-lab-", ".tar.gz")))
+        .contains("config/lab", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
+        .doesNotContain("/lib/", "/runtime/");
+  }
+
+  @Test
+  @Tag("long")
+  void theLaboratoryMeasuresEveryRowAndComparesSystems() throws Exception {
+    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    String lab = Program.built("ordinal-lab-", ".tar.gz").toString();
+    Program.run(0, Program.of(folder, "tar", "-xzf", lab, "--strip-components=1"));
+
+    JsonNode alone = compare("--systems ordinal");
+    assertThat(alone.path("results").values())
+        .allMatch(result -> result.at("/rate/median").asDouble() > 0)
+        .extracting(result -> result.path("row").asString())
+        .containsExactlyElementsOf(Arrays.stream(BenchRow.values()).map(BenchRow::id).toList());
+    assertThat(alone.at("/endings/ordinal/findings/restartSeconds").isNumber()).isTrue();
+
+    JsonNode both = compare("--systems ordinal,zookeeper --rows put");
+    assertThat(both.at("/ratios/0/other").asString()).isEqualTo("zookeeper");
+    assertThat(both.at("/endings/zookeeper/residentBytesMax").asLong()).isPositive();
+  }
+
+  private JsonNode compare(String options) throws IOException, InterruptedException {
+    String command =
+        "./ordinal bench compare --replicas 1 --keys 1000 --warm-up 0 --windows 2 --seconds 1"
+            + " --json %s >report.json".formatted(options);
+    Program.run(0, Program.of(folder, "bash", "-c", command));
+    return JsonMapper.shared().readTree(folder.resolve("report.json"));
+  }
+
+  @Test
+  void theKubernetesManifestsAreValid() throws Exception {
+    Program.require("npm", "ORDINAL_NODE");
+    Path manifests = Page.PROJECT.resolve("packaging/release").resolve("kubernetes");
+    for (String file : List.of("package.json", "validate.mjs", "ordinal.yaml", "tls.yaml")) {
+      Files.copy(manifests.resolve(file), folder.resolve(file));
+    }
+    Program.installNodeModules(folder);
+    assertThat(Program.run(0, Program.of(folder, "node", "validate.mjs", "ordinal.yaml")))
+        .contains("StatefulSet ordinal is valid", "PodDisruptionBudget ordinal is valid");
+    assertThat(Program.run(0, Program.of(folder, "node", "validate.mjs", "tls.yaml")))
+        .contains("ConfigMap ordinal-tls is valid");
+  }
+
+  private String names(Path archive) throws IOException, InterruptedException {
+    return Program.run(0, Program.of(folder, "tar", "-tzf", archive.toString()));
+  }
+
+  private void unpack(Path archive, Path into) throws IOException, InterruptedException {
+    String[] words = {"tar", "-xzf", archive.toString(), "-C", into.toString()};
+    Program.run(0, Program.of(folder, words));
+    try (var inside = Files.list(into)) {
+      Path made = inside.findFirst().orElseThrow();
+      Program.run(0, Program.of(into, "bash", "-c", "mv \"$0\"/* .", made.toString()));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.server.wiring.ServerExit;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** systemd, Compose and Kubernetes restart a replica after the same exit codes. */
+class RestartRuleTest {
+  private static final List<Integer> CODES = List.of(3, 70, 74, 75);
+  private static final Map<String, Integer> SIGNALS =
+      Map.of("SIGILL", 4, "SIGABRT", 6, "SIGBUS", 7, "SIGFPE", 8, "SIGKILL", 9, "SIGSEGV", 11);
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void install() throws IOException {
+    Files.createDirectory(folder.resolve("config"));
+    Files.copy(
+        Page.PROJECT.resolve("packaging/scripts/supervise"), folder.resolve("config/supervise"));
+    Program.script(folder.resolve("ordinal"), "exit $1");
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(Page.PROJECT.resolve(file));
+  }
+
+  @Test
+  void systemdAndTheManualNameThem() throws IOException {
+    String prefix = "RestartForceExitStatus=";
+    assertThat(
+            read("packaging/release/debian/ordinal@.service")
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .flatMap(line -> Stream.of(line.substring(prefix.length()).split(" ", -1))))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(CODES.stream().map(String::valueOf), SIGNALS.keySet().stream()).toList());
+    assertThat(read("docs/operations.md")).contains("codes 3, 70, 74 and 75");
+  }
+
+  @Test
+  void aContainerEndsAfterThemAndWaitsAfterAllOthers() throws Exception {
+    assertThat(read("compose.yaml")).contains("/ordinal/config/supervise");
+    assertThat(read("packaging/release/kubernetes/ordinal.yaml"))
+        .contains("/ordinal/config/supervise");
+    for (int signal : SIGNALS.values()) {
+      assertThat(waits(128 + signal, 128 + signal, "")).isFalse();
+    }
+    for (ServerExit exit : ServerExit.values()) {
+      assertThat(waits(exit.code(), exit.code(), ""))
+          .as("after %s", exit)
+          .isEqualTo(exit != ServerExit.OK && !CODES.contains(exit.code()));
+    }
+  }
+
+  @Test
+  void aRestartedContainerRemembersThatItsReplicaNeedsAPerson() throws Exception {
+    assertThat(waits(74, 74, "halted")).isFalse();
+    assertThat(waits(71, 71, "halted")).isTrue();
+    assertThat(waits(0, 71, "halted")).isTrue();
+  }
+
+  /** Whether the container waits for a person, if its replica would end with {@code code}. */
+  private boolean waits(int code, int containerCode, String haltFile) throws Exception {
+    ProcessBuilder container = Program.of(folder, "bash", "config/supervise", "" + code);
+    container.environment().put("ORDINAL_HALT_FILE", haltFile);
+    Process running = container.start();
+    try (BufferedReader said = running.inputReader()) {
+      boolean waits = said.lines().anyMatch(line -> line.contains("needs a person"));
+      if (waits) {
+        running.toHandle().destroy();
+      }
+      assertThat(running.waitFor()).isEqualTo(containerCode);
+      return waits;
+    }
+  }
+}

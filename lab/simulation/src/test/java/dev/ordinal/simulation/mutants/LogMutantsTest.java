@@ -1,0 +1,23 @@
+package dev.ordinal.simulation.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.simulation.damage.DamagedLog;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class LogMutantsTest {
+  static List<Mutant> mutants() {
+    return Mutants.ofLogs();
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void isFound(Mutant mutant) {
+    assertThat(MutantHunt.of(mutant, Path.of("..", ".."), DamagedLog.class).violation())
+        .as("a violation within %d seeds", mutant.seedsMax())
+        .isNotEmpty();
+  }
+}

@@ -1,0 +1,25 @@
+package dev.ordinal.simulation.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.simulation.SeedCheck;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("long")
+class MutantsTest {
+  static List<Mutant> mutants() {
+    return Mutants.ofConsensus();
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void isFound(Mutant mutant) {
+    assertThat(MutantHunt.of(mutant, Path.of("..", ".."), SeedCheck.class).violation())
+        .as("a violation within %d seeds", mutant.seedsMax())
+        .isNotEmpty();
+  }
+}
