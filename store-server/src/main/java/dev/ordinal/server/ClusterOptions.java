@@ -38,8 +38,11 @@ final class ClusterOptions {
   @Option(
       names = "--profile",
       defaultValue = "small",
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
       paramLabel = "small|large",
-      description = "Memory: small stays under 512 MiB. Format all nodes alike.")
+      description =
+          "Memory: small needs 512 MiB, large 2 GiB. Format all nodes alike. By default format"
+              + " takes small, and server the profile of its directory.")
   private Profile profile = Profile.SMALL;
 
   ServerConfig.Node node() {

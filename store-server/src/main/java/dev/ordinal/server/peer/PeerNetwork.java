@@ -13,6 +13,8 @@ import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.StateDigest;
 import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.NodePolicy;
+import dev.ordinal.server.memory.CountedPort;
+import dev.ordinal.server.memory.MemoryLimits;
 import dev.ordinal.server.net.CertificateNames;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
@@ -149,7 +151,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                   start.listen(),
                   loops.encryption(),
                   offered,
-                  _ -> {},
+                  new CountedPort(MemoryLimits.PEERS)::guard,
                   MESSAGE_BYTES_MAX),
               loops);
     } catch (RuntimeException e) {

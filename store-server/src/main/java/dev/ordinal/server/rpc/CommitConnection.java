@@ -12,6 +12,7 @@ import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import dev.ordinal.proto.store.v1.Undetermined;
+import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.replica.Bundle;
 import dev.ordinal.server.replica.Caller;
 import dev.ordinal.server.replica.Counts;
@@ -44,6 +45,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
   private final PresentRows rows;
   private final @Nullable AuthorizedCall call = AuthorizedCall.current();
   private final ServerCallStreamObserver<CommitReplyFrame> replies;
+  private final CallFlow flow = CallFlow.current();
   private final long history;
 
   private final ReplyFrames frames = new ReplyFrames();
@@ -51,6 +53,7 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
   /** The client reads runs of outcomes. */
   private volatile boolean runsRead;
 
+  private long countedBytes;
   private int unanswered;
   private boolean paused;
   private boolean halfClosed;
@@ -220,12 +223,20 @@ final class CommitConnection implements StreamObserver<byte[]>, Bundle {
 
   private synchronized void gather(TaggedOutcome.Builder outcome) {
     frames.add(outcome.build());
+    countGathered();
+  }
+
+  /** Outcomes that wait for their client count towards the memory of its connection. */
+  private void countGathered() {
+    flow.hold(frames.bytes() - countedBytes);
+    countedBytes = frames.bytes();
   }
 
   /** Sends what has gathered, if the client reads. */
   @Override
   public synchronized void send() {
     CommitReplyFrame.Builder frame = ended || !replies.isReady() ? null : frames.take();
+    countGathered();
     if (frame == null) {
       return;
     }

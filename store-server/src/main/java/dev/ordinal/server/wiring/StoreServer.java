@@ -120,7 +120,7 @@ public final class StoreServer implements AutoCloseable {
       metrics.certificate("peers", config.tls().peers());
       endpoint = endpoint(doors.metrics());
       loops = opened(config.loops("clients", doorThreads()));
-      outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE));
+      outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.profile().clients()));
       ClientServices.Means means = means();
       access = new Authorizer(folder.journal(), this::nodesLacking);
       PeerIdentity identity = identity();
@@ -310,8 +310,8 @@ public final class StoreServer implements AutoCloseable {
         loops);
   }
 
-  private static int doorThreads() {
-    return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+  private int doorThreads() {
+    return config.profile().clientThreads(Runtime.getRuntime().availableProcessors());
   }
 
   /** On one or two processors, a hand-over between clients' and peers' threads would cost more. */
