@@ -58,7 +58,11 @@ final class CountedChannel extends NioSocketChannel {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
       context.channel().config().setAllocator(new CountedBuffers(account, context.alloc()));
-      var _ = evicted.thenRunAsync(context::close, context.executor());
+      var _ = evicted.thenRunAsync(() -> close(context), context.executor());
+    }
+
+    private static void close(ChannelHandlerContext context) {
+      var _ = context.close();
     }
 
     /** gRPC adds its handler once it knows whether the caller uses TLS. */

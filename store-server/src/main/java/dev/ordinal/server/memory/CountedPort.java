@@ -53,8 +53,8 @@ public final class CountedPort {
       if (socket == null) {
         return 0;
       }
-      CompletableFuture<Void> evicted = new CompletableFuture<>();
-      Account account = ledger.open(() -> evicted.complete(null));
+      CompletableFuture<Boolean> evicted = new CompletableFuture<>();
+      Account account = ledger.open(() -> evicted.complete(true));
       if (account == null) {
         socket.close();
         return 0;
