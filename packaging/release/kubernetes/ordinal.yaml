@@ -132,7 +132,7 @@ spec:
             periodSeconds: 5
           resources:
             requests: {cpu: 500m, memory: 512Mi}
-            limits: {memory: 512Mi}
+            limits: {memory: 640Mi}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: certs, mountPath: /certs, readOnly: true}

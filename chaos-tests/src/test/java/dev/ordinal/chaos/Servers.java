@@ -51,16 +51,17 @@ public final class Servers {
     return LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, NODES), false);
   }
 
-  /** From the array {@code replica} of the script. */
+  /** From the array {@code replica} of the script, with the least memory of the small profile. */
   private static List<String> usualOptions() {
     try {
       Matcher replica =
           Pattern.compile("^replica=\\((.*)\\)$", Pattern.MULTILINE)
               .matcher(Files.readString(Path.of("..", "ordinal")));
       if (!replica.find()) {
-        throw new IllegalStateException("the launcher says nothing of a replica's memory");
+        throw new IllegalStateException("the launcher has no flags for a replica");
       }
       List<String> options = new ArrayList<>(List.of(replica.group(1).split(" ")));
+      options.addAll(List.of("-Xms192m", HEAP, "-XX:MaxDirectMemorySize=48m"));
       options.add("--enable-native-access=ALL-UNNAMED");
       options.add("--sun-misc-unsafe-memory-access=allow");
       options.add("-XX:+UseCompactObjectHeaders");

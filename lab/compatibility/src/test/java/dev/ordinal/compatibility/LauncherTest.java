@@ -59,26 +59,26 @@ class LauncherTest {
             "--config=profile.conf")) {
       assertThat(shell("bash ordinal server " + options)).contains("-Xmx1g", "MemorySize=128m");
     }
-    assertThat(shell("bash ordinal server --config dir.conf --dir x")).contains("-Xmx192m");
+    assertThat(shell("bash ordinal server --config dir.conf --dir x")).contains("-Xmx320m");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "ORDINAL_JAVA_OPTS"})
   void theOptionsOfAnOperatorAreNotOverridden(String variable) throws Exception {
     String with = variable + "='%s' bash ordinal %s";
-    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("192m");
+    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("192m", "320m");
     assertThat(shell(with.formatted("-XX:MaxRAMPercentage=75", "get"))).doesNotContain("-Xmx1g");
-    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("192m");
-    assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx192m");
+    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("192m", "320m");
+    assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx320m");
     assertThat(shell(with.formatted("-XX:+UseZGC", "server"))).doesNotContain("G1", "Tenuring");
     assertThat(shell(with.formatted("-XX:+UseG1GC", "server"))).contains("G1HeapRegionSize");
     assertThat(shell(with.formatted("-Da=b -XX:MaxDirectMemorySize=1g", "server")))
         .doesNotContain("48m")
-        .contains("-Xmx192m", "-XX:+UseG1GC");
+        .contains("-Xmx320m", "-XX:+UseG1GC");
     Files.writeString(folder.resolve("options"), "# -Xmx1g\n-XX:+UseZGC\n");
     assertThat(shell(with.formatted("-XX:VMOptionsFile=options", "server")))
         .doesNotContain("G1")
-        .contains("-Xmx192m");
+        .contains("-Xmx320m");
   }
 
   @Test

@@ -14,7 +14,7 @@ public enum Profile {
   private final int heapMib;
   private final int directMib;
 
-  /** The launcher {@code ordinal} gives a replica this heap and this direct memory. */
+  /** The launcher {@code ordinal} gives a replica at least this heap and this direct memory. */
   Profile(int residentMib, int heapMib, int directMib) {
     this.residentMib = residentMib;
     this.heapMib = heapMib;
