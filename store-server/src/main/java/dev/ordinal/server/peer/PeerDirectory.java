@@ -238,6 +238,7 @@ final class PeerDirectory {
       there.lanes--;
       if (there.lanes == 0) {
         present.remove(node);
+        supported.remove(node); // it may return with another version
       }
     }
   }
