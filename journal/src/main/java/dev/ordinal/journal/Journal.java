@@ -278,6 +278,11 @@ public final class Journal implements AutoCloseable {
     upkeep.compactSoon();
   }
 
+  /** Whether the compaction of {@link #compactSoon} is waiting or running. */
+  public boolean isCompacting() {
+    return upkeep.isCompactionWanted() || store.isCompacting();
+  }
+
   /** The floor that the policy asks for, if moving it is worth a command. */
   public OptionalLong wantedFloor() {
     return store.head().floorDecision().propose(this::mark);

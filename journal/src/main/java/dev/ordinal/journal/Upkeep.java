@@ -66,7 +66,7 @@ final class Upkeep implements AutoCloseable {
   private long flushingBytes;
 
   private final AtomicBoolean flushWanted = new AtomicBoolean();
-  private final AtomicBoolean compactionWanted = new AtomicBoolean();
+  private volatile boolean compactionWanted;
 
   /** A new level is flushed at once, so that an older program refuses the directory. */
   private volatile FeatureLevel flushedLevel;
@@ -143,7 +143,11 @@ final class Upkeep implements AutoCloseable {
   }
 
   void compactSoon() {
-    compactionWanted.set(true);
+    compactionWanted = true;
+  }
+
+  boolean isCompactionWanted() {
+    return compactionWanted;
   }
 
   private void look() {
@@ -156,8 +160,9 @@ final class Upkeep implements AutoCloseable {
     if (store.collect(dispensable(System.nanoTime()))) {
       changed(); // the files go after a flush, also if nothing more is committed
     }
-    if (compactionWanted.getAndSet(false)) {
+    if (compactionWanted) {
       store.compact();
+      compactionWanted = false;
     }
   }
 

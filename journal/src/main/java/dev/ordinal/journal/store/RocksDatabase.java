@@ -136,6 +136,10 @@ final class RocksDatabase implements StateDatabase {
     merger.requestPurge();
   }
 
+  boolean isPurging() {
+    return merger.isPurging();
+  }
+
   StateSize size() {
     lifetime.enter();
     try {

@@ -101,4 +101,9 @@ public final class RocksStateStore extends RowStateStore {
     long _ = flush();
     files.purgeSoon();
   }
+
+  @Override
+  public boolean isCompacting() {
+    return files.isPurging();
+  }
 }

@@ -72,6 +72,11 @@ public interface StateStore extends StateView, AutoCloseable {
    */
   default void compact() {}
 
+  /** Whether the compaction that {@link #compact} has started is still running. */
+  default boolean isCompacting() {
+    return false;
+  }
+
   /** Memory outside the Java heap that it takes now, in bytes; not after {@link #close}. */
   default long nativeBytes() {
     return 0;

@@ -9,7 +9,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -40,7 +40,9 @@ final class TableMerger implements AutoCloseable {
           Thread.ofPlatform().name("journal-merge").daemon().factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  private final AtomicBoolean purgeWanted = new AtomicBoolean();
+  /** Purges that were requested and are not over. */
+  private final AtomicInteger purges = new AtomicInteger();
+
   private volatile @Nullable Exception failure;
 
   TableMerger(RocksDB database, Map<StateFamily, ColumnFamilyHandle> handles) {
@@ -70,8 +72,12 @@ final class TableMerger implements AutoCloseable {
 
   /** Starts a round that also frees all deleted rows, and returns at once. */
   void requestPurge() {
-    purgeWanted.set(true);
+    purges.incrementAndGet();
     request();
+  }
+
+  boolean isPurging() {
+    return purges.get() > 0 && failure == null;
   }
 
   /** Throws what ended an earlier round. */
@@ -95,10 +101,12 @@ final class TableMerger implements AutoCloseable {
         files.merge(generationOf(family.getKey()));
         files.reclaim();
       }
-      if (purgeWanted.getAndSet(false)) {
+      int wanted = purges.get();
+      if (wanted > 0) {
         for (StateFamily family : OVERWRITTEN) {
           files(family).purge();
         }
+        purges.addAndGet(-wanted);
       }
     } catch (RocksDBException | RuntimeException e) {
       failure = e;

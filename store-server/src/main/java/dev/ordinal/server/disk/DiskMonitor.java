@@ -6,6 +6,7 @@ import dev.ordinal.journal.store.StateSize;
 import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.data.Volume;
+import dev.ordinal.server.quota.CompactionPlan;
 import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.quota.MemberDisk;
 import dev.ordinal.server.quota.StoreDisks;
@@ -33,16 +34,14 @@ public final class DiskMonitor {
   private final DiskReports reports;
   private final Consumer<DiskReport> peers;
   private final Supplier<Configuration> members;
+  private final CompactionPlan compactions = new CompactionPlan();
   private final WriteGate gate;
 
   private DiskSpace.Level announced = DiskSpace.Level.OK;
   private boolean wasShort;
   private long looks;
 
-  /** Where the journal stood at the last compaction of a full store. */
-  private @Nullable Position compacted;
-
-  private record Position(long order, long collected) {}
+  private @Nullable MemberDisk measured;
 
   /** Measures the disk for the first time, so it may block. */
   public DiskMonitor(
@@ -78,13 +77,17 @@ public final class DiskMonitor {
     long unflushed = folder.journal().unflushedBytes();
     StateSize state = folder.state().size();
     Volume volume = folder.volume();
-    return new MemberDisk(
-        volume.sizeBytes(),
-        volume.freeBytes(),
-        state.fileBytes(),
-        folder.log().bytes(),
-        state.liveBytes(),
-        unflushed);
+    measured =
+        new MemberDisk(
+                volume.sizeBytes(),
+                volume.freeBytes(),
+                state.fileBytes(),
+                folder.log().bytes(),
+                state.liveBytes(),
+                unflushed,
+                compactions.isAnnounced() || folder.journal().isCompacting())
+            .after(measured);
+    return measured;
   }
 
   private StoreDisks disks(MemberDisk own) {
@@ -111,21 +114,19 @@ public final class DiskMonitor {
     wasShort = own.isShort();
   }
 
-  /**
-   * A flush turns an estimate into a measurement, and lets the log be truncated. A full store also
-   * compacts after each change, because no later write would cause that.
-   */
+  /** A flush turns an estimate into a measurement, and lets the log be truncated. */
   private void relieve(DiskSpace space, MemberDisk own) {
     Journal journal = folder.journal();
     boolean isFull = space.level() == DiskSpace.Level.FULL;
-    if (own.unflushed()
-        > Math.max(0, isFull ? space.room().forDeletes() : space.room().forWrites())) {
+    long room = isFull ? space.room().forDeletes() : space.room().forWrites();
+    if (own.unflushed() > Math.max(0, room)) {
       journal.flushSoon();
     }
-    Position now = new Position(journal.head().order().order(), journal.collection().through());
-    if (isFull && !now.equals(compacted)) {
-      compacted = now;
-      journal.compactSoon();
+    switch (compactions.next(
+        isFull, journal.head().order().order(), journal.collection().through())) {
+      case NOTHING -> {}
+      case FLUSH -> journal.flushSoon();
+      case COMPACT -> journal.compactSoon();
     }
   }
 }

@@ -28,7 +28,8 @@ public final class DiskReports {
             report.getState(),
             report.getLog(),
             report.getLive(),
-            report.getUnflushed());
+            report.getUnflushed(),
+            report.getCompacting());
     byNode.put(node, new Heard(disk, System.nanoTime()));
   }
 
@@ -40,6 +41,7 @@ public final class DiskReports {
         .setLog(disk.log())
         .setLive(disk.live())
         .setUnflushed(disk.unflushed())
+        .setCompacting(disk.compacting())
         .build();
   }
 

@@ -39,7 +39,7 @@ public final class WriteGate {
   /** What becomes of a transaction. */
   public enum Entry {
     ADMITTED,
-    /** The disks may have no room once they have what is under way: it can be sent again soon. */
+    /** The disks may have no room until a flush or a compaction is over; it can be sent again. */
     DELAYED,
     STORE_FULL
   }
@@ -82,8 +82,10 @@ public final class WriteGate {
     DiskSpace.Room room = now.space().room();
     boolean isFull = now.space().level() == DiskSpace.Level.FULL;
     long taken = admittedBytes.get() - now.sinceBytes();
-    if ((!isFull && taken < room.forWrites())
-        || (taken < room.forDeletes() && DiskSpace.isDelete(transaction))) {
+    boolean hasRoom =
+        (!isFull && taken < room.forWrites())
+            || (taken < room.forDeletes() && DiskSpace.isDelete(transaction));
+    if (hasRoom && !(isFull && room.isCompacting())) {
       admittedBytes.addAndGet(bytes + RECORD_BYTES);
       return Entry.ADMITTED;
     }

@@ -18,8 +18,12 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
     FULL
   }
 
-  /** The bytes of commands that the disks can take for certain; negative if they can take none. */
-  public record Room(long forWrites, long forDeletes) {}
+  /**
+   * The bytes of commands that the disks can take for certain; negative if they can take none.
+   *
+   * @param isCompacting whether a member's compaction takes the room for deletes at present
+   */
+  public record Room(long forWrites, long forDeletes, boolean isCompacting) {}
 
   /**
    * Whether {@code transaction} counts as a delete. Any other one adds data, if only its record in

@@ -1,16 +1,20 @@
 package dev.ordinal.server.quota;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The disk of one member, in bytes.
  *
- * @param size of the file system
+ * @param size the most that the replica could use since it started: its files and the free space
  * @param free available to the replica
  * @param state the files of the state
  * @param log the files of the consensus log
  * @param live the present keys and values, uncompressed
  * @param unflushed commands that are applied, but not yet in the files of the state
+ * @param compacting whether it rewrites its live data, which takes the room that deletes need
  */
-public record MemberDisk(long size, long free, long state, long log, long live, long unflushed) {
+public record MemberDisk(
+    long size, long free, long state, long log, long live, long unflushed, boolean compacting) {
   private static final long RESERVE_SHARE = 8;
   private static final long RESERVE_MIN = 24L << 20;
   private static final long RESERVE_MAX = 1L << 30;
@@ -33,14 +37,28 @@ public record MemberDisk(long size, long free, long state, long log, long live, 
     return state + free - reserve() / 2;
   }
 
-  /** Whether other files take more of the disk than the replica does. */
-  boolean isShared() {
+  /** Whether other files have grown by more than the replica takes. */
+  boolean isCrowdedOut() {
     return size - free - state - log > state + log;
   }
 
-  /** The same disk without the files of other programs. */
+  /** The same disk without the growth of other files. */
   MemberDisk alone() {
-    return new MemberDisk(size, size - state - log, state, log, live, unflushed);
+    return new MemberDisk(size, size - state - log, state, log, live, unflushed, compacting);
+  }
+
+  /**
+   * This measurement of a whole file system, with the size that the replica can count on. Other
+   * files that were there at its start stay, unless they had filled the disk already.
+   *
+   * @param last the answer before; null at the start
+   */
+  public MemberDisk after(@Nullable MemberDisk last) {
+    if (last == null && isShort()) {
+      return this;
+    }
+    long most = Math.max(state + log + free, last == null ? 0 : last.size);
+    return new MemberDisk(most, free, state, log, live, unflushed, compacting);
   }
 
   /** Whether the disk has less free space than its reserve. */

@@ -12,9 +12,9 @@ import java.util.function.ToLongFunction;
 /**
  * The disks of a store's members, as one replica knows them.
  *
- * <p>The smallest disk limits the store, so that its own data never ends a replica. A disk that is
- * filled by another program is that member's fault, and limits the store only if no majority has
- * more room.
+ * <p>The smallest disk limits the store, so that its own data never ends a replica. A disk that
+ * another program fills meanwhile is that member's fault, and limits the store only if no majority
+ * has more room.
  *
  * @param reporting by node, the members that have reported lately; never empty
  * @param silent by node, the last reports of the other members. Their disks must hold the state
@@ -54,7 +54,8 @@ public record StoreDisks(
     DiskSpace.Room room =
         new DiskSpace.Room(
             (quota + OVERSHOOT_BYTES - used) / GROWTH - unflushed,
-            (limit(MemberDisk::deleteLimit).bytes() - used) / GROWTH - unflushed);
+            (limit(MemberDisk::deleteLimit).bytes() - used) / GROWTH - unflushed,
+            reporting.values().stream().anyMatch(MemberDisk::compacting));
     return new DiskSpace(level(used, quota, before), used, quota, isSet ? 0 : disks.node(), room);
   }
 
@@ -73,7 +74,7 @@ public record StoreDisks(
     List<Limit> limits = new ArrayList<>();
     List<Limit> ofVoters = new ArrayList<>();
     reporting.forEach((node, disk) -> {
-      limits.add(new Limit(of.applyAsLong(disk.isShared() ? disk.alone() : disk), node));
+      limits.add(new Limit(of.applyAsLong(disk.isCrowdedOut() ? disk.alone() : disk), node));
       if (voters.contains(node)) {
         ofVoters.add(new Limit(of.applyAsLong(disk), node));
       }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies the {@link WriteGate} to the transactions of clients, and words its refusals. */
 final class QuotaCheck {
   private static final String DELAYED =
-      "the store is close to its quota and measures its disks; nothing happened, send it again";
+      "the store is near its quota and waits for a flush or a compaction; send it again";
 
   private final StoreReplica replica;
   private final WriteGate gate;

@@ -92,6 +92,11 @@ public final class Fetcher implements AutoCloseable {
     }
   }
 
+  /** Whether a snapshot is being fetched in the background, or waits to be installed. */
+  public synchronized boolean isBusy() {
+    return done || (running != null && running.isAlive());
+  }
+
   /** As {@link #fetch}, on this thread. Answers whether a snapshot waits to be installed now. */
   public boolean fetchNow(int from, long slot) {
     run(from, slot, () -> {});
@@ -101,7 +106,7 @@ public final class Fetcher implements AutoCloseable {
   private void run(int from, long slot, Runnable staged) {
     NodeAddress peer = addresses.apply(from);
     if (peer == null) {
-      LOG.warn("a snapshot from node {} is needed, and nobody says where that is", from);
+      LOG.warn("cannot fetch a snapshot: the address of node {} is unknown", from);
       return;
     }
     ManagedChannel channel = loops.dial(peer.peers(), CHUNK_BYTES_MAX);
@@ -138,6 +143,7 @@ public final class Fetcher implements AutoCloseable {
         .addKeyValue("bytes", total)
         .log("begins to fetch a snapshot");
     incoming.begin(manifest);
+    incoming.requireRoom(manifest, state);
     SnapshotFileRequest of =
         SnapshotFileRequest.newBuilder().setHello(hello).setSnapshot(manifest.getId()).build();
     FetchProgress progress = new FetchProgress(total, System::nanoTime);

@@ -6,6 +6,7 @@ import dev.ordinal.proto.peer.v1.SnapshotFile;
 import dev.ordinal.proto.peer.v1.SnapshotManifest;
 import dev.ordinal.server.files.Folders;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,6 +26,9 @@ final class Incoming {
   private static final String MANIFEST = "manifest";
   private static final String COMPLETE = "complete";
   private static final String FILES = "files";
+
+  /** A snapshot leaves this much of the disk free, for the log. */
+  private static final long FREE_BYTES_MIN = 24L << 20;
 
   private final Path dir;
 
@@ -90,6 +94,25 @@ final class Incoming {
       }
     }
     Folders.replace(dir.resolve(MANIFEST), SealedManifest.seal(wanted));
+  }
+
+  /**
+   * Throws if the rest of {@code wanted} would fill the disk, which would end the replica at every
+   * start. Tables that {@code state} seems to have take no room.
+   */
+  void requireRoom(SnapshotManifest wanted, Path state) throws IOException {
+    long needed = FREE_BYTES_MIN;
+    for (SnapshotFile file : wanted.getFilesList()) {
+      boolean isThere = state.resolve(file.getName()).toFile().length() == file.getBytes();
+      needed += isThere ? 0 : file.getBytes() - length(file);
+    }
+    FileStore disk = Files.getFileStore(dir);
+    if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < needed) {
+      throw new IOException(
+          "the snapshot needs %d MiB beside the present state, and the disk has %d MiB free: make"
+                  .formatted(needed >> 20, disk.getUsableSpace() >> 20)
+              + " room, or stop this replica, empty its directory and run 'ordinal format --join'");
+    }
   }
 
   /** Whether some of {@code file}, or an empty file, is not here. */

@@ -50,6 +50,11 @@ final class SnapshotExchange implements Snapshots, AutoCloseable {
     fetcher = new Fetcher(folder.dir(), folder.statePath(), owner, identity, loops, addresses);
   }
 
+  /** Whether this replica is replacing its state by a snapshot. */
+  boolean isFetching() {
+    return fetcher.isBusy();
+  }
+
   /** What others ask here. */
   BindableService service() {
     return service;

@@ -12,6 +12,7 @@ import dev.ordinal.consensus.driver.Surroundings;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.server.clock.Pace;
 import dev.ordinal.server.clock.TickProposer;
 import dev.ordinal.server.config.Addressing;
@@ -160,13 +161,20 @@ public final class StoreServer implements AutoCloseable {
   private WriteGate monitorDisks() {
     DiskMonitor monitor =
         new DiskMonitor(
-            folder, states.disks(), peers::tellDisk, () -> replica.consensus().configuration());
+            folder, states.disks(), this::reportDisk, () -> replica.consensus().configuration());
     ThreadFactory thread = Thread.ofPlatform().name("disk-monitor").daemon().factory();
     every(
         DiskMonitor.PERIOD,
         opened(Executors.newSingleThreadScheduledExecutor(thread)),
         monitor::look);
     return monitor.gate();
+  }
+
+  /** A snapshot takes its room only for a while, and must not make the store look full. */
+  private void reportDisk(DiskReport report) {
+    if (!snapshots.isFetching()) {
+      peers.tellDisk(report);
+    }
   }
 
   /** What may block has a thread of its own; the rest runs beside the sockets. */

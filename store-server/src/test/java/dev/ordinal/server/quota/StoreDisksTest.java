@@ -67,6 +67,20 @@ class StoreDisksTest {
   }
 
   @Test
+  void otherFilesThatWereThereAtTheStartMakeADiskSmaller() {
+    MemberDisk small = disk(8000, 100, 7200).after(null);
+    MemberDisk roomy = disk(8000, 100, 0).after(null);
+
+    assertThat(space(small, roomy, roomy).quotaBytes() >> 20).isEqualTo(800 - 800 / 8 - 50);
+    assertThat(space(disk(8000, 100, 7900).after(small), roomy, roomy).level())
+        .as("another program has filled it since")
+        .isEqualTo(DiskSpace.Level.OK);
+    assertThat(space(disk(8000, 100, 7890).after(null), roomy, roomy).level())
+        .as("and the replica was restarted")
+        .isEqualTo(DiskSpace.Level.OK);
+  }
+
+  @Test
   void aMinorityThatItsOwnDataFillsStopsWrites() {
     assertThat(space(disk(800, 400, 150), disk(8000, 400, 0), disk(8000, 400, 0)).level())
         .isEqualTo(DiskSpace.Level.FULL);
@@ -85,7 +99,7 @@ class StoreDisksTest {
 
   @Test
   void unflushedCommandsTakeRoomAndDoNotMakeTheStoreFull() {
-    MemberDisk busy = new MemberDisk(800L << 20, 300L << 20, 500L << 20, 0, 0, 64L << 20);
+    MemberDisk busy = new MemberDisk(800L << 20, 300L << 20, 500L << 20, 0, 0, 64L << 20, false);
     DiskSpace space = space(busy, busy, busy);
 
     assertThat(space.room().forWrites()).isNegative();
@@ -103,6 +117,6 @@ class StoreDisksTest {
   /** Half of the state is live data. */
   private static MemberDisk disk(long size, long state, long others) {
     return new MemberDisk(
-        size << 20, (size - state - others) << 20, state << 20, 0, state << 19, 0);
+        size << 20, (size - state - others) << 20, state << 20, 0, state << 19, 0, false);
   }
 }

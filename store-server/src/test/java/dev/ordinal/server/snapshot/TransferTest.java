@@ -18,6 +18,16 @@ class TransferTest {
   @TempDir private Path folder;
 
   @Test
+  void aSnapshotThatWouldFillTheDiskIsNotFetched(@TempDir Path dir) throws IOException {
+    Incoming incoming = Incoming.of(dir);
+    SnapshotManifest huge =
+        manifest(file("000001.sst", "x").toBuilder().setBytes(1L << 60).build());
+    incoming.begin(huge);
+    assertThatThrownBy(() -> incoming.requireRoom(huge, dir.resolve("state")))
+        .hasMessageContainingAll("the snapshot needs", "ordinal format --join");
+  }
+
+  @Test
   void aRateSpreadsBytesOverTimeAndSavesUpAMoment() {
     long[] now = {0};
     ByteRate rate = new ByteRate(1_000, () -> now[0]);

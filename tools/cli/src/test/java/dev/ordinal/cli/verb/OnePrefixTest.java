@@ -82,6 +82,7 @@ class OnePrefixTest {
           "AccessControl.apply(",
           "AccessControl.force(",
           "Retention.setPolicy(",
+          "Retention.setQuota(",
           "Retention.moveFloor(",
           "Retention.hold(",
           "Retention.release(");
@@ -133,6 +134,7 @@ class OnePrefixTest {
             "journal --prefix=app/ --after=0",
             "journal floor",
             "journal retention",
+            "journal quota",
             "delete app/v/a --if-exists",
             "delete --prefix=app/v/",
             "status",
@@ -328,6 +330,7 @@ class OnePrefixTest {
   }
 
   private static void asksAboutTheStore(OrdinalClient client) {
+    assertThat(client.health(client.addresses().getFirst())).isPresent();
     String address = client.addresses().getFirst();
     OrderId current = client.status(address).current();
     assertThat(client.status(address, current).node()).isEqualTo(1);

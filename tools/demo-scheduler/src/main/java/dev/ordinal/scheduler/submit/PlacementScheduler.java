@@ -189,6 +189,8 @@ public final class PlacementScheduler {
       }
       case Outcome.TooOld(OrderId _, OrderId currentOrder) -> again(bundle, currentOrder);
       case Outcome.OutOfRange(OrderId currentOrder, var _) -> again(bundle, currentOrder);
+      case Outcome.NotAccepted full when full.isStoreFull() ->
+          throw new IllegalStateException(full.reason());
       case Outcome.NotAccepted _ -> again(bundle, OrderId.NONE);
       case Outcome.Unknown _ -> again(bundle.asUncertain(), OrderId.NONE);
       case Outcome.Invalid(String reason) ->
