@@ -49,6 +49,12 @@
       <zipfileset src="${rocksdb}" excludes="*.so,*.jnilib,*.dll"/>
     </zip>
 
+    <!-- For the launcher's version line. It stays empty outside a git checkout. -->
+    <mkdir dir="${product}/config"/>
+    <exec executable="git" dir="${root}" output="${product}/config/commit" error="${out}/git.log" failifexecutionfails="false">
+      <arg line="rev-parse --short=8 HEAD"/>
+    </exec>
+
     <tar destfile="${out}/${name}.tar.gz" compression="gzip" longfile="posix">
       <tarfileset dir="${root}" prefix="${name}" filemode="755" username="root" group="root" includes="ordinal"/>
       <tarfileset dir="${root}" prefix="${name}" username="root" group="root" includes="LICENSE"/>

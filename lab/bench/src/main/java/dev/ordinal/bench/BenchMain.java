@@ -7,6 +7,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Verb;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
@@ -25,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "ordinal bench",
     mixinStandardHelpOptions = true,
     subcommands = CompareCommand.class,
-    version = "ordinal 0.1.0",
+    version = Verb.VERSION,
     description = {
       "Measures commits of one client: rate, latency, processor time, bytes, memory.",
       "docs/benchmarks.md says what each figure means."

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code ordinal experiment}: measures many schedulers on one state, in virtual time. */
 @Command(
     name = "ordinal experiment",
-    version = "ordinal 0.1.0",
+    version = Verb.VERSION,
     subcommands = ScaleVerb.class,
     description = {
       "Measures schedulers that share a cluster, in virtual time but with real placement and"

@@ -12,6 +12,7 @@ import dev.ordinal.cli.verb.StatusVerb;
 import dev.ordinal.cli.verb.TxnVerb;
 import dev.ordinal.cli.verb.WatchVerb;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Verb;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Command;
     name = "ordinal",
     description = "A replicated, optimistic store that schedulers share.",
     mixinStandardHelpOptions = true,
-    version = "ordinal 0.1.0",
+    version = Verb.VERSION,
     synopsisSubcommandLabel = "VERB")
 public final class OrdinalMain {
   private static final Map<String, Class<?>> VERBS =

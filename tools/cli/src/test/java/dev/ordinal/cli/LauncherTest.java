@@ -45,7 +45,8 @@ class LauncherTest {
   @ParameterizedTest
   @ValueSource(strings = {"--version", "-V"})
   void theVersionNeedsNoJava(String word) throws Exception {
-    assertThat(run(word, "JAVA25_HOME=/nowhere")).matches("ordinal \\d+\\.\\d+\\.\\d+\n0");
+    assertThat(run(word, "JAVA25_HOME=/nowhere"))
+        .matches("ordinal \\d+\\.\\d+\\.\\d+(-SNAPSHOT)?( \\([0-9a-f]{8,}\\))?\n0");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordinal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.terminal.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,6 +64,12 @@ class OrdinalMainTest {
                 .map(line -> line.replaceFirst("  ([a-z-]+).*", "$1")))
         .filteredOn(verb -> !verb.equals("help"))
         .containsExactlyInAnyOrderElementsOf(OrdinalMain.commandLine().getSubcommands().keySet());
+  }
+
+  @Test
+  void theVersionIsThatOfTheBuild() throws IOException {
+    assertThat(Files.readString(Path.of("pom.xml")))
+        .contains("<version>%s</version>".formatted(Verb.VERSION.substring("ordinal ".length())));
   }
 
   @Test

@@ -12,6 +12,9 @@ import picocli.CommandLine.Spec;
 /** A command that returns its exit code. Its help lists the options as they are declared. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class Verb implements Callable<Integer> {
+  /** The version that programs print. A test compares it with that of the build. */
+  public static final String VERSION = "ordinal 0.3.0-SNAPSHOT";
+
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
   @Spec
   private CommandSpec spec;
