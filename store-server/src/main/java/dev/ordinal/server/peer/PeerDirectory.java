@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ final class PeerDirectory {
   /** By node. Read without the lock, for every message that is sent. */
   private final Map<Integer, Farewell> farewells = new ConcurrentHashMap<>();
 
-  private final Supplier<String> ownName;
+  private String ownName;
   private Configuration configuration;
   private NodePolicy policy = NodePolicy.OPEN;
 
@@ -64,7 +63,7 @@ final class PeerDirectory {
     }
   }
 
-  PeerDirectory(PeerIdentity self, Supplier<String> ownName, Configuration configuration) {
+  PeerDirectory(PeerIdentity self, String ownName, Configuration configuration) {
     this.self = self;
     this.ownName = ownName;
     this.configuration = configuration;
@@ -101,6 +100,10 @@ final class PeerDirectory {
 
   private boolean isSelfMember() {
     return configuration.names(self.node(), self.disk().asConfigured());
+  }
+
+  synchronized void rename(String name) {
+    ownName = name;
   }
 
   synchronized void enforce(NodePolicy next) {
@@ -144,7 +147,7 @@ final class PeerDirectory {
       }
     });
     if (isSelfMember()) {
-      names.put(self.node(), ownName.get());
+      names.put(self.node(), ownName);
     }
     return names;
   }

@@ -123,7 +123,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     EventLoops loops = start.loops();
     AtomicReference<PeerTransport.@Nullable Inbound> inbound = new AtomicReference<>();
     AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
-    PeerDirectory book = new PeerDirectory(self, () -> ownName(loops), start.configuration());
+    PeerDirectory book = new PeerDirectory(self, ownName(loops), start.configuration());
     DiskVerifier doorman =
         new DiskVerifier(new KnownDisks(start.disks(), book::isMember), loops.timer());
     Runnable onChange =
@@ -162,6 +162,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         new PeerNetwork(self, new Sockets(loops, listener, doorman, service), book, start, inbound);
     network.set(opened);
     return opened;
+  }
+
+  /** Takes this node's certificate name from its files again, so it may block. */
+  public void refreshOwnName() {
+    book.rename(ownName(sockets.loops()));
   }
 
   private static String ownName(EventLoops loops) {

@@ -94,6 +94,7 @@ public final class NodeAdmission {
     } catch (UncheckedIOException e) {
       warnOnce("cannot read the file %s: %s".formatted(TrustedNodes.FILE, e.getCause()));
     }
+    peers.refreshOwnName();
     ReplicaView view = replica.consensus();
     NodePolicy policy = peers.policy();
     Map<Integer, String> shown = peers.memberNames();

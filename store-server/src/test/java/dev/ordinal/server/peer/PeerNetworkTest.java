@@ -157,14 +157,14 @@ class PeerNetworkTest {
   @Test
   void aNewNodeThatNobodyCouldDialIsTurnedAway() {
     PeerIdentity there = new PeerIdentity(CLUSTER, new UUID(2, 2), 4, DISK, at(UNDIALLABLE));
-    PeerDirectory strangers = new PeerDirectory(identity(2), () -> "", Configuration.NONE);
+    PeerDirectory strangers = new PeerDirectory(identity(2), "", Configuration.NONE);
     assertThat(Objects.requireNonNull(strangers.flawOf(there.hello(2, Lane.CONTROL))).why())
         .isEqualTo(
             "says that it is at 'node_4:7101', which others cannot dial: start it with another"
                 + " --address");
 
     PeerDirectory members =
-        new PeerDirectory(identity(2), () -> "", configuration(Map.of(1, UNDIALLABLE)));
+        new PeerDirectory(identity(2), "", configuration(Map.of(1, UNDIALLABLE)));
     PeerIdentity member = new PeerIdentity(CLUSTER, new UUID(2, 2), 1, DISK, at(UNDIALLABLE));
     assertThat(members.flawOf(member.hello(2, Lane.CONTROL))).isNull();
   }
@@ -261,7 +261,7 @@ class PeerNetworkTest {
   @Test
   void aNumberBelongsToOneNodeAtATime() {
     PeerDirectory book =
-        new PeerDirectory(identity(2), () -> "", configuration(Map.of(1, NOWHERE)));
+        new PeerDirectory(identity(2), "", configuration(Map.of(1, NOWHERE)));
     UUID wiped = new UUID(9, 9);
     assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
     assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
