@@ -60,7 +60,8 @@ final class AdmittedOnly implements ServerInterceptor {
     if (!started.getAsBoolean()) {
       return Status.UNAVAILABLE.withDescription("this node is starting");
     }
-    String objection = book.objection(new Claim(hello.getNode(), PeerIdentity.disk(hello), name));
+    Claim claim = new Claim(hello.getNode(), PeerIdentity.disk(hello), name);
+    String objection = book.objectionToSnapshot(claim);
     return objection == null ? Status.OK : Refusal.plain(objection).status();
   }
 

@@ -76,6 +76,7 @@ final class PeerDirectory {
         farewells.put(node, new Farewell(new Claim(node, there.disk, there.name), next.number()));
       }
     });
+    vouched.keySet().removeIf(node -> configuration.member(node) != null && next.member(node) == null);
     configuration = next;
     if (isSelfMember()) {
       vouched.clear();
@@ -124,11 +125,30 @@ final class PeerDirectory {
 
   /** Why nothing is exchanged with {@code claim} yet; null if it is let in. */
   synchronized @Nullable String objection(Claim claim) {
-    String name = vouched.get(claim.node());
-    boolean isVouchedFor =
-        name != null && (name.isEmpty() || !policy.encrypted() || name.equals(claim.name()));
-    String objection = isVouchedFor ? null : policy.objection(claim, configuration);
+    String objection = isVouchedFor(claim) ? null : policy.objection(claim, configuration);
     return objection == null ? null : Printable.line(objection);
+  }
+
+  /** A member that was told without a name may show any, unless the roster has one for it. */
+  private boolean isVouchedFor(Claim claim) {
+    String name = vouched.get(claim.node());
+    if (name == null) {
+      return false;
+    }
+    String expected = name.isEmpty() ? policy.roster().nameOf(claim.node(), configuration) : name;
+    return !policy.encrypted() || expected.isEmpty() || expected.equals(claim.name());
+  }
+
+  /** Why {@code claim} gets no snapshot; null if it gets one. */
+  synchronized @Nullable String objectionToSnapshot(Claim claim) {
+    if (!isSelfMember()) {
+      // It may not have replayed the rules yet.
+      return "asks node %d, which is no member: only members send snapshots".formatted(self.node());
+    }
+    if (claim.node() == self.node()) {
+      return "calls itself node %d, which is the node that it asks".formatted(self.node());
+    }
+    return objection(claim);
   }
 
   /** Whether {@code node} is let in under {@code name}, with the disk that it is known by. */
