@@ -28,6 +28,11 @@ final class PeerDirectory {
   /** More nodes than that at a time are strangers. */
   static final int GUESTS_MAX = Configuration.MEMBERS_MAX;
 
+  private static final int TOLD_MAX = Configuration.MEMBERS_MAX + GUESTS_MAX;
+
+  /** More than two host names with their ports. */
+  private static final int ADDRESS_CHARACTERS_MAX = 1_024;
+
   private final PeerIdentity self;
   private final Map<Integer, Present> present = new TreeMap<>();
 
@@ -119,7 +124,7 @@ final class PeerDirectory {
   synchronized void vouch(Hello answer) {
     if (!isSelfMember() && answer.getKnownCount() > 0) {
       vouched.clear();
-      answer.getKnownList().forEach(each -> vouched.put(each.getNode(), each.getCertificateName()));
+      answer.getKnownList().stream().limit(Configuration.MEMBERS_MAX).forEach(each -> vouched.put(each.getNode(), each.getCertificateName()));
     }
   }
 
@@ -182,16 +187,16 @@ final class PeerDirectory {
   synchronized @Nullable Refusal flawOf(Hello hello) {
     int node = hello.getNode();
     Incarnation disk = PeerIdentity.disk(hello);
-    NodeAddress address = NodeAddress.parseOrNull(hello.getAddress());
+    NodeAddress address = addressIn(hello.getAddress());
     if (node < 1 || node == self.node() || address == null) {
       return Refusal.plain(
           "calls itself node %d at '%s'; this is node %d, and every node has a number of its own"
-              .formatted(node, hello.getAddress(), self.node()));
+              .formatted(node, Refusal.quoted(hello.getAddress()), self.node()));
     }
     if (!configuration.names(node, disk) && !address.peers().isDiallable()) {
       return Refusal.plain(
           "says that it is at '%s', which others cannot dial: start it with another --address"
-              .formatted(address.peers()));
+              .formatted(Refusal.quoted(address.peers().toString())));
     }
     return null;
   }
@@ -276,13 +281,24 @@ final class PeerDirectory {
     for (Known known : answer.getKnownList()) {
       learn(known.getNode(), known.getAddress());
     }
+    supported.keySet().removeIf(node -> !isKnown(node));
+  }
+
+  private boolean isKnown(int node) {
+    return configuration.member(node) != null || present.containsKey(node) || told.containsKey(node);
   }
 
   private void learn(int node, String text) {
-    NodeAddress address = NodeAddress.parseOrNull(text);
-    if (address != null && node != self.node()) {
+    NodeAddress address = addressIn(text);
+    boolean hasRoom = told.size() < TOLD_MAX || told.containsKey(node);
+    if (address != null && node != self.node() && hasRoom) {
       told.put(node, address);
     }
+  }
+
+  /** Null if {@code text}, which another node sent, is no address. */
+  private static @Nullable NodeAddress addressIn(String text) {
+    return text.length() > ADDRESS_CHARACTERS_MAX ? null : NodeAddress.parseOrNull(text);
   }
 
   /** For an answer to a hello: the members, where they were last. */

@@ -142,14 +142,15 @@ public record PeerIdentity(
     }
     if (!hello.getCluster().equals(cluster.toString())) {
       return "belongs to cluster %s, node %d to cluster %s"
-          .formatted(hello.getCluster(), node, cluster);
+          .formatted(Refusal.quoted(hello.getCluster()), node, cluster);
     }
     if (!hello.getHistory().equals(history.toString())) {
-      return "is in history %s, node %d in history %s".formatted(hello.getHistory(), node, history);
+      return "is in history %s, node %d in history %s"
+          .formatted(Refusal.quoted(hello.getHistory()), node, history);
     }
     if (!hello.getProfile().equals(disk.profile())) {
       return "was formatted with profile %s, node %d with profile %s: format it like the others"
-          .formatted(hello.getProfile(), node, disk.profile());
+          .formatted(Refusal.quoted(hello.getProfile()), node, disk.profile());
     }
     if (hello.getTo() != node && hello.getTo() != ANYBODY) {
       return "looks for node %d, this is node %d: check the members' addresses"

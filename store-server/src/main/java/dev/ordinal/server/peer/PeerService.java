@@ -1,5 +1,6 @@
 package dev.ordinal.server.peer;
 
+import com.google.common.cache.CacheBuilder;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Incarnation;
@@ -31,13 +32,17 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
   private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
   private static final int WAITING_LANES_MAX = PeerDirectory.GUESTS_MAX * Lane.values().length;
+  private static final int LOGGED_NODES_MAX = 1_024;
 
   private final PeerIdentity self;
   private final PeerDirectory book;
   private final DiskVerifier doorman;
   private final Ears ears;
   private final AtomicReference<PeerTransport.@Nullable Inbound> inbound;
-  private final Map<Integer, String> refusals = new ConcurrentHashMap<>();
+
+  /** By node: the last problem that was logged. Callers choose their numbers, so it is bounded. */
+  private final Map<Integer, String> logged =
+      CacheBuilder.newBuilder().maximumSize(LOGGED_NODES_MAX).<Integer, String>build().asMap();
 
   /** By node: whose messages count. Of two that run on copies of one disk, the first must stop. */
   private final Map<Integer, Start> newest = new ConcurrentHashMap<>();
@@ -153,7 +158,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       int node = hello.getNode();
       NodeAddress address = NodeAddress.parse(hello.getAddress());
       waiting.put(this, new Guest(node, PeerIdentity.disk(hello), address, name));
-      if (!objection.equals(refusals.put(node, objection))) {
+      if (!objection.equals(logged.put(node, objection))) {
         AUDIT
             .atWarn()
             .addKeyValue("node", node)
@@ -180,7 +185,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       start = PeerIdentity.start(hello);
       newest.put(from, PeerIdentity.start(hello));
       admitted.put(this, claim(hello));
-      refusals.remove(from);
+      logged.remove(from);
       Hello answer = self.answer(from, book.members());
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
       ears.onChange.run();
@@ -224,6 +229,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       admitted.remove(this);
       waiting.remove(this);
       if (disk != null) {
+        if (admitted.values().stream().noneMatch(claim -> claim.node() == from)) {
+          newest.remove(from);
+        }
         book.leave(from, disk);
         disk = null;
         ears.onChange.run();
@@ -242,7 +250,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
     /** The caller dials again every second: only news is worth a line. */
     private void warnOnce(int node, String refusal) {
-      if (!refusal.equals(refusals.put(node, refusal))) {
+      if (!refusal.equals(logged.put(node, refusal))) {
         LOG.atWarn().addKeyValue("peer", node).log("refused a peer: node {} {}", node, refusal);
       }
     }

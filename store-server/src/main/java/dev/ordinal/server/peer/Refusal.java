@@ -1,5 +1,7 @@
 package dev.ordinal.server.peer;
 
+import com.google.common.base.Ascii;
+import dev.ordinal.client.Printable;
 import io.grpc.Status;
 
 /**
@@ -10,6 +12,13 @@ import io.grpc.Status;
  * @param why what it does or is, to be read behind "node N" or "this node"
  */
 record Refusal(boolean forgetful, String why) {
+  private static final int QUOTED_CHARACTERS_MAX = 100;
+
+  /** A field of a hello, shortened and printable. */
+  static String quoted(String field) {
+    return Printable.of(Ascii.truncate(field, QUOTED_CHARACTERS_MAX, "..."));
+  }
+
   static Refusal plain(String why) {
     return new Refusal(false, why);
   }

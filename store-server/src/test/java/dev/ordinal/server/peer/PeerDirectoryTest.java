@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.NodePolicy;
@@ -48,6 +49,22 @@ class PeerDirectoryTest {
     book.enter(members(2));
     assertThat(book.objection(claim(3, "three"))).contains("is no member");
     assertThat(book.objection(claim(5, "five"))).isNull();
+  }
+
+  @Test
+  void whatOtherNodesSayIsKeptAndQuotedWithinBounds() {
+    PeerDirectory book = new PeerDirectory(identity(1), "", Configuration.NONE);
+    IntStream.range(2, 1_000).forEach(node -> book.learn(identity(node).answer(1, List.of())));
+    assertThat(book.wanted()).hasSize(Configuration.MEMBERS_MAX + PeerDirectory.GUESTS_MAX);
+    assertThat(book.supports(2, FeatureLevel.V0_3)).isTrue();
+    assertThat(book.supports(999, FeatureLevel.V0_3)).isFalse();
+
+    String huge = "x".repeat(100_000);
+    Hello hello = identity(2).hello(1, Lane.CONTROL);
+    assertThat(identity(1).refusalOf(hello.toBuilder().setCluster(huge).build()))
+        .hasSizeLessThan(300);
+    assertThat(String.valueOf(book.flawOf(hello.toBuilder().setAddress(huge).build())))
+        .hasSizeBetween(100, 300);
   }
 
   private static PeerIdentity identity(int node) {
