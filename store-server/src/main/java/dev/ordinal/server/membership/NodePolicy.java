@@ -43,6 +43,11 @@ public record NodePolicy(boolean enforced, boolean encrypted, Roster roster, Set
     return "shows %s, and its number is bound to '%s': %s".formatted(shown, bound, cure);
   }
 
+  /** Whether {@code claim} came in plaintext, although this replica has rules and TLS. */
+  public boolean isUnproven(Claim claim) {
+    return enforced && encrypted && claim.name().isEmpty();
+  }
+
   private boolean isAdmitted(Claim claim) {
     Claim guest = roster.guests().get(claim.node());
     return guest != null && guest.disk().equals(claim.disk()) && isNamed(claim, guest.name());

@@ -2,6 +2,7 @@ package dev.ordinal.server.peer;
 
 import com.google.protobuf.Message;
 import dev.ordinal.proto.peer.v1.Hello;
+import dev.ordinal.proto.peer.v1.SnapshotRequest;
 import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.net.NodesOnly;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -11,12 +12,16 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Guards the services beside {@link PeerService}, such as snapshots. Each request must carry the
  * {@link Hello} of a node that is let in.
  */
 final class AdmittedOnly implements ServerInterceptor {
+  private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
+
   private final PeerDirectory book;
   private final BooleanSupplier started;
 
@@ -38,7 +43,7 @@ final class AdmittedOnly implements ServerInterceptor {
         if (refused) {
           return;
         }
-        Status verdict = judge(helloIn((Message) request), name);
+        Status verdict = judge((Message) request, name);
         refused = !verdict.isOk();
         if (refused) {
           call.close(verdict, new Metadata());
@@ -56,13 +61,24 @@ final class AdmittedOnly implements ServerInterceptor {
     };
   }
 
-  private Status judge(Hello hello, String name) {
+  private Status judge(Message request, String name) {
     if (!started.getAsBoolean()) {
       return Status.UNAVAILABLE.withDescription("this node is starting");
     }
+    Hello hello = helloIn(request);
     Claim claim = new Claim(hello.getNode(), PeerIdentity.disk(hello), name);
     String objection = book.objectionToSnapshot(claim);
-    return objection == null ? Status.OK : Refusal.plain(objection).status();
+    if (objection != null) {
+      return Refusal.plain(objection).status();
+    }
+    if (request instanceof SnapshotRequest && book.policy().isUnproven(claim)) {
+      AUDIT
+          .atWarn()
+          .addKeyValue("node", claim.node())
+          .addKeyValue("disk", claim.disk())
+          .log("a node without a certificate asked for a snapshot");
+    }
+    return Status.OK;
   }
 
   private static Hello helloIn(Message request) {

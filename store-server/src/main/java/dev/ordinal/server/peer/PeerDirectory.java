@@ -12,6 +12,7 @@ import dev.ordinal.server.net.CertificateNames;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,9 @@ final class PeerDirectory {
    */
   private final Map<Integer, String> vouched = new TreeMap<>();
 
+  /** The members that showed no certificate when they were last connected. */
+  private final Set<Claim> leftInPlaintext = new HashSet<>();
+
   /** By node. Read without the lock, for every message that is sent. */
   private final Map<Integer, Farewell> farewells = new ConcurrentHashMap<>();
 
@@ -81,7 +85,10 @@ final class PeerDirectory {
         farewells.put(node, new Farewell(new Claim(node, there.disk, there.name), next.number()));
       }
     });
-    vouched.keySet().removeIf(node -> configuration.member(node) != null && next.member(node) == null);
+    vouched
+        .keySet()
+        .removeIf(node -> configuration.member(node) != null && next.member(node) == null);
+    leftInPlaintext.removeIf(member -> !next.names(member.node(), member.disk()));
     configuration = next;
     if (isSelfMember()) {
       vouched.clear();
@@ -124,7 +131,9 @@ final class PeerDirectory {
   synchronized void vouch(Hello answer) {
     if (!isSelfMember() && answer.getKnownCount() > 0) {
       vouched.clear();
-      answer.getKnownList().stream().limit(Configuration.MEMBERS_MAX).forEach(each -> vouched.put(each.getNode(), each.getCertificateName()));
+      answer.getKnownList().stream()
+          .limit(Configuration.MEMBERS_MAX)
+          .forEach(each -> vouched.put(each.getNode(), each.getCertificateName()));
     }
   }
 
@@ -153,7 +162,20 @@ final class PeerDirectory {
     if (claim.node() == self.node()) {
       return "calls itself node %d, which is the node that it asks".formatted(self.node());
     }
-    return objection(claim);
+    String objection = objection(claim);
+    if (objection == null && policy.isUnproven(claim) && !usesPlaintext(claim)) {
+      return "shows no certificate, and was not last connected without one: start it with"
+          + " --tls-cert";
+    }
+    return objection;
+  }
+
+  /** A member that repairs its state has no lanes meanwhile, so its last ones count too. */
+  private boolean usesPlaintext(Claim claim) {
+    Present there = present.get(claim.node());
+    return there == null
+        ? leftInPlaintext.contains(claim)
+        : there.disk.equals(claim.disk()) && there.name.isEmpty();
   }
 
   /** Whether {@code node} is let in under {@code name}, with the disk that it is known by. */
@@ -262,11 +284,18 @@ final class PeerDirectory {
   /** A lane that {@link #arrive} admitted ended. */
   synchronized void leave(int node, Incarnation disk) {
     Present there = present.get(node);
-    if (there != null && there.disk.equals(disk)) {
-      there.lanes--;
-      if (there.lanes == 0) {
-        present.remove(node);
-        supported.remove(node); // it may return with another version
+    if (there == null || !there.disk.equals(disk)) {
+      return;
+    }
+    there.lanes--;
+    if (there.lanes == 0) {
+      present.remove(node);
+      supported.remove(node); // it may return with another version
+      if (configuration.names(node, disk)) {
+        leftInPlaintext.removeIf(member -> member.node() == node);
+        if (there.name.isEmpty()) {
+          leftInPlaintext.add(new Claim(node, disk, there.name));
+        }
       }
     }
   }
@@ -285,7 +314,9 @@ final class PeerDirectory {
   }
 
   private boolean isKnown(int node) {
-    return configuration.member(node) != null || present.containsKey(node) || told.containsKey(node);
+    return configuration.member(node) != null
+        || present.containsKey(node)
+        || told.containsKey(node);
   }
 
   private void learn(int node, String text) {

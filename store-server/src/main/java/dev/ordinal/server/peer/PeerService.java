@@ -33,6 +33,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
   private static final int WAITING_LANES_MAX = PeerDirectory.GUESTS_MAX * Lane.values().length;
   private static final int LOGGED_NODES_MAX = 1_024;
+  private static final String PLAINTEXT = "let a node in without a certificate";
 
   private final PeerIdentity self;
   private final PeerDirectory book;
@@ -185,10 +186,18 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       start = PeerIdentity.start(hello);
       newest.put(from, PeerIdentity.start(hello));
       admitted.put(this, claim(hello));
-      logged.remove(from);
+      noteArrival(claim(hello));
       Hello answer = self.answer(from, book.members());
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
       ears.onChange.run();
+    }
+
+    private void noteArrival(Claim claim) {
+      if (!book.policy().isUnproven(claim)) {
+        logged.remove(from);
+      } else if (!PLAINTEXT.equals(logged.put(from, PLAINTEXT))) {
+        AUDIT.atWarn().addKeyValue("node", from).addKeyValue("disk", claim.disk()).log(PLAINTEXT);
+      }
     }
 
     private void turnAway(Hello hello, Refusal refusal) {

@@ -45,6 +45,7 @@ public final class NodeAdmission {
   private Roster roster;
   private Set<String> trusted = Set.of();
   private String warned = "";
+  private boolean exposed;
   private volatile boolean proposing;
 
   /** Comes before anything is applied to {@code journal}. */
@@ -99,6 +100,7 @@ public final class NodeAdmission {
     NodePolicy policy = peers.policy();
     Map<Integer, String> shown = peers.memberNames();
     warnOfOwnName(policy.roster(), view.configuration(), shown);
+    warnOfPlaintext(policy, view.configuration());
     if (view.role() != ReplicaView.Role.LEADER || proposing) {
       return;
     }
@@ -134,6 +136,17 @@ public final class NodeAdmission {
           ("this node's certificate name is '%s', and its number is bound to '%s': the others do"
                   + " not admit its new connections; restart it, then run 'member replace %d %d'")
               .formatted(own, bound, node, node));
+    }
+  }
+
+  private void warnOfPlaintext(NodePolicy policy, Configuration members) {
+    boolean before = exposed;
+    exposed = policy.enforced() && members.members().size() > 1 && !config.tls().peers().required();
+    if (exposed && !before) {
+      LOG.warn(
+          "rules of access are on, but the port for peers accepts plaintext: a caller without a"
+              + " certificate can pass for a member that has no recorded certificate name; start"
+              + " all nodes with --tls-cert, then with --require-tls");
     }
   }
 

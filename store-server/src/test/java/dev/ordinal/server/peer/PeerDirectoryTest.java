@@ -67,6 +67,25 @@ class PeerDirectoryTest {
         .hasSizeBetween(100, 300);
   }
 
+  @Test
+  void aCallerWithoutACertificateGetsASnapshotOnlyForAMemberThatUsesPlaintext() {
+    PeerDirectory book = withRules(1, members(3), Map.of());
+    Claim nameless = claim(3, "");
+    Hello hello = identity(3).hello(1, Lane.CONTROL);
+    assertThat(book.objectionToSnapshot(nameless)).contains("--tls-cert");
+    assertThat(book.objectionToSnapshot(claim(3, "three"))).isNull();
+
+    assertThat(book.arrive(hello, "")).isNull();
+    assertThat(book.objectionToSnapshot(nameless)).isNull();
+    book.leave(3, nameless.disk());
+    assertThat(book.objectionToSnapshot(nameless)).as("while it repairs its state").isNull();
+
+    assertThat(book.arrive(hello, "three")).isNull();
+    assertThat(book.objectionToSnapshot(nameless)).isNotNull();
+    book.leave(3, nameless.disk());
+    assertThat(book.objectionToSnapshot(nameless)).isNotNull();
+  }
+
   private static PeerIdentity identity(int node) {
     var disk = new PeerIdentity.Disk(new UUID(0, node), List.of(new Start(1, 1)), "small");
     return new PeerIdentity(new UUID(1, 1), new UUID(2, 2), node, disk, NOWHERE);
@@ -88,6 +107,7 @@ class PeerDirectoryTest {
   }
 
   private static Configuration.Member voter(int node) {
-    return new Configuration.Member(node, Configuration.Role.VOTER, 0, new Incarnation(0, node), "");
+    return new Configuration.Member(
+        node, Configuration.Role.VOTER, 0, new Incarnation(0, node), "");
   }
 }
