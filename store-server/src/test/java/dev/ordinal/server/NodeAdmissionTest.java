@@ -160,6 +160,17 @@ class NodeAdmissionTest {
   }
 
   @Test
+  void removeRightAfterAddLeavesNoAdmission() {
+    var _ = join(4, "four");
+    awaitApplicant(4, "four");
+    var _ = admin.membership().change(new MemberChange.Add(4));
+    var _ = admin.membership().change(new MemberChange.Remove(4));
+
+    assertThat(admin.snapshot().get(Key.of("ordinal.access/rule/node/guest/4"))).isEmpty();
+    awaitApplicant(4, "four");
+  }
+
+  @Test
   void anAdministratorMovesAMemberToAnotherName() {
     int node = cluster.aFollower();
     cluster.stop(node);

@@ -20,6 +20,8 @@ import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.StoreReplica;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The service {@code ordinal.admin.v1.Admin}: translates, plans, asks consensus, answers. */
@@ -45,10 +47,15 @@ final class AdminService {
     MembershipView members = topology.of(leading());
     Roster roster = peers.policy().roster();
     Guest applicant = applicant(newcomer(request), members);
-    Claim leaving = roster.guests().get(request.getRemove().getNode());
-    if (applicant != null) {
+    Claim leaving = roster.guests().get(leaver(request));
+    boolean isMember = leaving != null && members.now().names(leaving.node(), leaving.disk());
+    if (isMember && !request.getDryRun()) {
+      // It was added a moment ago. Its admission as a guest must not outlast its membership.
+      Roster settled = roster.following(members.now(), Map.of(), Set.of());
+      record(settled, members, call, () -> changeMembers(request, call));
+    } else if (applicant != null) {
       admit(applicant, members, request, call);
-    } else if (leaving != null && !members.now().names(leaving.node(), leaving.disk())) {
+    } else if (leaving != null && !isMember && request.hasRemove()) {
       dismiss(leaving, members, request, call);
     } else {
       carryOut(members, request, call);
@@ -58,6 +65,12 @@ final class AdminService {
   /** The node that {@code request} brings in; 0 if there is none. */
   private static int newcomer(ChangeMembersRequest request) {
     return request.hasAdd() ? request.getAdd().getNode() : request.getReplace().getWith();
+  }
+
+  /** The number that {@code request} takes out of the store; 0 if there is none. */
+  private static int leaver(ChangeMembersRequest request) {
+    int replaced = request.getReplace().getNode();
+    return replaced == newcomer(request) ? request.getRemove().getNode() : replaced;
   }
 
   /** Who waits for admission under the number {@code node}, unless its holder is connected. */
