@@ -108,14 +108,8 @@ final class AdminService {
           "%d guests are admitted already: 'member remove NODE' withdraws an admission"
               .formatted(Roster.GUESTS_MAX));
     }
-    record(
-        next,
-        members,
-        call,
-        () -> {
-          Audit.admittedNode(call.caller(), applicant.claim());
-          carryOut(members, request, call);
-        });
+    Audit.askedToAdmit(call.caller(), applicant.claim());
+    record(next, members, call, () -> carryOut(members, request, call));
   }
 
   private void dismiss(

@@ -27,18 +27,26 @@ final class Audit {
   }
 
   /** {@code by} is null if no rules existed when the call came. */
-  static void admittedNode(@Nullable AuthorizedCall by, Claim node) {
-    ofNode(by, node).log("admitted a node");
+  static void askedToAdmit(@Nullable AuthorizedCall by, Claim node) {
+    ofNode(ofCaller(by), node).log("asked to admit a node");
+  }
+
+  /** On each replica that applies the admission, whatever became of the call. */
+  static void admittedNode(Claim node) {
+    ofNode(LOG.atInfo(), node).log("admitted a node");
   }
 
   static void dismissedNode(@Nullable AuthorizedCall by, Claim node) {
-    ofNode(by, node).log("withdrew the admission of a node");
+    ofNode(ofCaller(by), node).log("withdrew the admission of a node");
   }
 
-  private static LoggingEventBuilder ofNode(@Nullable AuthorizedCall by, Claim node) {
+  private static LoggingEventBuilder ofCaller(@Nullable AuthorizedCall call) {
     return LOG.atInfo()
-        .addKeyValue("identity", (by == null ? Subject.NOBODY : by.who()).name())
-        .addKeyValue("node", node.node())
+        .addKeyValue("identity", (call == null ? Subject.NOBODY : call.who()).name());
+  }
+
+  private static LoggingEventBuilder ofNode(LoggingEventBuilder line, Claim node) {
+    return line.addKeyValue("node", node.node())
         .addKeyValue("certificate", node.name())
         .addKeyValue("disk", node.disk());
   }

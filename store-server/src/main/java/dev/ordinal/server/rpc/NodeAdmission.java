@@ -64,7 +64,11 @@ public final class NodeAdmission {
   public synchronized void applied() {
     if (rules != access.policy()) {
       rules = access.policy();
+      Roster before = roster;
       roster = readRoster();
+      roster.guests().values().stream()
+          .filter(guest -> !before.guests().containsValue(guest))
+          .forEach(Audit::admittedNode);
       publish();
     }
   }
