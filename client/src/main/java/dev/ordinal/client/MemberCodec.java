@@ -14,6 +14,7 @@ import dev.ordinal.proto.admin.v1.Replace;
 import dev.ordinal.proto.admin.v1.Role;
 import dev.ordinal.proto.admin.v1.SetPriority;
 import java.util.List;
+import java.util.Optional;
 
 /** Changes of the members and what is said of them, on the wire and here. */
 final class MemberCodec {
@@ -22,13 +23,16 @@ final class MemberCodec {
   static ChangeMembersRequest request(MemberChange change, boolean dryRun) {
     ChangeMembersRequest.Builder request = ChangeMembersRequest.newBuilder().setDryRun(dryRun);
     if (change instanceof MemberChange.Add add) {
-      request.setAdd(Add.newBuilder().setNode(add.node()));
+      Add.Builder wire = request.getAddBuilder().setNode(add.node());
+      Optional.ofNullable(add.certificateName()).ifPresent(wire::setCertificateName);
     } else if (change instanceof MemberChange.Promote promote) {
       request.setPromote(Promote.newBuilder().setNode(promote.node()));
     } else if (change instanceof MemberChange.Demote demote) {
       request.setDemote(Demote.newBuilder().setNode(demote.node()));
     } else if (change instanceof MemberChange.Replace replace) {
-      request.setReplace(Replace.newBuilder().setNode(replace.node()).setWith(replace.with()));
+      Replace.Builder wire =
+          request.getReplaceBuilder().setNode(replace.node()).setWith(replace.with());
+      Optional.ofNullable(replace.certificateName()).ifPresent(wire::setCertificateName);
     } else if (change instanceof MemberChange.Remove remove) {
       request.setRemove(Remove.newBuilder().setNode(remove.node()));
     } else if (change instanceof MemberChange.SetPriority priority) {

@@ -171,6 +171,21 @@ class NodeAdmissionTest {
   }
 
   @Test
+  void aNameChoosesAmongTheNodesThatWait() {
+    var _ = join(4, "web");
+    awaitApplicant(4, "web");
+    assertRefused(new MemberChange.Add(4, "four"), "no node with the certificate name 'four'");
+
+    ServerSupervisor four = join(4, "four");
+    awaitApplicant(4, "four");
+    assertRefused(new MemberChange.Add(4), "--name");
+    assertThat(admin.membership().change(new MemberChange.Add(4, "four")).learners()).contains(4);
+    awaitCaughtUp(four.server());
+    awaitBound(4, "four");
+    assertRefused(new MemberChange.Replace(1, 4, "web"), "has the certificate name 'four'");
+  }
+
+  @Test
   void anAdministratorMovesAMemberToAnotherName() {
     int node = cluster.aFollower();
     cluster.stop(node);
@@ -226,22 +241,23 @@ class NodeAdmissionTest {
   }
 
   private ServerConfig encrypted(ServerConfig usual) {
-    return config(usual, usual.place(), tls.getOrDefault(usual.node().number(), usual.tls()));
-  }
-
-  private static ServerConfig config(ServerConfig usual, Addressing place, ServerConfig.Tls tls) {
+    ServerConfig.Tls own = tls.getOrDefault(usual.node().number(), usual.tls());
     return new ServerConfig(
-        usual.node(), place, usual.driving(), usual.profile(), usual.door(), tls);
+        usual.node(), usual.place(), usual.driving(), usual.profile(), usual.door(), own);
   }
 
   /** It asks a follower, and must find the leader although it is not admitted. */
   private ServerSupervisor join(int node, String name) {
-    Formatting.newcomer(cluster.dir(node), cluster.id(), null, node, Profile.SMALL);
+    Path folder = dir.resolve("joined-" + name);
+    Formatting.newcomer(folder, cluster.id(), null, node, Profile.SMALL);
     ServerConfig usual = cluster.config(node);
     List<HostPort> seeds = List.of(cluster.members().member(cluster.aFollower()).peers());
     var address = TestCluster.loopback(1).member(1);
     var place = new Addressing(address, null, null, usual.place().metrics(), seeds, null);
-    joined.add(ServerSupervisor.start(config(usual, place, named(name)), (_, _) -> {}));
+    var self = new ServerConfig.Node(folder, node, cluster.id());
+    var config =
+        new ServerConfig(self, place, usual.driving(), usual.profile(), usual.door(), named(name));
+    joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }
 
@@ -278,6 +294,10 @@ class NodeAdmissionTest {
 
   private static long order(StoreServer server) {
     return server.replica().progress().order();
+  }
+
+  private void assertRefused(MemberChange change, String why) {
+    assertThatThrownBy(() -> admin.membership().change(change)).hasMessageContaining(why);
   }
 
   private void assertSnapshotRefused(int node, String name, String why) {

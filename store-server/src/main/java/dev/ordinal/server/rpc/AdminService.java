@@ -22,7 +22,6 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The service {@code ordinal.admin.v1.Admin}: translates, plans, asks consensus, answers. */
 final class AdminService {
@@ -46,7 +45,7 @@ final class AdminService {
   void changeMembers(ChangeMembersRequest request, Exchange<ChangeMembersReply> call) {
     MembershipView members = topology.of(leading());
     Roster roster = peers.policy().roster();
-    Guest applicant = applicant(newcomer(request), members);
+    Guest applicant = Newcomer.of(request).applicant(peers, members);
     Claim leaving = roster.guests().get(leaver(request));
     boolean isMember = leaving != null && members.now().names(leaving.node(), leaving.disk());
     if (isMember && !request.getDryRun()) {
@@ -62,30 +61,10 @@ final class AdminService {
     }
   }
 
-  /** The node that {@code request} brings in; 0 if there is none. */
-  private static int newcomer(ChangeMembersRequest request) {
-    return request.hasAdd() ? request.getAdd().getNode() : request.getReplace().getWith();
-  }
-
   /** The number that {@code request} takes out of the store; 0 if there is none. */
   private static int leaver(ChangeMembersRequest request) {
     int replaced = request.getReplace().getNode();
-    return replaced == newcomer(request) ? request.getRemove().getNode() : replaced;
-  }
-
-  /** Who waits for admission under the number {@code node}, unless its holder is connected. */
-  private @Nullable Guest applicant(int node, MembershipView members) {
-    if (members.guests().containsKey(node) || peers.memberNames().containsKey(node)) {
-      return null;
-    }
-    List<Guest> all = peers.applicants().stream().filter(each -> each.node() == node).toList();
-    if (all.size() > 1) {
-      throw Errors.changeRefused(
-          "SEVERAL_APPLICANTS",
-          "%d nodes wait under the number %d: 'member list' shows them; stop all but one"
-              .formatted(all.size(), node));
-    }
-    return all.isEmpty() ? null : all.getFirst();
+    return replaced == request.getReplace().getWith() ? request.getRemove().getNode() : replaced;
   }
 
   /** Admits {@code applicant} if the change lacks nothing else, and goes on with the change. */
@@ -172,7 +151,7 @@ final class AdminService {
   private void carryOut(
       MembershipView members, ChangeMembersRequest request, Exchange<ChangeMembersReply> call) {
     MemberPlan plan = plan(new MemberPlanner(members), request);
-    int newcomer = newcomer(request);
+    int newcomer = Newcomer.of(request).node();
     if (waitsForNode(plan) && peers.policy().roster().guests().containsKey(newcomer)) {
       throw Errors.changeLater(
           "NODE_CATCHING_UP",

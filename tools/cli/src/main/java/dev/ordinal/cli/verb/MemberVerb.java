@@ -136,13 +136,24 @@ public final class MemberVerb {
     }
   }
 
+  /** Says which node may come in. */
+  static final class Newcomer {
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description =
+            "The certificate name that the new node must have, as 'member list' shows it.")
+    private @Nullable String name;
+  }
+
   @Command(name = "add", description = "Admits a node that waits, and makes it a learner.")
   int add(
       @Mixin Change change,
+      @Mixin Newcomer newcomer,
       @Within(min = 1)
           @Parameters(paramLabel = "NODE", description = "The number it was formatted with.")
           int node) {
-    return change.ask(new MemberChange.Add(node));
+    return change.ask(new MemberChange.Add(node, newcomer.name));
   }
 
   @Command(name = "promote", description = "Makes a learner that is ready a voter.")
@@ -168,13 +179,14 @@ public final class MemberVerb {
       })
   int replace(
       @Mixin Change change,
+      @Mixin Newcomer newcomer,
       @Within(min = 1)
           @Parameters(index = "0", paramLabel = "OLD", description = "The member that goes.")
           int old,
       @Within(min = 1)
           @Parameters(index = "1", paramLabel = "NEW", description = "The node that comes.")
           int with) {
-    return change.ask(new MemberChange.Replace(old, with));
+    return change.ask(new MemberChange.Replace(old, with, newcomer.name));
   }
 
   @Command(
