@@ -32,6 +32,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
   private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
   private static final int WAITING_LANES_MAX = PeerDirectory.GUESTS_MAX * Lane.values().length;
+
+  /** Several nodes may share a certificate, but its holder must not take all places. */
+  private static final int WAITING_LANES_OF_NAME_MAX = 8 * Lane.values().length;
+
   private static final int LOGGED_NODES_MAX = 1_024;
   private static final String PLAINTEXT = "let a node in without a certificate";
 
@@ -154,6 +158,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       }
       if (waiting.size() >= WAITING_LANES_MAX) {
         turnAway(hello, Refusal.plain("is one too many: others wait for admission; stop them"));
+        return true;
+      }
+      long alike = waiting.values().stream().filter(other -> other.name().equals(name)).count();
+      if (alike >= WAITING_LANES_OF_NAME_MAX) {
+        String why = "is one too many: others wait under its certificate name; admit or stop them";
+        turnAway(hello, Refusal.plain(why));
         return true;
       }
       int node = hello.getNode();

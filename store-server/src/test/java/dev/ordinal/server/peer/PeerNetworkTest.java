@@ -17,12 +17,18 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.proto.peer.v1.Hello;
+import dev.ordinal.proto.peer.v1.PeerFrame;
+import dev.ordinal.proto.peer.v1.PeerGrpc;
 import dev.ordinal.server.config.Members;
+import dev.ordinal.server.membership.NodePolicy;
+import dev.ordinal.server.membership.Roster;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.ListenFailure;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.testing.TestCluster;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -260,8 +267,7 @@ class PeerNetworkTest {
 
   @Test
   void aNumberBelongsToOneNodeAtATime() {
-    PeerDirectory book =
-        new PeerDirectory(identity(2), "", configuration(Map.of(1, NOWHERE)));
+    PeerDirectory book = new PeerDirectory(identity(2), "", configuration(Map.of(1, NOWHERE)));
     UUID wiped = new UUID(9, 9);
     assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
     assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
@@ -331,6 +337,25 @@ class PeerNetworkTest {
 
     await().until(() -> !doubts.isEmpty());
     assertThat(doubts.peek()).startsWith("this disk comes with an older copy");
+  }
+
+  @Test
+  void oneNameCannotTakeAllPlacesOfThoseThatWait() throws StatusException, InterruptedException {
+    PeerNetwork two = network(identity(2), ANY, Map.of(1, NOWHERE), inboxOfTwo);
+    two.enforce(new NodePolicy(true, false, Roster.EMPTY, Set.of()));
+    ManagedChannel channel = loops.dial(two.listening(), PeerNetwork.MESSAGE_BYTES_MAX);
+    open.push(channel::shutdownNow);
+    for (int lane = 0; lane < 16; lane++) {
+      assertThat(answerTo(10 + lane / 2, channel).getWaits()).contains("is no member");
+    }
+    assertThatThrownBy(() -> answerTo(9, channel)).hasMessageContaining("its certificate name");
+  }
+
+  private static Hello answerTo(int node, ManagedChannel channel)
+      throws StatusException, InterruptedException {
+    var call = PeerGrpc.newBlockingV2Stub(channel).talk();
+    call.write(PeerFrame.newBuilder().setHello(identity(node).hello(2, Lane.CONTROL)).build());
+    return call.read().getHello();
   }
 
   @Test
