@@ -67,7 +67,9 @@ class NodeAdmissionTest {
   @BeforeEach
   void start() {
     List.of(1, 2, 3).forEach(node -> tls.put(node, named("node-" + node)));
-    cluster = TestCluster.start(dir, 3, this::encrypted);
+    cluster =
+        TestCluster.start(
+            dir, 3, usual -> TestCluster.keepingLogOf(64 << 10).apply(encrypted(usual)));
     var rules = new ArrayList<>(AccessChanges.administeredBy("admin"));
     rules.add(AccessChanges.grant("status", Right.READ, "public/"));
     rules.add(AccessChanges.member("status", "*"));
@@ -183,6 +185,29 @@ class NodeAdmissionTest {
     awaitCaughtUp(four.server());
     awaitBound(4, "four");
     assertRefused(new MemberChange.Replace(1, 4, "web"), "has the certificate name 'four'");
+  }
+
+  @Test
+  void aNewNodeAndALostDiskCatchUpBySnapshot() throws IOException {
+    Value large = Value.of("v".repeat(800));
+    for (int i = 0; i < 300; i++) {
+      var _ = admin.commit(Transaction.blind().put(Key.of("k" + i), large).build()).orThrow();
+    }
+    for (int node : cluster.members().nodes()) {
+      awaitCaughtUp(cluster.server(node));
+      long _ = cluster.server(node).replica().journal().flush();
+      await().until(() -> cluster.status(node).getLogBase() > 0);
+    }
+
+    ServerSupervisor four = join(4, "four");
+    awaitApplicant(4, "four");
+    long order = admin.commit(PUT).orThrow().order().value();
+    var _ = admin.membership().change(new MemberChange.Add(4, "four"));
+    await().ignoreExceptions().until(() -> order(four.server()) >= order);
+
+    int lost = cluster.aFollower();
+    restartEmpty(lost, "node-" + lost);
+    await().ignoreExceptions().until(() -> order(cluster.server(lost)) >= order);
   }
 
   @Test
