@@ -16,6 +16,11 @@ record Failure(
     return remedy == Remedy.NONE && cause.kind() == OrdinalException.Kind.REFUSED;
   }
 
+  /** Whether the store refused a certificate or token that may be renewed by now. */
+  boolean needsRenewal() {
+    return remedy == Remedy.WAIT && cause.kind() == OrdinalException.Kind.REFUSED;
+  }
+
   enum Remedy {
     /** Another replica leads, or none: nothing was done here. */
     ASK_THE_LEADER,

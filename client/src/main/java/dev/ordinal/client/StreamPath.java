@@ -157,12 +157,12 @@ final class StreamPath implements CommitPath {
   /**
    * The store refuses a stream at its start or at a frame, and takes nothing from there on. So it
    * has not taken the last frame. A stream that has worked before is replaced, since the token may
-   * have been renewed; the refusal of a new one is final.
+   * have been renewed; the refusal of a new one is final, unless it asks for a renewal.
    */
-  private void refused(String reason) {
+  private void refused(Failure failure, String reason) {
     end(
         reason,
-        hadOutcome
+        hadOutcome || failure.needsRenewal()
             ? new CommitAnswer.Overloaded(reason, 0)
             : new CommitAnswer.Final(new Outcome.Invalid(reason)));
   }
@@ -202,8 +202,9 @@ final class StreamPath implements CommitPath {
           return;
         }
         RpcStatus cause = new RpcStatus(status, trailers);
-        if (cause.failure(address).isRefusal()) {
-          refused(cause.text(address));
+        Failure failure = cause.failure(address);
+        if (failure.isRefusal() || failure.needsRenewal()) {
+          refused(failure, cause.text(address));
         } else {
           end("the stream ended: " + cause.text(address));
         }

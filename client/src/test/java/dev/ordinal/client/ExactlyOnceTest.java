@@ -2,8 +2,10 @@ package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.rpc.ErrorInfo;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
+import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,6 +46,20 @@ class ExactlyOnceTest {
       assertThat(client.figures().repeats()).isEqualTo(1);
     }
     assertThat(journal.puts()).containsExactly("a");
+  }
+
+  @Test
+  void aFrameThatIsRefusedForAnExpiredTokenIsSentAgainEvenWithoutASession() {
+    ErrorInfo expired = ErrorInfo.newBuilder().setReason("EXPIRED").build();
+    try (OrdinalClient client = OrdinalClient.connect(List.of(first.address()))) {
+      for (String key : List.of("on a new stream", "on a used stream")) {
+        first.refuseNextFrame(StatusDetails.error(Status.Code.UNAUTHENTICATED, expired));
+        Transaction once =
+            Transaction.blind().put(Key.of(key), Value.of("v")).withoutSession().build();
+        assertThat(client.commit(once)).isInstanceOf(Outcome.Committed.class);
+      }
+    }
+    assertThat(journal.puts()).containsExactly("on a new stream", "on a used stream");
   }
 
   @Test

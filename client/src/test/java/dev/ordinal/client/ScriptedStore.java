@@ -35,7 +35,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,6 +60,7 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
   private final List<ReadRequest> reads = new CopyOnWriteArrayList<>();
   private final List<SubscribeRequest> subscriptions = new CopyOnWriteArrayList<>();
   private final List<StreamObserver<SubscribeReply>> subscribers = new CopyOnWriteArrayList<>();
+  private final Queue<StatusRuntimeException> frameRefusals = new ConcurrentLinkedQueue<>();
   private volatile Script script = Script.answerAll();
   private volatile int creditAtStart = 1_000;
   private volatile List<String> members = List.of();
@@ -116,6 +119,11 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
             .thenApply(committed -> task.get());
     chained.complete(null);
     return result;
+  }
+
+  /** Ends the stream that brings the next frame, and does not take that frame. */
+  void refuseNextFrame(StatusRuntimeException why) {
+    frameRefusals.add(why);
   }
 
   void grantAtStart(int credit) {
@@ -194,6 +202,11 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
       @Override
       public void onNext(CommitFrame frame) {
         frames.add(frame);
+        StatusRuntimeException refusal = frameRefusals.poll();
+        if (refusal != null) {
+          replies.onError(refusal);
+          return;
+        }
         List<TaggedOutcome> outcomes = new ArrayList<>();
         for (TaggedTransaction tagged : frame.getTransactionsList()) {
           if (!script.next(ScriptedStore.this, tagged).act(journal, tagged, outcomes)) {
