@@ -10,7 +10,8 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,6 @@ final class LeaseKeeper {
 
   private static final Duration LOOK_MIN = Duration.ofMillis(10);
 
-  /** A refusal that lasts longer is final: by then a renewed token has been read. */
-  private static final Duration REFUSED_MAX = Duration.ofMillis(1200);
-
   private static final String CLOSED = "the client is closed";
 
   /** Of the shortest time to live. */
@@ -48,6 +46,9 @@ final class LeaseKeeper {
   /** Changes on the loop alone, and is read elsewhere too. */
   private final Map<Long, HeldLease> leases = new ConcurrentHashMap<>();
 
+  /** The parts of denied requests that have yet to be sent again. */
+  private final Deque<List<HeldLease>> halves = new ArrayDeque<>();
+
   private final Backoff backoff = new Backoff();
   private Duration look = LOOK_MAX;
   private boolean looking;
@@ -55,8 +56,8 @@ final class LeaseKeeper {
   private long notBeforeNanos = System.nanoTime();
   private @Nullable Stream stream;
 
-  /** When the present series of refusals began; null: the last answer was no refusal. */
-  private @Nullable Long refusedSinceNanos;
+  /** Why the store refused the last request; null: it has answered one since. */
+  private @Nullable String refusal;
 
   LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls) {
     this.loop = loop;
@@ -161,7 +162,7 @@ final class LeaseKeeper {
     long now = System.nanoTime();
     for (HeldLease lease : List.copyOf(leases.values())) {
       if (lease.isOver(now)) {
-        lose(lease, lease.whyOver());
+        lose(lease, lease.whyOver() + (refusal == null ? "" : "; last refusal: " + refusal));
       }
     }
     Stream present = stream;
@@ -177,12 +178,7 @@ final class LeaseKeeper {
     if (stream != null && stream.isBusy()) {
       return;
     }
-    List<HeldLease> due = new ArrayList<>();
-    for (HeldLease lease : leases.values()) {
-      if (due.size() < REQUEST_MAX && lease.isDue(now)) {
-        due.add(lease);
-      }
-    }
+    List<HeldLease> due = nextRequest(now);
     if (due.isEmpty()) {
       return;
     }
@@ -193,6 +189,20 @@ final class LeaseKeeper {
       stream = new Stream(replicas.leader());
     }
     stream.send(due, now);
+  }
+
+  /** A part of a denied request, or else all that are due. A denied lease goes last, and alone. */
+  private List<HeldLease> nextRequest(long now) {
+    while (!halves.isEmpty()) {
+      List<HeldLease> half = halves.pop().stream().filter(HeldLease::isHeld).toList();
+      if (!half.isEmpty()) {
+        return half;
+      }
+    }
+    List<HeldLease> due = leases.values().stream().filter(lease -> lease.isDue(now)).toList();
+    List<HeldLease> together =
+        due.stream().filter(lease -> !lease.isDenied()).limit(REQUEST_MAX).toList();
+    return together.isEmpty() && !due.isEmpty() ? List.of(due.get(0)) : together;
   }
 
   private void lose(HeldLease lease, String why) {
@@ -265,7 +275,7 @@ final class LeaseKeeper {
       List<HeldLease> answered = asked;
       asked = List.of();
       backoff.reset();
-      refusedSinceNanos = null;
+      refusal = null;
       Set<Long> over = new HashSet<>(reply.getEndedLeasesList());
       for (HeldLease lease : answered) {
         if (over.contains(lease.id())) {
@@ -281,17 +291,20 @@ final class LeaseKeeper {
     public void onError(Throwable error) {
       RpcStatus status =
           new RpcStatus(Status.fromThrowable(error), Status.trailersFromThrowable(error));
-      loop.run(() -> failed(status.failure(address)));
+      loop.run(() -> failed(status));
     }
 
-    private void failed(Failure failure) {
+    private void failed(RpcStatus status) {
       if (ended) {
         return;
       }
-      if (failure.isRefusal()) {
-        refused(failure.cause());
-      } else {
-        refusedSinceNanos = null;
+      Failure failure = status.failure(address);
+      if (failure.isRefusal() || failure.needsRenewal()) {
+        refusal = failure.cause().getMessage();
+      }
+      if (status.isDenied() && isBusy()) {
+        denied();
+        return;
       }
       String leader = failure.leader();
       if (failure.remedy() == Failure.Remedy.ASK_THE_LEADER
@@ -304,18 +317,24 @@ final class LeaseKeeper {
       drop();
     }
 
-    /** Leases that the store will not renew are lost now, not when their time is over. */
-    private void refused(OrdinalException cause) {
-      if (asked.isEmpty()) {
-        return;
-      }
+    /**
+     * The store denies a whole request for one lease in it, so the request is halved until that
+     * lease is alone. There is no pause, because the other leases are due.
+     */
+    private void denied() {
+      List<HeldLease> denied = asked;
       long now = System.nanoTime();
-      if (refusedSinceNanos == null) {
-        refusedSinceNanos = now;
-      } else if (now - refusedSinceNanos >= REFUSED_MAX.toNanos()) {
-        refusedSinceNanos = null;
-        asked.forEach(lease -> lose(lease, "it cannot be kept alive: " + cause.getMessage()));
+      detach();
+      if (denied.size() > 1) {
+        halves.push(denied.subList(denied.size() / 2, denied.size()));
+        halves.push(denied.subList(0, denied.size() / 2));
+      } else if (denied.get(0).denied(now)) {
+        lose(denied.get(0), "it cannot be kept alive: " + refusal);
       }
+      if (halves.isEmpty()) {
+        replicas.leaderFailed(address);
+      }
+      sendDue(now);
     }
 
     @Override
@@ -328,10 +347,14 @@ final class LeaseKeeper {
     }
 
     private void drop() {
+      detach();
+      notBeforeNanos = System.nanoTime() + backoff.next().toNanos();
+    }
+
+    private void detach() {
       ended = true;
       asked.forEach(HeldLease::unanswered);
       asked = List.of();
-      notBeforeNanos = System.nanoTime() + backoff.next().toNanos();
       if (this == stream) {
         stream = null;
       }
@@ -344,12 +367,7 @@ final class LeaseKeeper {
     }
 
     void finish() {
-      ended = true;
-      asked.forEach(HeldLease::unanswered);
-      asked = List.of();
-      if (this == stream) {
-        stream = null;
-      }
+      detach();
       requests.onCompleted();
     }
   }

@@ -67,6 +67,11 @@ final class RpcStatus {
     };
   }
 
+  /** Whether the store knows the caller, and the caller lacks a right. */
+  boolean isDenied() {
+    return status.getCode() == Status.Code.PERMISSION_DENIED;
+  }
+
   private Failure outOfRange(String text) {
     Retained detail = retained();
     RetainedRange range =

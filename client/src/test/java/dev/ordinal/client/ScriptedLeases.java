@@ -7,17 +7,20 @@ import dev.ordinal.proto.store.v1.LeaseGrantRequest;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseRevokeReply;
 import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** The leases of a {@link ModelJournal}, which end when they are revoked and not by time. */
 final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
   private final ModelJournal journal;
   private final AtomicInteger repeatedSigns = new AtomicInteger();
   private volatile Duration answerAfter = Duration.ZERO;
+  private volatile Function<KeepAliveRequest, Status> judge = request -> Status.OK;
 
   ScriptedLeases(ModelJournal journal) {
     this.journal = journal;
@@ -26,6 +29,11 @@ final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
   /** Signs of life are heard at once and answered later. */
   void answerAfter(Duration delay) {
     answerAfter = delay;
+  }
+
+  /** Ends a stream at the first request for which {@code next} returns an error. */
+  void judgeBy(Function<KeepAliveRequest, Status> next) {
+    judge = next;
   }
 
   /** How many signs of life came on a stream that had brought one before. */
@@ -54,6 +62,11 @@ final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
 
       @Override
       public void onNext(KeepAliveRequest request) {
+        Status verdict = judge.apply(request);
+        if (!verdict.isOk()) {
+          replies.onError(verdict.asRuntimeException());
+          return;
+        }
         if (repeated) {
           repeatedSigns.incrementAndGet();
         }
