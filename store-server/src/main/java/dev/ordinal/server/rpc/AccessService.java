@@ -66,7 +66,7 @@ final class AccessService {
       return;
     }
     requireRoom(change, subject(call));
-    requireLevel(RuleChange.levelOf(change.add().keySet()));
+    requireLevel(resolved.level());
     call.propose(
         List.of(
             Command.newBuilder().setTransaction(CommandEncoder.encode(Transaction.blind(writes)))),
