@@ -83,6 +83,22 @@ class HoldingsTest {
   }
 
   @Test
+  void grantedLeasesWithoutAnOwnerCountTogetherUntilTheyGetOne() {
+    apply(
+        new Command.GrantLease(1, TTL),
+        submit(Ownership.NOBODY, put(Key.of("leased"), new Tenure.Leased(1))));
+    Holding all = new Holding(0, 0, 1, 1, journal.heapUse().leaseBytes());
+    apply(submit(Ownership.NOBODY, put(Key.of("timed"), new Tenure.Limited(TTL))));
+    assertThat(journal.holdingOf(Ownership.NOBODY)).isEqualTo(all);
+
+    journal = Journal.openStill(store);
+    assertThat(journal.holdingOf(Ownership.NOBODY)).isEqualTo(all);
+
+    apply(submit(Ownership.NOBODY, put(Ownership.leaseKey("ann", 1), new Tenure.Leased(1))));
+    assertThat(journal.holdingOf(Ownership.NOBODY)).isEqualTo(Holding.NONE);
+  }
+
+  @Test
   void aKeyWithATimeToLiveCountsForWhoeverPutItLast() {
     Operation put = put(Key.of("timed"), new Tenure.Limited(TTL));
     apply(submit(Ownership.idOf("ann"), put), submit(Ownership.idOf("bob"), put));

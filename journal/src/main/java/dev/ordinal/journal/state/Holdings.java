@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * The {@link Holding} of each owner, by {@linkplain Ownership owner ID}. It is derived from
- * sessions and leases, and no verdict depends on it. What belongs to nobody is not counted.
+ * sessions and leases, and no verdict depends on it. Of what belongs to nobody, only granted leases
+ * are counted.
  */
 final class Holdings {
   private final Map<Long, Holding> byOwner = new HashMap<>();
@@ -20,9 +21,7 @@ final class Holdings {
   }
 
   void addLeases(long owner, int leases, int keys, long bytes) {
-    if (owner != Ownership.NOBODY) {
-      add(owner, new Holding(0, 0, leases, keys, bytes));
-    }
+    add(owner, new Holding(0, 0, leases, keys, bytes));
   }
 
   private void add(long owner, Holding more) {

@@ -293,15 +293,18 @@ final class Leases implements LeasePresence {
 
   /** From now on {@code lease} counts for {@code owner}, with the keys that it has so far. */
   private void adopt(Lease lease, long owner) {
+    long all = LEASE_BYTES + lease.keys().stream().mapToLong(LeasePresence::bytesOf).sum();
+    count(lease, -1, -lease.keys().size(), -all);
     lease.setOwner(owner);
-    long keyBytes = lease.keys().stream().mapToLong(LeasePresence::bytesOf).sum();
-    holdings.addLeases(owner, 1, lease.keys().size(), LEASE_BYTES + keyBytes);
+    count(lease, 1, lease.keys().size(), all);
   }
 
   /** Counts a change of {@code lease} for the store and for its owner. */
   private void count(Lease lease, int moreLeases, int moreKeys, long moreBytes) {
     bytes += moreBytes;
-    holdings.addLeases(lease.owner(), moreLeases, moreKeys, moreBytes);
+    if (lease.owner() != Ownership.NOBODY || !lease.isOwn()) {
+      holdings.addLeases(lease.owner(), moreLeases, moreKeys, moreBytes);
+    }
   }
 
   private void unlink(Lease lease, Key key) {

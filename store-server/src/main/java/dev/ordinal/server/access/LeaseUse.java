@@ -7,9 +7,11 @@ import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.LeasePresence;
+import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.LongPredicate;
 
 /**
  * The most that a transaction can add to the leases of a store, whichever alternatives are taken.
@@ -25,6 +27,23 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
    * @param isAttached whether a lease has a key or a claim already, which then adds nothing
    */
   public static LeaseUse of(Transaction transaction, BiPredicate<Long, Key> isAttached) {
+    return of(transaction, true, isAttached);
+  }
+
+  /** Counts only what is attached to the granted leases that {@code isCounted} accepts. */
+  public static LeaseUse ofGranted(
+      Transaction transaction, LongPredicate isCounted, BiPredicate<Long, Key> isAttached) {
+    return of(
+        transaction, false, (lease, key) -> !isCounted.test(lease) || isAttached.test(lease, key));
+  }
+
+  /** What {@code keys} take, attached to one lease. */
+  public static LeaseUse ofLease(Collection<Key> keys) {
+    return new LeaseUse(1, keys.size(), keys.stream().mapToLong(LeasePresence::bytesOf).sum());
+  }
+
+  private static LeaseUse of(
+      Transaction transaction, boolean countsTimed, BiPredicate<Long, Key> isAttached) {
     Set<Long> times = new TreeSet<>();
     int keys = 0;
     long keyBytes = 0;
@@ -32,7 +51,7 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
       int groupKeys = 0;
       long groupBytes = 0;
       for (Alternative alternative : group.alternatives()) {
-        Tally tally = new Tally(times, isAttached);
+        Tally tally = new Tally(times, countsTimed, isAttached);
         alternative.operations().forEach(tally::add);
         groupKeys = Math.max(groupKeys, tally.keys);
         groupBytes = Math.max(groupBytes, tally.keyBytes);
@@ -46,17 +65,20 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
   /** Counts the operations of one alternative. */
   private static final class Tally {
     private final Set<Long> times;
+    private final boolean countsTimed;
     private final BiPredicate<Long, Key> isAttached;
     private int keys;
     private long keyBytes;
 
-    Tally(Set<Long> times, BiPredicate<Long, Key> isAttached) {
+    Tally(Set<Long> times, boolean countsTimed, BiPredicate<Long, Key> isAttached) {
       this.times = times;
+      this.countsTimed = countsTimed;
       this.isAttached = isAttached;
     }
 
     void add(Operation operation) {
-      if (operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis))) {
+      if (countsTimed
+          && operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis))) {
         times.add(ttlMillis);
         count(key);
       } else if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease))) {

@@ -166,12 +166,15 @@ public final class Authorizer {
    * the caller is told if its share has no room.
    */
   Quotas.Reservation reserve(@Nullable AuthorizedCall caller, Quotas.Amounts wanted) {
-    if (!isEnforced()) {
-      return Quotas.Reservation.NONE;
-    }
-    AuthorizedCall judged = judged(caller);
+    return isEnforced()
+        ? reserve(judged(caller), judged(caller).who(), wanted)
+        : Quotas.Reservation.NONE;
+  }
+
+  /** The same for a call that takes from the share of {@code owner}. */
+  Quotas.Reservation reserve(AuthorizedCall judged, Subject owner, Quotas.Amounts wanted) {
     try {
-      return shares.reserve(judged.who(), wanted);
+      return shares.reserve(owner, wanted);
     } catch (StatusRuntimeException e) {
       if (!Errors.isTemporary(e)) {
         Audit.refused(judged.who(), judged.method(), e.getStatus().getDescription());

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,13 +97,42 @@ final class CommitGate {
     requireRoomForOutcome(author.who(), transaction.origin());
     LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
     if (use.keys() > 0 && !access.shares().hasRoom(author.who(), Quotas.Amounts.of(use))) {
-      use = withoutAttached(transaction);
+      use = LeaseUse.of(transaction, attachments());
     }
-    return access.reserve(
-        author,
-        Quotas.Amounts.of(use)
-            .and(Quotas.Kind.TRANSACTIONS, 1)
-            .and(Quotas.Kind.TRANSACTION_BYTES, checked.encoded().length()));
+    Quotas.Reservation pooled =
+        use.keys() == 0 ? Quotas.Reservation.NONE : reserveOwnerless(author, transaction);
+    try {
+      return pooled.and(
+          access.reserve(
+              author,
+              Quotas.Amounts.of(use)
+                  .and(Quotas.Kind.TRANSACTIONS, 1)
+                  .and(Quotas.Kind.TRANSACTION_BYTES, checked.encoded().length())));
+    } catch (StatusRuntimeException e) {
+      pooled.release();
+      throw e;
+    }
+  }
+
+  /** Keys of leases without an owner count for no identity, so these leases have one share. */
+  private Quotas.Reservation reserveOwnerless(AuthorizedCall author, Transaction transaction) {
+    if (journal.holdingOf(Ownership.NOBODY).leases() == 0) {
+      return Quotas.Reservation.NONE;
+    }
+    Map<Long, Boolean> ownerless = new HashMap<>();
+    LeaseUse use =
+        LeaseUse.ofGranted(
+            transaction,
+            lease -> ownerless.computeIfAbsent(lease, id -> isOwnerless(author.who(), id)),
+            attachments());
+    return use.keys() == 0
+        ? Quotas.Reservation.NONE
+        : access.reserve(author, Subject.OWNERLESS, Quotas.Amounts.of(use));
+  }
+
+  private boolean isOwnerless(Subject author, long lease) {
+    LeaseImage image = access.isLeaseOf(author.name(), lease) ? null : journal.lease(lease);
+    return image != null && image.keys().stream().noneMatch(Ownership::isLeaseKey);
   }
 
   /** With its share used up, an identity must acknowledge each outcome before it gets another. */
@@ -114,11 +144,13 @@ final class CommitGate {
     }
   }
 
-  /** Slower, but it lets an identity with a full share update its keys and return its claims. */
-  private LeaseUse withoutAttached(Transaction transaction) {
+  /**
+   * Tells whether a lease has a key already. It reads the leases, which is slow, but it lets an
+   * identity with a full share update its keys and return its claims.
+   */
+  private BiPredicate<Long, Key> attachments() {
     Map<Long, Set<Key>> attached = new HashMap<>();
-    return LeaseUse.of(
-        transaction, (lease, key) -> attached.computeIfAbsent(lease, this::keysOf).contains(key));
+    return (lease, key) -> attached.computeIfAbsent(lease, this::keysOf).contains(key);
   }
 
   private Set<Key> keysOf(long lease) {

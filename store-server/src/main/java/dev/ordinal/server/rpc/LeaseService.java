@@ -5,7 +5,6 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
-import dev.ordinal.journal.validation.LeasePresence;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.LeaseGrantReply;
 import dev.ordinal.proto.store.v1.LeaseGrantRequest;
@@ -17,6 +16,7 @@ import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
 import dev.ordinal.proto.store.v1.RevokeLease;
 import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.outbound.TrafficClass;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The service {@code ordinal.store.v1.Lease}. */
@@ -40,8 +40,7 @@ final class LeaseService {
       // Also for a renewal: the lease may end first, and the grant then makes a new one.
       commands = List.of(grant, Owners.claim(owner, lease));
       if (!access.isLeaseOf(owner, lease)) {
-        long keyBytes = LeasePresence.bytesOf(Ownership.leaseKey(owner, lease));
-        amounts = Quotas.Amounts.of(new LeaseUse(1, 1, keyBytes));
+        amounts = Quotas.Amounts.of(LeaseUse.ofLease(keysAfterGrant(owner, lease)));
       }
     }
     call.propose(
@@ -55,6 +54,17 @@ final class LeaseService {
               .setHistory(call.history())
               .build();
         });
+  }
+
+  /** A lease without an owner that is granted again passes to {@code owner} with its keys. */
+  private List<Key> keysAfterGrant(String owner, long lease) {
+    List<Key> keys = new ArrayList<>(List.of(Ownership.leaseKey(owner, lease)));
+    LeaseImage present = journal.lease(lease);
+    if (present != null) {
+      keys.addAll(present.keys());
+      keys.addAll(present.claims().keySet());
+    }
+    return keys;
   }
 
   void revoke(LeaseRevokeRequest request, Exchange<LeaseRevokeReply> call) {

@@ -102,6 +102,14 @@ final class Quotas {
 
     /** To be called once. */
     void release();
+
+    /** This one and {@code other}, to be released together. */
+    default Reservation and(Reservation other) {
+      return () -> {
+        release();
+        other.release();
+      };
+    }
   }
 
   private final LongFunction<Holding> holdings;

@@ -22,6 +22,15 @@ record Subject(
   /** Who proves nothing. */
   static final Subject NOBODY = new Subject(IdentityRights.EVERYBODY, Long.MAX_VALUE, null);
 
+  /** No caller: it stands for the share that all granted leases without an owner have together. */
+  static final Subject OWNERLESS =
+      new Subject(
+          "the pool of leases from before 'access on'",
+          Long.MAX_VALUE,
+          null,
+          Ownership.NOBODY,
+          null);
+
   Subject(String name, long untilMillis, @Nullable TrustedKey key) {
     this(name, untilMillis, key, Ownership.idOf(name), null);
   }

@@ -75,6 +75,11 @@ class QuotasTest {
   private static final int THREADS = 256;
   private static final long HOUR = 3_600_000;
 
+  /** Granted before the rules are switched on. */
+  private static final int OLD_LEASES = 13;
+
+  private static final long FIRST_OLD_LEASE = 500;
+
   private final TokenMint mint = new TokenMint("first");
   private final Map<String, Channel> channels = new ConcurrentHashMap<>();
   private TestCluster cluster;
@@ -82,6 +87,11 @@ class QuotasTest {
   @BeforeAll
   void start(@TempDir Path folder) {
     cluster = TestCluster.start(folder, 1);
+    cluster.awaitLeader();
+    for (int i = 0; i < OLD_LEASES; i++) {
+      var request = LeaseGrantRequest.newBuilder().setLease(FIRST_OLD_LEASE + i).setTtlMillis(HOUR);
+      var _ = LeaseGrpc.newBlockingStub(cluster.channel(1)).grant(request.build());
+    }
     var _ =
         AccessGrpc.newBlockingStub(cluster.channel(1))
             .change(
@@ -276,6 +286,32 @@ class QuotasTest {
     commitAs("keeper", leased("own/kept", 2));
     commitAs("keeper", claim("own/counter", -1, 2));
     commitAs("keeper", leased("own/other", 2));
+  }
+
+  @Test
+  void leasesFromBeforeTheRulesHaveOneShareTogether() {
+    Operation[] keys = new Operation[Quotas.Kind.LEASED_KEYS.most() / OLD_LEASES];
+    for (int round = 0; round < OLD_LEASES; round++) {
+      long lease = FIRST_OLD_LEASE + round;
+      Arrays.setAll(keys, i -> leased("own/old/" + lease + "/" + i, lease));
+      commitAs("heir", keys);
+    }
+    Operation[] more = new Operation[OLD_LEASES];
+    Arrays.setAll(more, i -> leased("own/old/more/" + i, FIRST_OLD_LEASE));
+    assertExhausted("from before 'access on'", () -> commitAs("heir", more));
+    commitAs("heir", keys);
+    commitAs("heir", timed("own/old/timed", HOUR));
+
+    grantLease("heir", FIRST_OLD_LEASE + 1);
+    commitAs("other", more);
+    for (int i = 2; i < OLD_LEASES; i++) {
+      grantLease("heir", FIRST_OLD_LEASE + i);
+    }
+    assertExhausted("heir has", () -> grantLease("heir", FIRST_OLD_LEASE));
+    for (int i = 0; i < OLD_LEASES; i++) {
+      var request = LeaseRevokeRequest.newBuilder().setLease(FIRST_OLD_LEASE + i).build();
+      var _ = LeaseGrpc.newBlockingStub(as("heir")).revoke(request);
+    }
   }
 
   @Test
