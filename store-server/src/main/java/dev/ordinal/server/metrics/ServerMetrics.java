@@ -10,14 +10,17 @@ import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.rpc.ReplicaFacts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +125,15 @@ public final class ServerMetrics implements AutoCloseable {
     Gauge.builder("ordinal.nodes.waiting", facts.peers(), peers -> peers.applicants().size())
         .description("Connected nodes that get no data until an administrator admits them")
         .register(registry);
+  }
+
+  /** Publishes how often the shares of identities had no room; {@code counts} is by kind. */
+  public void shareRefusals(Map<String, LongSupplier> counts) {
+    counts.forEach((kind, count) ->
+        FunctionCounter.builder("ordinal.share.refusals", this, _ -> (double) count.getAsLong())
+            .description("Requests refused because the share of an identity had no room")
+            .tag("kind", kind)
+            .register(registry));
   }
 
   /** Must be called before the replica closes: from now on nobody looks into it. */

@@ -2,8 +2,12 @@ package dev.ordinal.server.rpc;
 
 import dev.ordinal.server.access.IdentityRights;
 import dev.ordinal.server.access.Rule;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
 
-/** What the rules in force ask of a server's configuration. */
+/** What a server's configuration and metrics need to know about access. */
 public final class AccessFacts {
   private AccessFacts() {}
 
@@ -13,5 +17,14 @@ public final class AccessFacts {
     return policy.rights().areEnforced()
         && policy.rights().of(IdentityRights.EVERYBODY).isEmpty()
         && policy.rows().keySet().stream().noneMatch(Rule.Signer.class::isInstance);
+  }
+
+  /** How often a share had no room, by the name of what it lacked. */
+  public static Map<String, LongSupplier> shareRefusals(Authorizer access) {
+    Map<String, LongSupplier> counts = new LinkedHashMap<>();
+    for (Quotas.Kind kind : Quotas.Kind.values()) {
+      counts.put(kind.name().toLowerCase(Locale.ROOT), () -> access.shares().refusedCount(kind));
+    }
+    return counts;
   }
 }

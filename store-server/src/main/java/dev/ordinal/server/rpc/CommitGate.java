@@ -9,7 +9,6 @@ import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
-import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
@@ -94,7 +93,7 @@ final class CommitGate {
       return Quotas.Reservation.NONE;
     }
     Transaction transaction = checked.submit().transaction();
-    requireRoomForOutcome(author.who(), transaction.origin());
+    access.shares().requireRoomForOutcome(author.who(), transaction.origin());
     LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
     if (use.keys() > 0 && !access.shares().hasRoom(author.who(), Quotas.Amounts.of(use))) {
       use = LeaseUse.of(transaction, attachments());
@@ -133,15 +132,6 @@ final class CommitGate {
   private boolean isOwnerless(Subject author, long lease) {
     LeaseImage image = access.isLeaseOf(author.name(), lease) ? null : journal.lease(lease);
     return image != null && image.keys().stream().noneMatch(Ownership::isLeaseKey);
-  }
-
-  /** With its share used up, an identity must acknowledge each outcome before it gets another. */
-  private void requireRoomForOutcome(Subject who, Origin origin) {
-    if (origin.hasSession()
-        && origin.acknowledgedThrough() < origin.sequence() - 1
-        && !access.shares().hasRoom(who, Quotas.Amounts.of(Quotas.Kind.SESSION_BYTES, 1))) {
-      throw Errors.shareBusy(who.name(), Quotas.Kind.SESSION_BYTES);
-    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.ordinal.server.rpc;
 
 import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.validation.LeasePresence;
 import dev.ordinal.server.access.LeaseUse;
 import io.grpc.StatusRuntimeException;
@@ -112,7 +113,10 @@ final class Quotas {
     }
   }
 
+  private record Refusal(Kind kind, StatusRuntimeException error) {}
+
   private final LongFunction<Holding> holdings;
+  private final Amounts refused = new Amounts();
 
   /** By owner ID; no value is empty. */
   private final Map<Long, Amounts> underWay = new HashMap<>();
@@ -128,11 +132,31 @@ final class Quotas {
   /** Takes all of {@code wanted}, or throws what the caller is told. */
   synchronized Reservation reserve(Subject who, Amounts wanted) {
     Amounts taken = underWay.get(who.ownerId());
-    StatusRuntimeException refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
+    Refusal refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
     if (refusal != null) {
-      throw refusal;
+      throw counted(refusal);
     }
     return count(who, wanted);
+  }
+
+  /** With its share used up, an identity must acknowledge each outcome before it gets another. */
+  void requireRoomForOutcome(Subject who, Origin origin) {
+    Kind kind = Kind.SESSION_BYTES;
+    if (origin.hasSession()
+        && origin.acknowledgedThrough() < origin.sequence() - 1
+        && !hasRoom(who, Amounts.of(kind, 1))) {
+      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), kind)));
+    }
+  }
+
+  /** How often a share had no room for {@code kind}, over all identities. */
+  synchronized long refusedCount(Kind kind) {
+    return refused.get(kind);
+  }
+
+  private synchronized StatusRuntimeException counted(Refusal refusal) {
+    refused.and(refusal.kind(), 1);
+    return refusal.error();
   }
 
   /** Takes {@code wanted} even beyond the share: for what begins while rights are not judged. */
@@ -146,20 +170,20 @@ final class Quotas {
     return refusal(who, new Amounts(), wanted) == null;
   }
 
-  private @Nullable StatusRuntimeException refusal(Subject who, Amounts taken, Amounts wanted) {
+  private @Nullable Refusal refusal(Subject who, Amounts taken, Amounts wanted) {
     Holding holding = holdings.apply(who.ownerId());
     Kind busy = null;
     for (Kind kind : wanted.byKind.keySet()) {
       long more = wanted.get(kind);
       long has = kind.in(holding) + (kind.endsWithItsCaller() ? taken.get(kind) : 0);
       if (more > 0 && has + more > kind.most) {
-        return Errors.shareExhausted(who.name(), kind, has, more);
+        return new Refusal(kind, Errors.shareExhausted(who.name(), kind, has, more));
       }
       if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most) {
         busy = kind;
       }
     }
-    return busy == null ? null : Errors.shareBusy(who.name(), busy);
+    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), busy));
   }
 
   private synchronized void release(Subject who, Amounts returned) {

@@ -136,6 +136,7 @@ public final class StoreServer implements AutoCloseable {
       ReplicaFacts facts =
           new ReplicaFacts(config, folder, peers, leaderChanges::get, monitorDisks());
       metrics.serve(replica, facts, outbound);
+      metrics.shareRefusals(AccessFacts.shareRefusals(access));
       open.push(metrics::stop);
       startUpkeep(facts);
       door = opened(door(new ClientServices(replica, facts, access, means)));

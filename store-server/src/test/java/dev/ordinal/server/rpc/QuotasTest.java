@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AccessRule;
@@ -437,6 +438,27 @@ class QuotasTest {
     assertThat(reason(refused)).isEqualTo("OVERLOADED");
     first.release();
     quotas.reserve(Subject.NOBODY, large).release();
+    assertThat(quotas.refusedCount(Quotas.Kind.TRANSACTION_BYTES)).isOne();
+  }
+
+  @Test
+  void bytesOfSessions() {
+    Quotas.Kind kind = Quotas.Kind.SESSION_BYTES;
+    Subject hoarder = new Subject("hoarder", Long.MAX_VALUE, null);
+    Holding full = new Holding(1, kind.most(), 0, 0, 0);
+    Quotas quotas = new Quotas(owner -> owner == hoarder.ownerId() ? full : Holding.NONE);
+    Origin unacknowledged = new Origin(1, 5, 3);
+    StatusRuntimeException refused =
+        catchThrowableOfType(
+            StatusRuntimeException.class,
+            () -> quotas.requireRoomForOutcome(hoarder, unacknowledged));
+    assertThat(reason(refused)).isEqualTo("OVERLOADED");
+    assertExhausted("bytes of sessions", () -> quotas.reserve(hoarder, Quotas.Amounts.of(kind, 1)));
+
+    quotas.requireRoomForOutcome(hoarder, new Origin(1, 5, 4));
+    quotas.requireRoomForOutcome(hoarder, Origin.NONE);
+    quotas.requireRoomForOutcome(Subject.NOBODY, unacknowledged);
+    assertThat(quotas.refusedCount(kind)).isEqualTo(2);
   }
 
   @Test
