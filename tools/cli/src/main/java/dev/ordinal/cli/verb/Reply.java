@@ -2,6 +2,7 @@ package dev.ordinal.cli.verb;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.cli.ExitCode;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
@@ -18,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  * What one replica answered; exactly one of {@code answer} and {@code problem} is there.
  *
  * @param problem why it did not answer
+ * @param refused whether the replica runs, but does not serve this caller
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Reply<T>(String address, @JsonUnwrapped @Nullable T answer, @Nullable String problem) {
+record Reply<T>(
+    String address,
+    @JsonUnwrapped @Nullable T answer,
+    @Nullable String problem,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean refused) {
   /**
    * Asks all replicas at once. When one has given an answer that is {@code enough}, the others have
    * {@code rest} to give theirs.
@@ -56,24 +62,39 @@ record Reply<T>(String address, @JsonUnwrapped @Nullable T answer, @Nullable Str
 
   /** The same with another form of the answer. */
   <F> Reply<F> as(Function<T, F> form) {
-    return new Reply<>(address, answer == null ? null : form.apply(answer), problem);
+    return new Reply<>(address, answer == null ? null : form.apply(answer), problem, refused);
   }
 
-  /** The problem in words, on one line. */
-  String reason() {
+  /** The exit code of a verb that lacks an answer. A refusal is no sign that the store is down. */
+  static ExitCode failureOf(List<? extends Reply<?>> replies) {
+    return replies.stream().anyMatch(Reply::refused) ? ExitCode.REFUSED : ExitCode.UNAVAILABLE;
+  }
+
+  /** Why there is no answer, on one line. */
+  String complaint() {
+    return "%s %s: %s".formatted(address, refused ? "refuses this caller" : "is down", reason());
+  }
+
+  private String reason() {
     String text = String.valueOf(problem);
     return text.contains("Connection refused") ? "no process listens there" : Printable.line(text);
   }
 
   private static <T> Reply<T> of(String address, Function<String, T> question) {
     try {
-      return new Reply<>(address, question.apply(address), null);
+      return new Reply<>(address, question.apply(address), null, false);
     } catch (OrdinalException problem) {
-      return new Reply<>(address, null, problem.getMessage());
+      return new Reply<>(address, null, problem.getMessage(), isRefusal(problem));
     }
   }
 
+  /** A certificate that is refused in the TLS handshake fails the connection, not the call. */
+  private static boolean isRefusal(OrdinalException problem) {
+    return problem.kind() == OrdinalException.Kind.REFUSED
+        || String.valueOf(problem.getMessage()).contains("refused the certificate of this program");
+  }
+
   private static <T> Reply<T> silent(String address, Duration rest) {
-    return new Reply<>(address, null, "no answer within %d ms".formatted(rest.toMillis()));
+    return new Reply<>(address, null, "no answer within %d ms".formatted(rest.toMillis()), false);
   }
 }

@@ -58,7 +58,7 @@ final class RetentionView {
     out.print(replies.stream().map(reply -> reply.as(Retained::of)).toList(), () -> text(replies));
     return replies.stream().anyMatch(reply -> reply.answer() != null)
         ? ExitCode.OK
-        : ExitCode.UNAVAILABLE;
+        : Reply.failureOf(replies);
   }
 
   private static String text(List<Reply<RetentionStatus>> replies) {
@@ -70,7 +70,7 @@ final class RetentionView {
       RetentionStatus status = reply.answer();
       if (status == null) {
         replicas.row("-", reply.address(), "-", "-", "-", "-", "-");
-        problems.append(line("%s is down: %s".formatted(reply.address(), reply.reason())));
+        problems.append(line(reply.complaint()));
         continue;
       }
       boolean newer =

@@ -43,8 +43,9 @@ final class SpaceView {
     Optional<Reply<ReplicaStatus>> leader =
         replies.stream().filter(reply -> reply.answer() != null && leads(reply.answer())).findAny();
     if (leader.isEmpty()) {
-      store.say("no replica leads");
-      return ExitCode.UNAVAILABLE;
+      Optional<Reply<ReplicaStatus>> refusal = replies.stream().filter(Reply::refused).findFirst();
+      store.say(refusal.map(Reply::complaint).orElse("no replica leads"));
+      return Reply.failureOf(replies);
     }
     Optional<ReplicaHealth> health = client.health(leader.get().address());
     if (health.isEmpty()) {

@@ -26,7 +26,10 @@ import picocli.CommandLine.Option;
     name = "status",
     description = "Shows each replica: who leads, who is down, and how far each is.",
     footerHeading = "%nExit code:%n",
-    footer = "  0 if a replica leads, 3 if none does; with --strict also 3 if a replica is down.")
+    footer = {
+      "  0 if a replica leads, 3 if none does; with --strict also 3 if a replica is down.",
+      "  1 if the store refuses this caller."
+    })
 public final class StatusVerb extends StoreVerb {
   private static final int DIGEST_SHOWN = 12;
 
@@ -93,9 +96,14 @@ public final class StatusVerb extends StoreVerb {
     out.print(replies.stream().map(reply -> reply.as(Standing::of)).toList(), () -> text(replies));
     List<Answer> up = answers(replies);
     if (up.stream().noneMatch(StatusVerb::leads)) {
-      return ExitCode.UNAVAILABLE;
+      return Reply.failureOf(replies);
     }
-    return strict && up.size() < replies.size() ? ExitCode.REPLICA_DOWN : ExitCode.OK;
+    if (!strict || up.size() == replies.size()) {
+      return ExitCode.OK;
+    }
+    boolean isAnyDown =
+        replies.stream().anyMatch(reply -> reply.answer() == null && !reply.refused());
+    return isAnyDown ? ExitCode.REPLICA_DOWN : ExitCode.REFUSED;
   }
 
   private static List<Answer> answers(List<Reply<Answer>> replies) {
@@ -126,8 +134,8 @@ public final class StatusVerb extends StoreVerb {
     for (Reply<Answer> reply : replies) {
       Answer answer = reply.answer();
       if (answer == null) {
-        table.row("-", reply.address(), "down", "-", "-", "-");
-        lines.add(Screen.alarm("%s is down: %s".formatted(reply.address(), reply.reason())));
+        table.row("-", reply.address(), reply.refused() ? "refuses" : "down", "-", "-", "-");
+        lines.add(Screen.alarm(reply.complaint()));
         continue;
       }
       ReplicaStatus status = answer.status();
@@ -150,7 +158,8 @@ public final class StatusVerb extends StoreVerb {
           health == null ? "-" : health.space().diskFreeBytes() >> 20,
           health == null ? "-" : health.featureLevel());
     }
-    if (answers(replies).stream().noneMatch(StatusVerb::leads)) {
+    if (answers(replies).stream().noneMatch(StatusVerb::leads)
+        && replies.stream().noneMatch(Reply::refused)) {
       lines.add(Screen.alarm("no replica leads, so nothing can be written"));
     }
     answers(replies).stream()

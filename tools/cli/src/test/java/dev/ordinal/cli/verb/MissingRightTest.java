@@ -19,6 +19,8 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -176,5 +178,23 @@ class MissingRightTest {
     StoreWithRules.Result result = store.run("person", words);
     assertThat(result.code()).isEqualTo(ExitCode.REFUSED.code());
     assertThat(result.text()).contains("person is refused");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "status --strict", "journal floor", "journal quota"})
+  void aReplicaThatRefusesIsNotCalledDown(String words) {
+    StoreWithRules.Result result = store.run("stranger", words);
+    assertThat(result.text())
+        .contains("refuses this caller: stranger is refused: it has no right at all")
+        .doesNotContain("down", "no replica leads", "ordinal up");
+    assertThat(result.code()).isEqualTo(ExitCode.REFUSED.code());
+  }
+
+  @Test
+  void aRefusedTokenIsMarkedInTheJsonOfStatus() throws IOException {
+    Files.writeString(folder.resolve("forger.jwt"), "no.token.at-all");
+    assertThat(store.run("forger", "status --json").text())
+        .contains("the token does not count", "\"refused\":true");
+    assertThat(store.run("boss", "status --json").text()).doesNotContain("\"refused\":false");
   }
 }
