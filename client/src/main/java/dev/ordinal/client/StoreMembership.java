@@ -6,6 +6,8 @@ import dev.ordinal.proto.admin.v1.ListMembersReply;
 import dev.ordinal.proto.admin.v1.ListMembersRequest;
 import dev.ordinal.proto.admin.v1.TransferLeadershipRequest;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the leader, wherever it is by then. */
 final class StoreMembership implements Membership {
@@ -23,19 +25,35 @@ final class StoreMembership implements Membership {
   public MemberList list() {
     long deadlineNanos = System.nanoTime() + calls.timeout().toNanos();
     ListMembersReply any = ask();
-    String leader = RpcStatus.address(any.getLeader());
-    if (any.getLeads() || leader == null) {
+    if (any.getLeads()) {
       return MemberCodec.list(any);
     }
+    // A replica that is cut off knows no leader, although the others may have one.
+    String leader = RpcStatus.address(any.getLeader());
+    List<String> candidates =
+        leader != null
+            ? List.of(leader)
+            : MemberCodec.addresses(any).stream().filter(Address::isOne).toList();
+    for (int i = 0; i < candidates.size(); i++) {
+      long shareNanos = (deadlineNanos - System.nanoTime()) / (candidates.size() - i);
+      ListMembersReply other = askAt(candidates.get(i), shareNanos);
+      if (other != null && (leader != null || other.getLeads())) {
+        return MemberCodec.list(other);
+      }
+    }
+    return MemberCodec.list(any);
+  }
+
+  /** Null if that replica does not answer in time. */
+  private @Nullable ListMembersReply askAt(String address, long timeoutNanos) {
     try {
-      return MemberCodec.list(
-          calls.askAt(
-              leader,
-              AdminGrpc.getListMembersMethod(),
-              ListMembersRequest.getDefaultInstance(),
-              Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()))));
-    } catch (OrdinalException leaderIsGone) {
-      return MemberCodec.list(any);
+      return calls.askAt(
+          address,
+          AdminGrpc.getListMembersMethod(),
+          ListMembersRequest.getDefaultInstance(),
+          Duration.ofNanos(Math.max(1, timeoutNanos)));
+    } catch (OrdinalException gone) {
+      return null;
     }
   }
 

@@ -212,7 +212,8 @@ class NodeAdmissionTest {
 
   @Test
   void anAdministratorMovesAMemberToAnotherName() {
-    int node = cluster.aFollower();
+    // The client asks this node first, which then knows no leader and no applicant.
+    int node = 1;
     cluster.stop(node);
     tls.put(node, named("moved"));
     cluster.start(node);
