@@ -57,4 +57,9 @@ public final class CommandLines {
       return failures.fault(error, parsed.commandSpec().commandLine());
     }
   }
+
+  /** Reads a whole number as every option does, for a converter that also takes words. */
+  public static long longOf(String word) {
+    return Numbers.longOf(word);
+  }
 }

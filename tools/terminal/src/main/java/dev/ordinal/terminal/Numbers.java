@@ -33,7 +33,7 @@ final class Numbers {
     return wholeNumber(word, Integer.SIZE).intValue();
   }
 
-  private static long longOf(String word) {
+  static long longOf(String word) {
     return wholeNumber(word, Long.SIZE).longValue();
   }
 

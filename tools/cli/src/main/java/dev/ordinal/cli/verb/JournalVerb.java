@@ -7,6 +7,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.RetentionPolicy;
+import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,6 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code ordinal journal}: the transactions themselves, as they stand in the journal. */
 @Command(
@@ -114,12 +114,7 @@ public final class JournalVerb extends StoreVerb {
 
     @Override
     public Long convert(String word) {
-      try {
-        return word.equals("last") ? VALUE : Long.parseLong(word);
-      } catch (NumberFormatException _) {
-        throw new TypeConversionException(
-            "'%s' must be an order ID in digits only, or the word 'last'".formatted(word));
-      }
+      return word.equals("last") ? VALUE : CommandLines.longOf(word);
     }
   }
 
