@@ -49,11 +49,16 @@ record Surface(Map<String, String> facts) {
       String is = present.facts.get(what);
       if (is == null) {
         breaks.add("%s is gone; it was: %s".formatted(what, was));
-      } else if (!plain(is).equals(plain(was))) {
+      } else if (!plain(is).equals(plain(was)) && !hasBecomeOptional(was, is)) {
         breaks.add("%s was: %s; it is: %s".formatted(what, was, is));
       }
     });
     return breaks;
+  }
+
+  /** Every script gives an argument that was required, so none notices that it may be left out. */
+  private static boolean hasBecomeOptional(String was, String is) {
+    return was.startsWith("required, takes 1,") && is.startsWith("takes 0..1,");
   }
 
   /**

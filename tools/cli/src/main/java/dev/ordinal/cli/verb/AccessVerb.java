@@ -128,10 +128,9 @@ public final class AccessVerb {
               names = "--to",
               split = ",",
               paramLabel = "IDENTITY",
-              description = {
-                "Identities of certificates or tokens; '*' is everybody.",
-                "Put one with a comma in double quotes."
-              })
+              description =
+                  "Identities of certificates or tokens; '*' is everybody."
+                      + " Put one with a comma in double quotes.")
           @Nullable List<String> to) {
     return change(role, role.rules(to), List.of());
   }
