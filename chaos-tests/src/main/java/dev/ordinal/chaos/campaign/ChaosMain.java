@@ -148,7 +148,9 @@ public final class ChaosMain extends Verb {
               + " takes minutes, the short one about a minute.")
   private @Nullable AgeingForm age;
 
-  @Spec private CommandSpec spec;
+  @SuppressWarnings("NullAway.Init") // picocli sets it before call()
+  @Spec
+  private CommandSpec spec;
 
   @Option(names = "--list", description = "Print the faults available with these options.")
   private boolean list;

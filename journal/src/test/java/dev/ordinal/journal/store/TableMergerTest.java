@@ -76,7 +76,7 @@ class TableMergerTest {
   @Test
   void supersededVersionsAreDroppedByGenerationWithTheirBlobFiles() {
     for (int order = 0; order < 60; order++) {
-      long generation = 1 + order / 10 * 10;
+      long generation = 1 + order / 10 * 10L;
       RowBatch rows = new RowBatch();
       for (String key : List.of("a", "z")) {
         byte[] row = SupersededRow.key(generation, Key.of(key), order);

@@ -108,8 +108,9 @@ class MavenProjectsTest {
           <artifactId>ordinal-scheduler-kit</artifactId>
           <version>%s</version>
         </dependency>
-        """;
-    Files.writeString(project.resolve("pom.xml"), pom(dependency.formatted(version)));
+        """
+            .formatted(version);
+    Files.writeString(project.resolve("pom.xml"), pom(dependency));
     maven(project, "dependency:copy-dependencies");
     Path policy =
         Files.writeString(

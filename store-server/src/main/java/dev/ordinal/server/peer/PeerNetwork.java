@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,8 +170,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private static String ownName(EventLoops loops) {
     TlsCredentials own = loops.encryption().credentials();
-    return Stream.ofNullable(own)
-        .flatMap(credentials -> credentials.chain().stream())
+    if (own == null) {
+      return CertificateNames.NONE;
+    }
+    return own.chain().stream()
         .findFirst()
         .map(CertificateNames::ofNode)
         .orElse(CertificateNames.NONE);

@@ -24,6 +24,8 @@ public final class CompactionPlan {
   }
 
   /**
+   * Takes the result of one look.
+   *
    * @param order the last order ID
    * @param collected the order ID through which the past is removed
    */
