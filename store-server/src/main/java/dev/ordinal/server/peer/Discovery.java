@@ -14,6 +14,8 @@ import io.grpc.StatusException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ final class Discovery implements AutoCloseable {
   private final EventLoops loops;
   private final Consumer<Hello> onAnswer;
   private final Consumer<String> onDoubt;
-  private String lastProblem = "";
+  private final Map<HostPort, String> lastProblems = new ConcurrentHashMap<>();
   private volatile @Nullable Thread thread;
 
   /** {@code onDoubt}: as {@link PeerLink.Watch#doubted}. */
@@ -90,22 +92,22 @@ final class Discovery implements AutoCloseable {
     }
   }
 
-  /** Problems repeat: one line is enough. */
+  /** Problems repeat: one line for each seed is enough. */
   private void explain(HostPort seed, Status status) {
-    String problem = seed + ": " + status.getDescription();
-    if (problem.equals(lastProblem)) {
+    String problem = String.valueOf(status.getDescription());
+    if (problem.equals(lastProblems.get(seed))) {
       return;
     }
     if (Refusal.isRefusal(status)) {
-      lastProblem = problem;
+      lastProblems.put(seed, problem);
       LOG.error("refused by the node at {}: this node {}", seed, status.getDescription());
     } else if (status.getCause() instanceof UnknownHostException) {
-      lastProblem = problem;
+      lastProblems.put(seed, problem);
       LOG.warn("cannot ask {} for the members: {}", seed, status.getDescription());
     } else {
       TlsFailure.explain(status.getCause())
           .ifPresent(why -> {
-            lastProblem = problem;
+            lastProblems.put(seed, problem);
             LOG.warn("cannot ask {} for the members: {}", seed, why);
           });
     }
