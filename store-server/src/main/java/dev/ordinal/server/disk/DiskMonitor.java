@@ -53,8 +53,7 @@ public final class DiskMonitor {
     this.reports = reports;
     this.peers = peers;
     this.members = members;
-    this.gate =
-        new WriteGate(disks(measure()), () -> folder.journal().head().settings().quotaBytes());
+    this.gate = new WriteGate(disks(measure()), folder.journal()::head);
   }
 
   public WriteGate gate() {
@@ -99,8 +98,8 @@ public final class DiskMonitor {
     boolean repeats = looks % WARNING_LOOKS == 0;
     if (space.level() != announced || (repeats && announced != DiskSpace.Level.OK)) {
       switch (space.level()) {
-        case FULL -> LOG.error("the store is full and refuses writes: {}", space.advice());
-        case NEARLY_FULL -> LOG.warn("the store is nearly full: {}", space.advice());
+        case FULL -> LOG.error("the store is full and refuses writes: {}", gate.advice());
+        case NEARLY_FULL -> LOG.warn("the store is nearly full: {}", gate.advice());
         case OK -> LOG.info("the store has room again");
       }
       announced = space.level();

@@ -1,5 +1,6 @@
 package dev.ordinal.server.disk;
 
+import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.quota.StoreDisks;
@@ -7,7 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Admits transactions to the log while the members' disks have room for them. It decides no
@@ -26,7 +27,7 @@ public final class WriteGate {
   /** {@link #admittedBytes} at the last looks, the oldest first. Used by the thread that looks. */
   private final Deque<Long> marks = new ArrayDeque<>();
 
-  private final LongSupplier quotaSetting;
+  private final Supplier<Head> head;
   private volatile Allowance allowance;
 
   /** The room counts from {@code sinceBytes} of admitted commands. */
@@ -44,15 +45,15 @@ public final class WriteGate {
     STORE_FULL
   }
 
-  WriteGate(StoreDisks disks, LongSupplier quotaSetting) {
-    this.quotaSetting = quotaSetting;
-    this.allowance = Allowance.of(disks, quotaSetting.getAsLong(), DiskSpace.Level.OK, 0);
+  WriteGate(StoreDisks disks, Supplier<Head> head) {
+    this.head = head;
+    this.allowance = Allowance.of(disks, head.get().settings().quotaBytes(), DiskSpace.Level.OK, 0);
   }
 
   /** A new quota holds from the command that sets it, not from the next look. */
   private Allowance present() {
     Allowance last = allowance;
-    long setting = quotaSetting.getAsLong();
+    long setting = head.get().settings().quotaBytes();
     return setting == last.quotaSetting()
         ? last
         : Allowance.of(last.disks(), setting, DiskSpace.Level.OK, last.sinceBytes());
@@ -61,6 +62,12 @@ public final class WriteGate {
   /** How full the store was at the last look. */
   public DiskSpace space() {
     return present().space();
+  }
+
+  /** How full the store is, and the commands that make room. */
+  public String advice() {
+    Head now = head.get();
+    return space().advice(!now.retention().at(now.clock().millis()).holds().isEmpty());
   }
 
   /** How many transactions were refused because the store was full. */

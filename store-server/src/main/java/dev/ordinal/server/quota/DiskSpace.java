@@ -11,6 +11,13 @@ import dev.ordinal.journal.transaction.Transaction;
  * @param limitingNode the member whose disk gives the quota; 0: an operator's setting does
  */
 public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limitingNode, Room room) {
+  /** A full store takes writes again below this share of its quota, so that it does not flap. */
+  static final double RESUME_SHARE = 0.95;
+
+  private static final String HELD =
+      ". A hold keeps the past: 'ordinal journal floor' lists the holds, and 'ordinal journal"
+          + " release NAME' must end them first";
+
   /** A store that is {@code FULL} refuses transactions that add data. */
   public enum Level {
     OK,
@@ -36,19 +43,31 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
             each -> each instanceof Operation.Put || each instanceof Operation.CreateCounter);
   }
 
-  /** The figures, and the commands that make room. */
-  public String advice() {
+  /**
+   * The figures, and the commands that make room.
+   *
+   * @param isHeld whether a hold keeps the floor from rising
+   */
+  public String advice(boolean isHeld) {
     boolean isSet = limitingNode == 0;
-    return "its state takes %d MiB of a quota of %d MiB, %s."
+    String figures =
+        "its state takes %d MiB of a quota of %d MiB, %s"
             .formatted(
                 usedBytes >> 20,
                 quotaBytes >> 20,
-                isSet ? "set by an operator" : "given by the disk of node " + limitingNode)
-        + " To make room, delete keys ('ordinal delete --prefix PREFIX') and drop the past"
-        + " ('ordinal journal floor --set last'), keep less of the past ('ordinal journal"
-        + " retention --mib N'), or "
+                isSet ? "set by an operator" : "given by the disk of node " + limitingNode);
+    String resumption =
+        level == Level.FULL
+            ? "; writes resume below %d MiB".formatted((long) (quotaBytes * RESUME_SHARE) >> 20)
+            : "";
+    return figures
+        + resumption
+        + ". To make room, drop the past ('ordinal journal floor --set last') or keep less of it"
+        + " ('ordinal journal retention --mib N'); delete keys ('ordinal delete --prefix PREFIX')"
+        + " and then drop the past; or "
         + (isSet
             ? "raise the quota ('ordinal journal quota --mib N')"
-            : "free or enlarge that disk");
+            : "free or enlarge that disk")
+        + (isHeld ? HELD : "");
   }
 }

@@ -34,9 +34,6 @@ public record StoreDisks(
 
   private static final double WARNING_SHARE = 0.8;
 
-  /** A full store takes writes again below this share, so that it does not flap. */
-  private static final double RESUME_SHARE = 0.95;
-
   private record Limit(long bytes, int node) {}
 
   /**
@@ -60,7 +57,8 @@ public record StoreDisks(
   }
 
   private static DiskSpace.Level level(long used, long quota, DiskSpace.Level before) {
-    if (used >= quota || (before == DiskSpace.Level.FULL && used >= quota * RESUME_SHARE)) {
+    if (used >= quota
+        || (before == DiskSpace.Level.FULL && used >= quota * DiskSpace.RESUME_SHARE)) {
       return DiskSpace.Level.FULL;
     }
     return used >= quota * WARNING_SHARE ? DiskSpace.Level.NEARLY_FULL : DiskSpace.Level.OK;

@@ -31,7 +31,7 @@ final class QuotaCheck {
     return switch (gate.admit(transaction, encoded.length())) {
       case ADMITTED -> null;
       case DELAYED -> new Held(false, DELAYED);
-      case STORE_FULL -> new Held(true, "the store is full: " + gate.space().advice());
+      case STORE_FULL -> new Held(true, "the store is full: " + gate.advice());
     };
   }
 }

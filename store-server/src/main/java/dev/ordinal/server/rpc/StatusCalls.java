@@ -84,7 +84,7 @@ final class StatusCalls {
         .setLimitingNode(space.limitingNode())
         .setQuotaSettingBytes(head.settings().quotaBytes())
         .setDiskFreeBytes(facts.folder().volume().freeBytes())
-        .setAdvice(space.level() == DiskSpace.Level.OK ? "" : space.advice())
+        .setAdvice(space.level() == DiskSpace.Level.OK ? "" : facts.gate().advice())
         .build();
   }
 

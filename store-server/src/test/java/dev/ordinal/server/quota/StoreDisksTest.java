@@ -28,7 +28,8 @@ class StoreDisksTest {
     DiskSpace lowered = disks.space(120L << 20, DiskSpace.Level.OK);
     assertThat(lowered.quotaBytes() >> 20).isEqualTo(120);
     assertThat(lowered.level()).isEqualTo(DiskSpace.Level.NEARLY_FULL);
-    assertThat(lowered.advice()).contains("100 MiB of a quota of 120 MiB", "journal quota --mib");
+    assertThat(lowered.advice(false))
+        .contains("100 MiB of a quota of 120 MiB", "journal quota --mib");
     assertThat(disks.space(5000L << 20, DiskSpace.Level.OK).quotaBytes() >> 20).isEqualTo(650);
   }
 
@@ -63,7 +64,10 @@ class StoreDisksTest {
     DiskSpace space = space(disk(800, 100, 700), disk(800, 100, 0), disk(800, 100, 690));
 
     assertThat(space.level()).isEqualTo(DiskSpace.Level.FULL);
-    assertThat(space.advice()).contains("the disk of node 3");
+    assertThat(space.advice(false))
+        .contains("the disk of node 3", "writes resume below")
+        .doesNotContain("hold");
+    assertThat(space.advice(true)).contains("ordinal journal release NAME");
   }
 
   @Test

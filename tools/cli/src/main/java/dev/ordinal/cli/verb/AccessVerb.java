@@ -117,6 +117,13 @@ public final class AccessVerb {
     }
 
     private AccessRule grant(AccessRule.Right right, String prefix) {
+      if (prefix.endsWith("*")) {
+        say(
+            "note: '*' is no wildcard, so this rule is about keys that begin with '%s'; type '%s'"
+                    .formatted(prefix, prefix.substring(0, prefix.length() - 1))
+                + " for the prefix that 'access list' shows as "
+                + prefix);
+      }
       return new AccessRule.Grant(role, right, prefix.isEmpty() ? null : Key.of(prefix));
     }
   }

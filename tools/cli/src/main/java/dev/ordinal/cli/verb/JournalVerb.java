@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
         "Describes committed transactions in order: whose, what, and which version before.")
 public final class JournalVerb extends StoreVerb {
   private static final long MIB = 1L << 20;
+  private static final long QUOTA_MIB_MIN = 16;
 
   @Within(min = 0)
   @Option(
@@ -136,12 +137,12 @@ public final class JournalVerb extends StoreVerb {
                   "The state takes at most so many MiB on each disk: 16 or more."
                       + " 0: only the disks limit it.")
           @Nullable Long mebibytes) {
-    return store.run((client, out) -> {
-      if (mebibytes != null) {
-        client.retention().setQuota(mebibytes * MIB);
-      }
-      return SpaceView.show(client, out, store);
-    });
+    if (mebibytes != null && mebibytes != 0 && mebibytes < QUOTA_MIB_MIN) {
+      throw store.usage(
+          "--mib must be 0 or at least %d, was %d".formatted(QUOTA_MIB_MIN, mebibytes));
+    }
+    Long bytes = mebibytes == null ? null : mebibytes * MIB;
+    return store.run((client, out) -> SpaceView.setAndShow(client, out, store, bytes));
   }
 
   @Command(

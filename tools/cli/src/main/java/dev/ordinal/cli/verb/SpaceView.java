@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** How full the store is, as {@code status} and {@code journal quota} print it. */
 final class SpaceView {
@@ -36,8 +37,8 @@ final class SpaceView {
     }
   }
 
-  /** Prints what the leader says, which has applied a quota that was just set. */
-  static ExitCode show(OrdinalClient client, Printer out, Store store) {
+  /** Sets the quota, unless {@code bytes} is null. Asks the leader, which has applied it first. */
+  static ExitCode setAndShow(OrdinalClient client, Printer out, Store store, @Nullable Long bytes) {
     List<Reply<ReplicaStatus>> replies =
         Reply.ofAll(client, client::status, SpaceView::leads, Duration.ZERO);
     Optional<Reply<ReplicaStatus>> leader =
@@ -53,7 +54,12 @@ final class SpaceView {
       return ExitCode.REFUSED;
     }
     StoreSpace space = health.get().space();
-    out.print(Json.of(space), () -> text(space));
+    if (bytes != null) {
+      client.retention().setQuota(bytes);
+      space = client.health(leader.get().address()).map(ReplicaHealth::space).orElse(space);
+    }
+    String text = text(space);
+    out.print(Json.of(space), () -> text);
     return ExitCode.OK;
   }
 

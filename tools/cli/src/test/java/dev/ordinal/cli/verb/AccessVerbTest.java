@@ -66,6 +66,12 @@ class AccessVerbTest {
   }
 
   @Test
+  void aPrefixThatWasCopiedFromTheListWithItsStarIsExplained() {
+    assertThat(run("access revoke starred --write app/*")).isZero();
+    assertThat(said.toString()).contains("'*' is no wildcard", "type 'app/'");
+  }
+
+  @Test
   void anIdentityWithACommaIsQuoted() {
     assertThat(run("access grant people --to \"CN=ann,O=shop\",bob")).isZero();
     assertThat(output("access list --json")).contains("\"CN=ann,O=shop\"", "\"bob\"");
