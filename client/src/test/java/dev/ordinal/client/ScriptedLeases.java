@@ -75,8 +75,11 @@ final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
         request.getLeasesList().stream()
             .filter(lease -> !journal.hasLease(lease))
             .forEach(reply::addEndedLeases);
-        CompletableFuture.delayedExecutor(answerAfter.toMillis(), TimeUnit.MILLISECONDS)
-            .execute(() -> replies.onNext(reply.build()));
+        // The call may have ended by then. The future keeps that error from a later test.
+        var unused =
+            CompletableFuture.runAsync(
+                () -> replies.onNext(reply.build()),
+                CompletableFuture.delayedExecutor(answerAfter.toMillis(), TimeUnit.MILLISECONDS));
       }
 
       @Override
