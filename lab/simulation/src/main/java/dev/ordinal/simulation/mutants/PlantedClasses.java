@@ -63,7 +63,12 @@ public final class PlantedClasses {
 
   private static String read(Path checkout, String file) {
     String name = file.substring(0, file.indexOf('/'));
-    String module = name.equals("server") ? "store-server" : name;
+    String module =
+        switch (name) {
+          case "server" -> "store-server";
+          case "simulation" -> "lab/simulation";
+          default -> name;
+        };
     Path path = checkout.resolve(module).resolve("src/main/java/dev/ordinal").resolve(file);
     try {
       return Files.readString(path);
