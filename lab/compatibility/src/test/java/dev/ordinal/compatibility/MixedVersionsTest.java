@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class MixedVersionsTest {
    * A rule waits for all of them: the state of a replica that ignores it would differ from that of
    * the others.
    */
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
   void aRollingUpgradeUnderLoadKeepsEveryPromiseAndThenAllowsRules(Release release)
