@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Commits under way when their leader is lost, and those after it: while a majority is there, each
  * of them commits, none waits until its time is over. Prints how long the next commit took; {@code
- * -Dordinal.kills} is how often (docs/benchmarks.md).
+ * -Dordinal.kills} is how often (docs/internals/benchmarks.md).
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LeaderLossTest {

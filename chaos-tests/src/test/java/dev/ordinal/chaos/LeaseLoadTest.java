@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Many leases that one client keeps alive while it commits: none is lost. Prints how long commits
  * took without and with them; {@code -Dordinal.leases} is how many, {@code -Dordinal.commits} how
- * many commits are measured each time (docs/benchmarks.md).
+ * many commits are measured each time (docs/internals/benchmarks.md).
  */
 @Tag("long")
 @Tag("speed")

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * How long a change of the members holds up commits: a client commits one after the other, and the
  * slowest commit that was under way during a change counts, beside the slowest of the same time
  * before it. Prints figures; {@code -Dordinal.rounds} is how often each change is made
- * (docs/benchmarks.md).
+ * (docs/internals/benchmarks.md).
  */
 class MemberChangeSpeedTest {
   private static final int ROUNDS = Integer.getInteger("ordinal.rounds", 1);

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of "Start a store" in docs/operations.md, typed on three hosts: network namespaces
- * with the addresses of the page, on a bridge in a fourth.
+ * The commands of "Start a store" in docs/operate/operations.md, typed on three hosts: network
+ * namespaces with the addresses of the page, on a bridge in a fourth.
  */
 @Tag("long")
 class SecuredStoreTest {
-  private static final Path PAGE = Path.of("..", "docs", "operations.md");
+  private static final Path PAGE = Path.of("..", "docs", "operate", "operations.md");
   private static final Pattern BLOCK =
       Pattern.compile("^```\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final int HOSTS = 3;

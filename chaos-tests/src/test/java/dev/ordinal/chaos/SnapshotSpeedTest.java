@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * How long a state takes to a replica that has none of it, and what commits feel of it. Prints
  * figures; {@code -Dordinal.snapshot.mib} is the size of all values, of which the state keeps one
- * copy as the present and one as history (docs/benchmarks.md).
+ * copy as the present and one as history (docs/internals/benchmarks.md).
  */
 @Tag("long")
 @Tag("speed")

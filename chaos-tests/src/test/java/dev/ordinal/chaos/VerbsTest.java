@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What programs may rely on when they run the command: exit codes and JSON, as docs/cli.md says.
+ * What programs may rely on when they run the command: exit codes and JSON, as
+ * docs/reference/cli.md says.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class VerbsTest {

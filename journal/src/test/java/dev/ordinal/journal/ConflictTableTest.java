@@ -28,9 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table "Do these two conflict?" of docs/transactions.md, row by row. */
+/** The table "Do these two conflict?" of docs/concepts/transactions.md, row by row. */
 final class ConflictTableTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "transactions.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "concepts", "transactions.md");
   private static final String HEADER = "| case | first | second | conflict? | the second |";
   private static final long HISTORY = 1;
   private static final Bounds CPUS = new Bounds(0, 8);

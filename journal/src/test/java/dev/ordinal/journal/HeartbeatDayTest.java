@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A thousand nodes that each write a heartbeat every ten seconds, a hundred a slot, a slot a second
  * of replicated time: journal, versions and disk stay bounded. By default ten minutes of it; {@code
- * -Dordinal.heartbeats=8640000} is a day (docs/benchmarks.md has what it printed).
+ * -Dordinal.heartbeats=8640000} is a day (docs/internals/benchmarks.md has what it printed).
  */
 @Tag("long")
 class HeartbeatDayTest {

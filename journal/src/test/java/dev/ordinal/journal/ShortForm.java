@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A transaction as docs/transactions.md writes it: {@code POLICY or MODE: group; group}, a group
- * being {@code alternative or alternative} and an alternative {@code step, step}.
+ * A transaction as docs/concepts/transactions.md writes it: {@code POLICY or MODE: group; group}, a
+ * group being {@code alternative or alternative} and an alternative {@code step, step}.
  */
 final class ShortForm {
   private final Snapshot snapshot;

@@ -28,7 +28,9 @@ public enum DiskWrite {
 
   private static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** Which kind of write to the state {@code rows} are, by the layout in docs/storage.md. */
+  /**
+   * Which kind of write to the state {@code rows} are, by the layout in docs/internals/storage.md.
+   */
   public static DiskWrite of(RowBatch rows) {
     List<RowBatch.Edit> edits = rows.edits();
     if (edits.getLast().family() == StateFamily.SUPERSEDED) {

@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whoever passes a limit of docs/errors.md, by a little or by far, is told so, and nobody else
- * notices. Prints how long the commits of another client took meanwhile, at the most.
+ * Whoever passes a limit of docs/reference/errors.md, by a little or by far, is told so, and nobody
+ * else notices. Prints how long the commits of another client took meanwhile, at the most.
  */
 class LimitsTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "errors.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "errors.md");
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z ]+)` \\| ([0-9 ]+) \\|", Pattern.MULTILINE);
   private static final int CROWD = 12;

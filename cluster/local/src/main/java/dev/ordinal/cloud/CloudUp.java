@@ -135,7 +135,7 @@ final class CloudUp extends Verb {
       aws ecs run-task --endpoint-url %1$s --task-definition hello --count 2
       aws ecs list-tasks --endpoint-url %1$s
 
-    To run a task on every instance, use Blox, at %3$s (docs/blox.md):%5$s
+    To run a task on every instance, use Blox, at %3$s (docs/containers/blox.md):%5$s
       ./ordinal blox --help
 
     Stop with Ctrl-C; the data is kept.

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The HAProxy of this machine, with the configuration that the documentation shows. */
 final class HaProxy implements AutoCloseable {
-  private static final Path SHOWN = Path.of("..", "..", "docs", "haproxy.cfg");
+  private static final Path SHOWN = Path.of("..", "..", "docs", "containers", "haproxy.cfg");
 
   private final Process process;
   private final URI front;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class GuideTest {
   @Test
   void theGuideShowsTheExampleAsItIs() throws IOException {
-    assertThat(Files.readString(Path.of("../../docs/schedulers.md")))
+    assertThat(Files.readString(Path.of("../../docs/develop/schedulers.md")))
         .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByType.java")));
   }
 }

@@ -7,9 +7,10 @@ import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.List;
 
 /**
- * What replicas say to each other. {@code docs/protocol.md} has the table: from, to, when, answer.
- * Cluster and history are the transport's business, checked before a message gets here; the
- * configuration is not: whatever was said in another one is taken as news of that, and no more.
+ * What replicas say to each other. {@code docs/internals/protocol.md} has the table: from, to,
+ * when, answer. Cluster and history are the transport's business, checked before a message gets
+ * here; the configuration is not: whatever was said in another one is taken as news of that, and no
+ * more.
  */
 public sealed interface Message {
   /** Stands for no configuration: what means the same in every one. */

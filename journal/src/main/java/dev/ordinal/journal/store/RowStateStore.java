@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <em>saved</em> first: those of many slots in one atomic write, with the head after them. Versions
  * of keys follow much later, as a <em>checkpoint</em>; a start finds those since the last one in
  * the records. There is no write-ahead log, so a crash leaves the state as it was after some slot
- * (docs/storage.md).
+ * (docs/internals/storage.md).
  *
  * <p>Throws {@link StorageFailure} from every method when the disk fails; the process must end
  * then, and no later write is attempted.

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The column families of the state; docs/storage.md has their rows. */
+/** The column families of the state; docs/internals/storage.md has their rows. */
 public enum StateFamily {
   /**
    * Of every existing key its newest version. To judge a put is a point lookup here, of 1.5 µs, and

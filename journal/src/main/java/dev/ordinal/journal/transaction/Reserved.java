@@ -1,6 +1,6 @@
 package dev.ordinal.journal.transaction;
 
-/** The store's own keys, see docs/access.md. No transaction of a client writes them. */
+/** The store's own keys, see docs/operate/access.md. No transaction of a client writes them. */
 public final class Reserved {
   /** All of them. */
   public static final String PREFIX = "ordinal.access/";

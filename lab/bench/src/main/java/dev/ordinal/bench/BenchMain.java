@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
     version = Verb.VERSION,
     description = {
       "Measures commits of one client: rate, latency, processor time, bytes, memory.",
-      "docs/benchmarks.md says what each figure means."
+      "docs/internals/benchmarks.md says what each figure means."
     },
     footer = {
       "",

@@ -72,7 +72,7 @@ class MavenProjectsTest {
   void aPlainProjectNeedsTheDependencyOfThePageAndNothingElse() throws Exception {
     Path project = Files.createDirectories(folder.resolve("plain"));
     String dependency =
-        Page.read(Page.PROJECT.resolve("docs/java.md")).blocks().stream()
+        Page.read(Page.PROJECT.resolve("docs/develop/java.md")).blocks().stream()
             .filter(block -> block.language().equals("xml"))
             .findFirst()
             .orElseThrow()

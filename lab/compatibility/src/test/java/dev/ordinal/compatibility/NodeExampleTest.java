@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client that docs/clients.md describes. */
+/** The client that docs/develop/clients.md describes. */
 class NodeExampleTest {
   @TempDir private Path folder;
 

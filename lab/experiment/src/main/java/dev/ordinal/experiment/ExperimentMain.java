@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     description = {
       "Measures schedulers that share a cluster, in virtual time but with real placement and"
           + " transactions, and writes a report. Equal seeds give equal figures on every machine.",
-      "docs/experiment.md explains the figures."
+      "docs/internals/experiment.md explains the figures."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** What a method asks of its caller, where rights are judged: the table of docs/access.md. */
+/**
+ * What a method asks of its caller, where rights are judged: the table of docs/operate/access.md.
+ */
 public enum Demand {
   NOTHING(
       "nothing",

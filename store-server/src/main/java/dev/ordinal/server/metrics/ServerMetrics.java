@@ -25,8 +25,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is measured here; {@code docs/metrics.md} lists it. Counters and gauges are read
- * from their owners when somebody looks; what is recorded is recorded once a group or slot.
+ * Everything that is measured here; {@code docs/reference/metrics.md} lists it. Counters and gauges
+ * are read from their owners when somebody looks; what is recorded is recorded once a group or
+ * slot.
  */
 public final class ServerMetrics implements AutoCloseable {
   /** From a memory write to a disk that is given up, three a decade. */

@@ -38,9 +38,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Everything that can go wrong, as gRPC errors: docs/errors.md is this class in words. The codes
- * follow what the caller should do: call again (UNAVAILABLE), read again (ABORTED), mend the state
- * first (FAILED_PRECONDITION).
+ * Everything that can go wrong, as gRPC errors: docs/reference/errors.md is this class in words.
+ * The codes follow what the caller should do: call again (UNAVAILABLE), read again (ABORTED), mend
+ * the state first (FAILED_PRECONDITION).
  */
 final class Errors {
   /** After this a leader may be known, or a queue shorter. */

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What clients send, until it is known to be no more than they may: every request is measured while
- * it comes in, and its elements are counted before it is decoded (docs/errors.md, Limits).
+ * it comes in, and its elements are counted before it is decoded (docs/reference/errors.md,
+ * Limits).
  */
 public final class Intake extends ServerStreamTracer.Factory {
   /** A frame of transactions, or a read with as many keys as one may have, of the longest. */

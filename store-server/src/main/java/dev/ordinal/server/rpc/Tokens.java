@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies signed tokens (JWT, RFC 7519) in the header {@code authorization}, and finds the
- * identity that each proves. docs/access.md lists what a token needs.
+ * identity that each proves. docs/operate/access.md lists what a token needs.
  */
 final class Tokens {
   /** How far the clock of an issuer may differ from this machine's. */

@@ -12,7 +12,7 @@ import dev.ordinal.server.data.Part;
 import dev.ordinal.server.net.ListenFailure;
 import java.io.UncheckedIOException;
 
-/** How a server ends: what its supervisor learns (docs/operations.md). */
+/** How a server ends: what its supervisor learns (docs/operate/operations.md). */
 public enum ServerExit {
   /** Stopped as asked. */
   OK(0),

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of method and right: complete, and the same in docs/access.md. */
+/** The table of method and right: complete, and the same in docs/operate/access.md. */
 class DemandTest {
   private static final Path PROTOS = Path.of("..", "proto", "src", "main", "protobuf", "ordinal");
-  private static final Path DOCUMENT = Path.of("..", "docs", "access.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "operate", "access.md");
   private static final Pattern NAMES =
       Pattern.compile("^package (?<file>.+);|^service (?<service>\\w+)|^  rpc (?<method>\\w+)");
 

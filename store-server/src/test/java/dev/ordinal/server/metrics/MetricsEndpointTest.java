@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What two replicas say of themselves over HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MetricsEndpointTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "metrics.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
   private static final Pattern ROW =
       Pattern.compile("^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([^|]*) \\|", Pattern.MULTILINE);
   private static final Pattern TYPE =

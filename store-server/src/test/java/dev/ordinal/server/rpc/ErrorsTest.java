@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The table of docs/errors.md, row by row. */
+/** The table of docs/reference/errors.md, row by row. */
 class ErrorsTest {
   private static final Origin ORIGIN = new Origin(3, 9, 0);
   private static final Refusal WRITTEN = new Refusal.Written(Key.of("key"), 5, 4);

@@ -1,6 +1,6 @@
 package dev.ordinal.cli;
 
-/** How a verb of {@code ordinal} ends; {@code docs/cli.md} has the table. */
+/** How a verb of {@code ordinal} ends; {@code docs/reference/cli.md} has the table. */
 public enum ExitCode {
   OK(0),
   /** The store judged it and refused it: a conflict, a guard, a bound. */

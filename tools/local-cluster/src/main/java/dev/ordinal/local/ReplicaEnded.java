@@ -13,7 +13,7 @@ public final class ReplicaEnded extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /** Of {@code ordinal server}, see docs/errors.md. */
+  /** Of {@code ordinal server}, see docs/reference/errors.md. */
   public int exitCode() {
     return exitCode;
   }

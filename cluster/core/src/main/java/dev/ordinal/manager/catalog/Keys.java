@@ -13,7 +13,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of records. All keys are {@code ecs/KIND/…}; docs/cluster-manager.md has the table. */
+/**
+ * The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/cluster-manager.md has the
+ * table.
+ */
 enum Keys {
   CLUSTERS,
   /** Counters of clusters. */

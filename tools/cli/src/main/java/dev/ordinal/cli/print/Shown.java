@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON forms of what the store holds; {@code docs/cli.md} describes them. */
+/** The JSON forms of what the store holds; {@code docs/reference/cli.md} describes them. */
 public final class Shown {
   /** A deletion and a counter, as {@link #text(Content)} writes them. */
   private static final Pattern OTHER_CONTENT =

@@ -1,4 +1,4 @@
-/** Transactions written as JSON files; {@code docs/cli.md} shows the form. */
+/** Transactions written as JSON files; {@code docs/reference/cli.md} shows the form. */
 @NullMarked
 package dev.ordinal.cli.txn;
 

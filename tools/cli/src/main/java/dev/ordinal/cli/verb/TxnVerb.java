@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "       {\"operations\": [{\"key\": \"node/n2/cpu\", \"add\": -4000},",
       "                       {\"key\": \"task/t1\", \"put\": \"n2\"}]}]}]}",
       "",
-      "docs/cli.md has every field."
+      "docs/reference/cli.md has every field."
     })
 public final class TxnVerb extends StoreVerb {
   /** What the largest transaction can need, with every byte of it written as {@code \\u001b}. */
