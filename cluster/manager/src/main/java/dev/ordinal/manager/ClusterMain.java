@@ -4,6 +4,7 @@ import dev.ordinal.client.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.manager.secrets.SecretVerbs;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.StoreOptions;
 import java.time.Instant;
@@ -19,9 +20,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "ordinal cluster",
     mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "explain | schedulers",
-    description = "Explains placements and shows what schedulers do.",
-    subcommands = ExplainVerb.class)
+    synopsisSubcommandLabel = "explain | schedulers | secret",
+    description = "Explains placements, shows what schedulers do, and stores secrets.",
+    subcommands = {ExplainVerb.class, SecretVerbs.class})
 public final class ClusterMain {
   private ClusterMain() {}
 

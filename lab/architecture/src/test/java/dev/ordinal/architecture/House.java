@@ -19,6 +19,7 @@ final class House {
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.experiment.cell..",
     "dev.ordinal.journal.merging..",
+    "dev.ordinal.manager.secrets.syntax..",
     "dev.ordinal.journal.outcome..",
     "dev.ordinal.journal.record..",
     "dev.ordinal.journal.retention..",

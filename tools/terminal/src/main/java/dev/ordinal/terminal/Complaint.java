@@ -88,7 +88,7 @@ public final class Complaint {
   }
 
   /** The message for people: some exceptions of files have only a path in theirs. */
-  static String words(Exception failure) {
+  public static String words(Exception failure) {
     return switch (failure) {
       case NoSuchFileException missing -> "there is no file " + missing.getFile();
       case AccessDeniedException denied -> "no right to use the file " + denied.getFile();

@@ -1,0 +1,123 @@
+package dev.ordinal.manager.secrets;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Printable;
+import dev.ordinal.manager.secrets.syntax.SecretReference;
+import dev.ordinal.terminal.StoreOptions;
+import dev.ordinal.terminal.Verb;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster secret}. No verb prints a value. */
+@Command(
+    name = "secret",
+    mixinStandardHelpOptions = true,
+    description = "Stores the secrets and environment files that task definitions name.",
+    subcommands = {
+      PutSecretVerb.class,
+      SecretVerbs.ListVerb.class,
+      SecretVerbs.DeleteVerb.class,
+      SecretVerbs.CreateKeyVerb.class,
+      SecretVerbs.RekeyVerb.class
+    })
+public final class SecretVerbs {
+  static OrdinalClient connect(StoreOptions store) {
+    return OrdinalClient.builder(store.addresses()).name("ordinal").build();
+  }
+
+  @Command(name = "list", description = "Lists the names of secrets, and the key of each.")
+  static final class ListVerb extends Verb {
+    private static final String ROW = "%-8s  %10s  %s%n";
+
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public Integer call() {
+      try (OrdinalClient client = connect(store)) {
+        Stream<SecretStore.Stored> secrets = new SecretStore(client).list();
+        out().printf(ROW, "KEY", "ORDER ID", "NAME");
+        secrets.forEach(each ->
+            out()
+                .printf(
+                    ROW,
+                    each.keyId().orElse("damaged"),
+                    each.modifiedAt().value(),
+                    Printable.of(each.name())));
+        return 0;
+      }
+    }
+  }
+
+  @Command(name = "delete", description = "Deletes a secret. Running tasks keep its value.")
+  static final class DeleteVerb extends Verb {
+    @Parameters(paramLabel = "NAME", description = "As in 'ordinal cluster secret list'.")
+    private String name = "";
+
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public Integer call() throws UnusableSecretException {
+      String stored = SecretReference.parse(name).name();
+      try (OrdinalClient client = connect(store)) {
+        if (!new SecretStore(client).delete(stored)) {
+          throw new UnusableSecretException(
+              "there is no secret '%s'; 'ordinal cluster secret list' shows the names", stored);
+        }
+      }
+      out().printf("deleted secret %s%n", stored);
+      return 0;
+    }
+  }
+
+  @Command(name = "create-key", description = "Writes a new key file, for its owner alone.")
+  static final class CreateKeyVerb extends Verb {
+    @Parameters(paramLabel = "FILE", description = "A file that does not exist yet.")
+    private Path file = Path.of("");
+
+    @Override
+    public Integer call() throws IOException {
+      try {
+        out().printf("wrote key %s to %s%n", Keyring.create(file).primaryId(), file);
+        return 0;
+      } catch (FileAlreadyExistsException _) {
+        throw new UnusableSecretException(
+            "%s exists, and secrets may need its key; name another file", file);
+      }
+    }
+  }
+
+  @Command(
+      name = "rekey",
+      description = "Encrypts all secrets with the first key of the key file. It can be repeated.")
+  static final class RekeyVerb extends Verb {
+    @Mixin private SecretKeyOption key = new SecretKeyOption();
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public Integer call() throws IOException {
+      Keyring keys = key.keys(store);
+      try (OrdinalClient client = connect(store)) {
+        SecretStore secrets = new SecretStore(client);
+        List<String> outdated =
+            secrets
+                .list()
+                .filter(each -> !each.keyId().equals(Optional.of(keys.primaryId())))
+                .map(SecretStore.Stored::name)
+                .toList();
+        for (String name : outdated) {
+          secrets.rekey(name, keys);
+          out().printf("encrypted %s anew%n", Printable.of(name));
+        }
+        out().printf("all secrets use key %s%n", keys.primaryId());
+        return 0;
+      }
+    }
+  }
+}
