@@ -1,9 +1,15 @@
 package dev.ordinal.manager.api;
 
+import com.google.common.hash.Hashing;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.json.WireJson;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +28,8 @@ public record ApiRequest(String token, String manager, long atLeast) {
   static final WireJson JSON =
       new WireJson(
           Times.SECONDS, why -> new EcsException(EcsException.Kind.SERIALIZATION, "%s", why));
+
+  private static final int TOKEN_LENGTH_MAX = 256;
 
   /** The ID of the {@code index}th thing that the request creates; a retry gets the same one. */
   String newId(int index) {
@@ -57,6 +65,32 @@ public record ApiRequest(String token, String manager, long atLeast) {
           thing, name);
     }
     return name;
+  }
+
+  /**
+   * The token of a request; null if it has none.
+   *
+   * @param request the whole request, as it was parsed
+   */
+  static @Nullable ClientToken clientToken(@Nullable String token, Object request) {
+    if (token == null || token.isEmpty()) {
+      return null;
+    } else if (token.length() > TOKEN_LENGTH_MAX) {
+      throw EcsException.invalid("clientToken has at most %d characters.", TOKEN_LENGTH_MAX);
+    }
+    return new ClientToken(
+        token, Hashing.sha256().hashString(JSON.write(request), StandardCharsets.UTF_8).toString());
+  }
+
+  /**
+   * The tags for a description.
+   *
+   * @param include the field of the request
+   * @return null unless it asks for them
+   */
+  static @Nullable List<Tag> includedTags(
+      @Nullable List<String> include, Catalog catalog, ResourceName resource) {
+    return orEmpty(include).contains("TAGS") ? catalog.tags(resource) : null;
   }
 
   /** An optional list; empty if it is missing. */

@@ -7,6 +7,6 @@ import dev.ordinal.manager.model.Task;
 /** A task as the API returns it. */
 record DescribedTask(@JsonUnwrapped Task task, long version) {
   static DescribedTask of(Versioned<Task> task) {
-    return new DescribedTask(task.value(), task.version());
+    return new DescribedTask(task.value().described(), task.version());
   }
 }

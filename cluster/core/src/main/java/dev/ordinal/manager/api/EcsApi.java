@@ -14,7 +14,7 @@ public final class EcsApi {
     addClusters(new ClusterCalls(site));
     addInstances(new InstanceCalls(site), new Registration(site), new AttributeCalls(site));
     addDefinitions(new DefinitionCalls(site));
-    addServices(new ServiceCalls(site));
+    ServiceOperations.addTo(this, site);
     addTasks(
         new TaskCalls(site, new TaskLauncher(site.store(), site.realm())), new ReportCalls(site));
   }
@@ -43,7 +43,8 @@ public final class EcsApi {
     return known.answer(body, request);
   }
 
-  private <T> void add(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
+  /** Registers an operation. */
+  <T> void add(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
     operations.put(name, new Operation<>(type, answer));
   }
 
@@ -73,14 +74,6 @@ public final class EcsApi {
     add("DescribeTaskDefinition", DefinitionCalls.Named.class, calls::describe);
     add("ListTaskDefinitions", DefinitionCalls.Listing.class, calls::list);
     add("ListTaskDefinitionFamilies", DefinitionCalls.Listing.class, calls::listFamilies);
-  }
-
-  private void addServices(ServiceCalls calls) {
-    add("CreateService", ServiceCalls.Create.class, calls::create);
-    add("UpdateService", ServiceCalls.Update.class, calls::update);
-    add("DeleteService", ServiceCalls.Delete.class, calls::delete);
-    add("DescribeServices", ServiceCalls.Describe.class, calls::describe);
-    add("ListServices", ServiceCalls.Listing.class, calls::list);
   }
 
   private void addTasks(TaskCalls calls, ReportCalls reports) {

@@ -5,16 +5,22 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
+import dev.ordinal.manager.model.AccountSetting;
+import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.Webhook;
 import dev.ordinal.manager.placement.Held;
 import dev.ordinal.scheduler.chain.Free;
@@ -302,6 +308,83 @@ public class Catalog {
     return view.scan(Keys.FAMILIES.under()).map(row -> Keys.last(row.key()));
   }
 
+  /** The tags of a resource, by key. */
+  public List<Tag> tags(ResourceName resource) {
+    return find(Keys.tags(resource), StoredTags.class)
+        .map(found -> found.value().tags())
+        .orElse(List.of());
+  }
+
+  /**
+   * The tags that a new task inherits.
+   *
+   * @param service null: the task belongs to none
+   * @param managed whether it gets the tags that name its cluster and service
+   */
+  public List<Tag> inheritedTags(
+      String cluster,
+      @Nullable String service,
+      TaskDefinition definition,
+      Tags.Propagation from,
+      boolean managed) {
+    List<Tag> propagated =
+        switch (from) {
+          case NONE -> List.of();
+          case TASK_DEFINITION -> tags(ResourceName.of(definition));
+          case SERVICE ->
+              service == null ? List.of() : tags(ResourceName.ofService(cluster, service));
+        };
+    return Tags.merged(propagated, managed ? Tags.managed(cluster, service) : List.of());
+  }
+
+  /** The scale-in protection of a task, unless it has expired at {@code now}. */
+  public Optional<TaskProtection> protection(String cluster, String task, Moment now) {
+    return find(Keys.PROTECTED.key(cluster, task), TaskProtection.class)
+        .map(Versioned::value)
+        .filter(protection -> protection.holdsAt(now));
+  }
+
+  /** What is stored for an account setting. */
+  public AccountSetting.Values stored(AccountSetting setting) {
+    return find(Keys.SETTINGS.key(setting.wireName()), AccountSetting.Values.class)
+        .map(Versioned::value)
+        .orElse(AccountSetting.Values.NONE);
+  }
+
+  /**
+   * The value of an account setting. A store without clusters has long ARNs, and its first cluster
+   * records that. So a store with clusters and no such record comes from a release with short ARNs.
+   */
+  public String setting(AccountSetting setting) {
+    return stored(setting)
+        .effective()
+        .orElseGet(() ->
+            AccountSetting.ARN_FORMATS.contains(setting) && !hasClusters()
+                ? AccountSetting.ENABLED
+                : setting.initial());
+  }
+
+  /** Whether a cluster was ever created. */
+  private boolean hasClusters() {
+    return view.scan(Keys.CLUSTERS.under()).findAny().isPresent();
+  }
+
+  /** The form of the ARNs of new resources. */
+  public ArnFormat arnFormat(Realm realm) {
+    return new ArnFormat(
+        realm,
+        AccountSetting.ARN_FORMATS.stream()
+            .filter(form -> setting(form).equals(AccountSetting.ENABLED))
+            .collect(Collectors.toSet()));
+  }
+
+  /** The ARN of an instance; for an unknown one, the ARN that it would get. */
+  public String instanceArn(Realm realm, String cluster, String id) {
+    return instance(cluster, id)
+        .map(ContainerInstance::containerInstanceArn)
+        .orElseGet(() -> arnFormat(realm).instance(cluster, id));
+  }
+
   public Optional<Versioned<Webhook>> webhook(String name) {
     return find(Keys.WEBHOOKS.key(name), Webhook.class);
   }
@@ -340,7 +423,7 @@ public class Catalog {
     return find(Keys.on(shelf, name), shelf.type()).map(Versioned::value);
   }
 
-  /** All records on the shelf, by name. */
+  /** All records on the shelf and in its folders, by key. */
   public <T> List<T> all(Shelf<T> shelf) {
     return all(Keys.all(shelf), shelf.type()).map(Versioned::value).toList();
   }

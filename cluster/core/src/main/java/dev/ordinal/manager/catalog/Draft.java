@@ -6,13 +6,18 @@ import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.Webhook;
 import dev.ordinal.manager.placement.Needs;
@@ -119,6 +124,38 @@ public final class Draft extends Catalog {
     view.delete(Keys.on(shelf, name));
   }
 
+  /** Deletes all records on the shelf and in its folders. */
+  public void deleteAll(Shelf<?> shelf) {
+    view.deleteRange(Keys.all(shelf));
+  }
+
+  /** Replaces the tags of a resource. Whoever creates a resource calls this, even without tags. */
+  public void setTags(ResourceName resource, List<Tag> tags) {
+    if (!tags.isEmpty()) {
+      view.put(Keys.tags(resource), Documents.write(new StoredTags(tags)));
+    } else if (!tags(resource).isEmpty()) {
+      view.delete(Keys.tags(resource));
+    }
+  }
+
+  public void protect(Task task, TaskProtection protection) {
+    view.put(Keys.PROTECTED.key(task.clusterName(), task.id()), Documents.write(protection));
+  }
+
+  public void unprotect(Task task) {
+    view.delete(Keys.PROTECTED.key(task.clusterName(), task.id()));
+  }
+
+  public void put(AccountSetting setting, AccountSetting.Values values) {
+    view.put(Keys.SETTINGS.key(setting.wireName()), Documents.write(values));
+  }
+
+  /** Deletes a revision and its tags. Tasks that have not stopped need their definition. */
+  public void delete(TaskDefinition definition) {
+    view.delete(Keys.definition(definition.family(), definition.revision()));
+    setTags(ResourceName.of(definition), List.of());
+  }
+
   /** Writes a new or deregistered revision. */
   public void put(TaskDefinition definition) {
     view.put(
@@ -157,9 +194,10 @@ public final class Draft extends Catalog {
 
   /** The same for another reason. */
   public void stop(String cluster, String id, String reason) {
+    Moment now = new Moment(System.currentTimeMillis());
     task(cluster, id)
         .map(Versioned::value)
-        .ifPresent(task -> update(task, task.progress().toStop(reason)));
+        .ifPresent(task -> update(task, task.progress().toStop(reason, now)));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.scheduler.chain.Port;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,10 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/cluster-manager.md has the
- * table.
- */
+/** The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/keys.md has the table. */
 enum Keys {
   CLUSTERS,
   /** Counters of clusters. */
@@ -41,6 +39,12 @@ enum Keys {
   /** The number of the last revision. */
   FAMILIES,
   DEFINITIONS,
+  /** By kind of resource, cluster and name. */
+  TAGS,
+  /** The scale-in protection of tasks. */
+  PROTECTED,
+  /** Account settings. */
+  SETTINGS,
   WEBHOOKS,
   /** The positions of webhooks. */
   POSTED,
@@ -102,11 +106,17 @@ enum Keys {
   }
 
   static Key on(Shelf<?> shelf, String name) {
-    return Key.of(path(shelf.name(), name));
+    return Key.of(path(shelf.in(name)));
   }
 
   static KeyRange all(Shelf<?> shelf) {
-    return KeyRange.prefix(path(shelf.name()) + "/");
+    return KeyRange.prefix(path(shelf) + "/");
+  }
+
+  static Key tags(ResourceName resource) {
+    return resource.cluster().isEmpty()
+        ? TAGS.key(resource.kind().word(), resource.name())
+        : TAGS.key(resource.kind().word(), resource.cluster(), resource.name());
   }
 
   /** The names that identify a container instance. */
@@ -135,6 +145,10 @@ enum Keys {
   static String last(Key key) {
     String text = key.text();
     return text.substring(text.lastIndexOf('/') + 1);
+  }
+
+  private static String path(Shelf<?> shelf) {
+    return path(shelf.name(), shelf.folders().toArray(String[]::new));
   }
 
   /** Names come from requests and can be anything. */

@@ -8,6 +8,8 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.Conflict;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
@@ -21,10 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param places the task on each of them, the best first; the store takes the first that has room
  * @param isAlone whether no other task of its group may run on the instance
  * @param looksAtTasks whether the choice depends on all tasks of the first instance
+ * @param tags of the task
  */
-public record Launch(List<Task> places, Need need, boolean isAlone, boolean looksAtTasks) {
+public record Launch(
+    List<Task> places, Need need, boolean isAlone, boolean looksAtTasks, List<Tag> tags) {
   public Launch {
     places = List.copyOf(places);
+    tags = List.copyOf(tags);
+  }
+
+  /** Without tags. */
+  public Launch(List<Task> places, Need need, boolean isAlone, boolean looksAtTasks) {
+    this(places, need, isAlone, looksAtTasks, List.of());
   }
 
   /** The task on the best instance. */
@@ -34,7 +44,7 @@ public record Launch(List<Task> places, Need need, boolean isAlone, boolean look
 
   /** The same without a choice for the store. */
   Launch onFirst() {
-    return new Launch(List.of(task()), need, isAlone, looksAtTasks);
+    return new Launch(List.of(task()), need, isAlone, looksAtTasks, tags);
   }
 
   /**
@@ -66,6 +76,9 @@ public record Launch(List<Task> places, Need need, boolean isAlone, boolean look
     operations.add(put(Keys.TASKS.key(cluster, task.id()), Documents.write(task)));
     operations.add(
         put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(Placed.of(task))));
+    if (!tags.isEmpty()) {
+      operations.add(put(Keys.tags(ResourceName.of(task)), Documents.write(new StoredTags(tags))));
+    }
     for (Port port : need.ports()) {
       Key taken = Keys.port(cluster, instance, port);
       guards.add(Guard.absent(taken));

@@ -3,6 +3,7 @@ package dev.ordinal.manager.launch;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -51,13 +52,16 @@ public record TaskLauncher(
    */
   public Launch launch(TaskTemplate tasks, String id, List<String> instances) {
     Moment now = new Moment(clock.millis());
+    Catalog seen = store.latest();
+    ArnFormat arns = seen.arnFormat(realm);
     // Only what runs on the first one is guarded.
     List<String> allowed = tasks.dependsOnTasks() ? instances.subList(0, 1) : instances;
     return new Launch(
-        allowed.stream().map(instance -> tasks.task(id, instance, realm, now)).toList(),
+        allowed.stream().map(instance -> tasks.task(id, instance, arns, seen, now)).toList(),
         Needs.of(tasks.definition()),
         tasks.rules().distinctInstance(),
-        tasks.dependsOnTasks());
+        tasks.dependsOnTasks(),
+        tasks.options().tags());
   }
 
   /**

@@ -1,9 +1,13 @@
 package dev.ordinal.manager.launch;
 
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
@@ -17,6 +21,8 @@ import dev.ordinal.scheduler.query.InstanceQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,7 +43,8 @@ public record TaskTemplate(
     Rules rules,
     Task.Overrides overrides,
     @Nullable String startedBy,
-    boolean looksAtTasks) {
+    boolean looksAtTasks,
+    TaskOptions options) {
   private static final int OVERRIDES_LENGTH_MAX = 8_192;
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
 
@@ -48,6 +55,17 @@ public record TaskTemplate(
     DefinitionRules.checkResources(definition);
   }
 
+  /** Without options. */
+  public TaskTemplate(
+      String cluster,
+      TaskDefinition definition,
+      Rules rules,
+      Task.Overrides overrides,
+      @Nullable String startedBy,
+      boolean looksAtTasks) {
+    this(cluster, definition, rules, overrides, startedBy, looksAtTasks, TaskOptions.NONE);
+  }
+
   /** Tasks as they are defined. */
   public static TaskTemplate of(
       String cluster, TaskDefinition definition, Rules rules, @Nullable String startedBy) {
@@ -56,11 +74,15 @@ public record TaskTemplate(
   }
 
   public TaskTemplate with(Task.Overrides others) {
-    return new TaskTemplate(cluster, definition, rules, others, startedBy, looksAtTasks);
+    return new TaskTemplate(cluster, definition, rules, others, startedBy, looksAtTasks, options);
+  }
+
+  public TaskTemplate with(TaskOptions others) {
+    return new TaskTemplate(cluster, definition, rules, overrides, startedBy, looksAtTasks, others);
   }
 
   public TaskTemplate lookingAtTasks() {
-    return new TaskTemplate(cluster, definition, rules, overrides, startedBy, true);
+    return new TaskTemplate(cluster, definition, rules, overrides, startedBy, true, options);
   }
 
   /** Whether any change of the instance's tasks can make the choice wrong. */
@@ -104,32 +126,48 @@ public record TaskTemplate(
   }
 
   /** Creates the task with this ID on {@code instance}. */
-  Task task(String id, String instance, Realm realm, Moment now) {
-    String arn = realm.arn(Realm.Kind.TASK, id);
+  Task task(String id, String instance, ArnFormat arns, Catalog seen, Moment now) {
+    String arn = arns.task(cluster, id);
     Need need = Needs.of(definition);
     List<Container> containers = new ArrayList<>();
     for (ContainerDefinition container : definition.containerDefinitions()) {
       containers.add(
-          new Container(
-              realm.arn(Realm.Kind.CONTAINER, id(id, containers.size())),
-              arn,
-              container.name(),
-              TaskStatus.PENDING,
-              null,
-              null,
-              List.of()));
+          pending(container, arns.container(cluster, id, id(id, containers.size())), arn));
     }
+    Optional<ContainerInstance> host = seen.instance(cluster, instance);
     return new Task(
         arn,
-        realm.arn(Realm.Kind.CLUSTER, cluster),
+        arns.realm().arn(Realm.Kind.CLUSTER, cluster),
         definition.taskDefinitionArn(),
-        realm.arn(Realm.Kind.CONTAINER_INSTANCE, instance),
+        host.map(ContainerInstance::containerInstanceArn)
+            .orElseGet(() -> arns.instance(cluster, instance)),
         overrides,
         startedBy,
         rules.group(),
         now,
         Long.toString(need.cpu()),
         Long.toString(need.memory()),
-        Task.Progress.begun(containers));
+        Task.Progress.begun(containers),
+        options.setup(
+            "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
+            host.flatMap(ContainerInstance::availabilityZone).orElse(null)));
+  }
+
+  private static Container pending(ContainerDefinition container, String arn, String taskArn) {
+    return new Container(
+        arn,
+        taskArn,
+        container.name(),
+        TaskStatus.PENDING,
+        null,
+        null,
+        List.of(),
+        new Container.Spec(
+            container.image(),
+            String.valueOf(container.cpu()),
+            Objects.toString(container.memory(), null),
+            Objects.toString(container.memoryReservation(), null),
+            null),
+        Container.Observed.of(HealthStatus.UNKNOWN));
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordinal.manager.model;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one container of a task. */
@@ -11,14 +13,84 @@ public record Container(
     TaskStatus lastStatus,
     @Nullable Integer exitCode,
     @Nullable String reason,
-    List<NetworkBinding> networkBindings) {
+    List<NetworkBinding> networkBindings,
+    @JsonUnwrapped Spec spec,
+    @JsonUnwrapped Observed runtime) {
   public Container {
     networkBindings = Lists.copyOrEmpty(networkBindings);
+  }
+
+  /** With nothing known of its image, size and health. */
+  @Released
+  public Container(
+      String containerArn,
+      String taskArn,
+      String name,
+      TaskStatus lastStatus,
+      @Nullable Integer exitCode,
+      @Nullable String reason,
+      List<NetworkBinding> networkBindings) {
+    this(
+        containerArn,
+        taskArn,
+        name,
+        lastStatus,
+        exitCode,
+        reason,
+        networkBindings,
+        new Spec(null, null, null, null, null),
+        Observed.NOTHING);
   }
 
   /** The address at which a port of the container is reached. */
   public record NetworkBinding(
       @Nullable String bindIP, int containerPort, int hostPort, @Nullable String protocol) {}
+
+  /** The container's address in the network of its instance's container engine. */
+  public record NetworkInterface(String privateIpv4Address) {}
+
+  /** From the definition and the overrides; null: not set, or stored by an older version. */
+  public record Spec(
+      @Nullable String image,
+      @Nullable String cpu,
+      @Nullable String memory,
+      @Nullable String memoryReservation,
+      @Nullable List<String> gpuIds) {}
+
+  /**
+   * What the agent has observed.
+   *
+   * @param runtimeId the ID of the Docker container or of the process
+   * @param healthStatus null: not reported
+   */
+  public record Observed(
+      @Nullable String runtimeId,
+      @Nullable String imageDigest,
+      @Nullable HealthStatus healthStatus,
+      List<NetworkInterface> networkInterfaces) {
+    public static final Observed NOTHING = new Observed(null, null, null, List.of());
+
+    public Observed {
+      networkInterfaces = Lists.copyOrEmpty(networkInterfaces);
+    }
+
+    /** Only the result of a health check. */
+    public static Observed of(HealthStatus health) {
+      return new Observed(null, null, health, List.of());
+    }
+
+    private Observed after(Observed report) {
+      return new Observed(
+          report.runtimeId == null ? runtimeId : report.runtimeId,
+          report.imageDigest == null ? imageDigest : report.imageDigest,
+          report.healthStatus == null ? healthStatus : report.healthStatus,
+          report.networkInterfaces.isEmpty() ? networkInterfaces : report.networkInterfaces);
+    }
+  }
+
+  public HealthStatus health() {
+    return Objects.requireNonNullElse(runtime.healthStatus, HealthStatus.UNKNOWN);
+  }
 
   /** Returns the state after {@code report}. What the report does not mention stays. */
   Container after(TaskReport.OfContainer report) {
@@ -30,6 +102,8 @@ public record Container(
         later ? report.status() : lastStatus,
         report.exitCode() != null ? report.exitCode() : exitCode,
         report.reason() != null ? report.reason() : reason,
-        report.networkBindings().isEmpty() ? networkBindings : report.networkBindings());
+        report.networkBindings().isEmpty() ? networkBindings : report.networkBindings(),
+        spec,
+        runtime.after(report.runtime()));
   }
 }

@@ -1,11 +1,13 @@
 package dev.ordinal.manager.model;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * The region and account in Amazon resource names (ARNs). ARNs are written in the form of 2015,
- * which all clients know; the later form, which contains the cluster, is also accepted.
+ * The region and account in Amazon resource names (ARNs). The ARN of a service, task or container
+ * instance has a long form, which contains the cluster, and a short one. Both are accepted.
  */
 public record Realm(String region, String account) {
   /** What has an ARN. */
@@ -15,9 +17,15 @@ public record Realm(String region, String account) {
     CONTAINER,
     SERVICE,
     TASK,
-    TASK_DEFINITION;
+    TASK_DEFINITION,
+    CAPACITY_PROVIDER;
 
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    /** As it is written in an ARN. */
+    public String word() {
+      return word;
+    }
   }
 
   public String arn(Kind kind, String name) {
@@ -30,14 +38,51 @@ public record Realm(String region, String account) {
    * @throws EcsException if it is the ARN of something else
    */
   public static String name(Kind kind, String text) {
-    if (!text.startsWith("arn:")) {
-      return text;
+    return text.startsWith("arn:") ? path(kind, text).getLast() : text;
+  }
+
+  /**
+   * The same for a request that acts on {@code cluster}.
+   *
+   * @throws EcsException also if the ARN names another cluster
+   */
+  public static String nameIn(String cluster, Kind kind, String text) {
+    if (!mayBeIn(cluster, kind, text)) {
+      throw EcsException.invalid(
+          "Invalid identifier: %s is for cluster %s, but the request is for cluster %s.",
+          text, cluster(kind, text).orElseThrow(), cluster);
     }
-    String resource = text.substring(text.lastIndexOf(':', text.indexOf('/') + 1) + 1);
-    List<String> parts = List.of(resource.split("/"));
+    return name(kind, text);
+  }
+
+  /** False if {@code text} is a long ARN with another cluster. */
+  public static boolean mayBeIn(String cluster, Kind kind, String text) {
+    return cluster(kind, text).map(cluster::equals).orElse(true);
+  }
+
+  /** The cluster in a long ARN; empty for a short ARN or a name. */
+  public static Optional<String> cluster(Kind kind, String text) {
+    List<String> path = text.startsWith("arn:") ? path(kind, text) : List.of();
+    return path.size() > 1 ? Optional.of(path.getFirst()) : Optional.empty();
+  }
+
+  /** The kind of resource that {@code text} is the ARN of. */
+  public static Optional<Kind> kind(String text) {
+    return Arrays.stream(Kind.values())
+        .filter(kind -> text.startsWith("arn:") && resource(text).startsWith(kind.word + "/"))
+        .findFirst();
+  }
+
+  /** The names that follow the kind. */
+  private static List<String> path(Kind kind, String arn) {
+    List<String> parts = List.of(resource(arn).split("/"));
     if (parts.size() < 2 || !parts.getFirst().equals(kind.word)) {
-      throw EcsException.invalid("%s is not the ARN of a %s.", text, kind.word);
+      throw EcsException.invalid("%s is not the ARN of a %s.", arn, kind.word);
     }
-    return parts.getLast();
+    return parts.subList(1, parts.size());
+  }
+
+  private static String resource(String arn) {
+    return arn.substring(arn.lastIndexOf(':', arn.indexOf('/')) + 1);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.manager.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +26,45 @@ public record Task(
     Moment createdAt,
     @Nullable String cpu,
     @Nullable String memory,
-    @JsonUnwrapped Progress progress) {
+    @JsonUnwrapped Progress progress,
+    @JsonUnwrapped TaskSetup setup) {
   /** How the reason begins if a scheduler stopped the task. */
   public static final String STOPPED_BY_SCHEDULER = "Scaling activity initiated by";
 
+  /** How the reason begins if a scheduler stopped the task because it is unhealthy. */
+  private static final String FAILED_CHECKS = "Task failed ";
+
   static final String STOPPED_BY_USER = "Task stopped by user";
   static final String CONTAINER_EXITED = "Essential container in task exited";
+
+  /** With the default setup. */
+  @Released
+  public Task(
+      String taskArn,
+      String clusterArn,
+      String taskDefinitionArn,
+      String containerInstanceArn,
+      Overrides overrides,
+      @Nullable String startedBy,
+      String group,
+      Moment createdAt,
+      @Nullable String cpu,
+      @Nullable String memory,
+      Progress progress) {
+    this(
+        taskArn,
+        clusterArn,
+        taskDefinitionArn,
+        containerInstanceArn,
+        overrides,
+        startedBy,
+        group,
+        createdAt,
+        cpu,
+        memory,
+        progress,
+        TaskSetup.DEFAULT);
+  }
 
   /** Why a task ended, in the terms of ECS. */
   public enum StopCode {
@@ -83,6 +117,7 @@ public record Task(
    * @param desiredStatus {@code RUNNING} or {@code STOPPED}
    * @param stoppedReason why it is stopping or has stopped
    * @param stopCode likewise, as a constant; null also for tasks stored by versions without it
+   * @param healthStatus of the essential containers that have a health check
    */
   public record Progress(
       TaskStatus lastStatus,
@@ -91,9 +126,64 @@ public record Task(
       @Nullable Moment startedAt,
       @Nullable Moment stoppedAt,
       @Nullable String stoppedReason,
-      @Nullable StopCode stopCode) {
+      @Nullable StopCode stopCode,
+      HealthStatus healthStatus,
+      @JsonUnwrapped TaskTimes times) {
     public Progress {
       containers = Lists.copyOrEmpty(containers);
+      healthStatus = Objects.requireNonNullElse(healthStatus, HealthStatus.UNKNOWN);
+    }
+
+    /** With unknown health. */
+    @Released
+    public Progress(
+        TaskStatus lastStatus,
+        TaskStatus desiredStatus,
+        List<Container> containers,
+        @Nullable Moment startedAt,
+        @Nullable Moment stoppedAt,
+        @Nullable String stoppedReason,
+        @Nullable StopCode stopCode) {
+      this(
+          lastStatus,
+          desiredStatus,
+          containers,
+          startedAt,
+          stoppedAt,
+          stoppedReason,
+          stopCode,
+          HealthStatus.UNKNOWN,
+          TaskTimes.NONE);
+    }
+
+    public Progress withLastStatus(TaskStatus status) {
+      return new Progress(
+          status,
+          desiredStatus,
+          containers,
+          startedAt,
+          stoppedAt,
+          stoppedReason,
+          stopCode,
+          healthStatus,
+          times);
+    }
+
+    public Progress with(HealthStatus health) {
+      return with(health, times);
+    }
+
+    private Progress with(HealthStatus health, TaskTimes newTimes) {
+      return new Progress(
+          lastStatus,
+          desiredStatus,
+          containers,
+          startedAt,
+          stoppedAt,
+          stoppedReason,
+          stopCode,
+          health,
+          newTimes);
     }
 
     public static Progress begun(List<Container> containers) {
@@ -141,9 +231,18 @@ public record Task(
           startedAt,
           stoppedAt,
           why,
-          why.startsWith(STOPPED_BY_SCHEDULER)
+          why.startsWith(STOPPED_BY_SCHEDULER) || why.startsWith(FAILED_CHECKS)
               ? StopCode.SERVICE_SCHEDULER_INITIATED
-              : StopCode.USER_INITIATED);
+              : StopCode.USER_INITIATED,
+          healthStatus,
+          times);
+    }
+
+    /** The same, and records the time. */
+    public Progress toStop(@Nullable String reason, Moment now) {
+      return isToStop()
+          ? this
+          : toStop(reason).with(healthStatus, times.or(new TaskTimes(null, null, now, null)));
     }
 
     /**
@@ -174,7 +273,11 @@ public record Task(
           starts ? now : startedAt,
           stops ? now : null,
           stops && stoppedReason == null ? why : stoppedReason,
-          stops && stoppedReason == null ? code : stopCode);
+          stops && stoppedReason == null ? code : stopCode,
+          healthStatus,
+          times
+              .or(report.times())
+              .or(stops ? new TaskTimes(null, null, now, now) : TaskTimes.NONE));
     }
 
     private static Container after(Container container, TaskReport report) {
@@ -213,7 +316,16 @@ public record Task(
     return progress.stoppedAt == null ? 0 : progress.stoppedAt.millis();
   }
 
+  /** Returns the task as clients see it. */
+  public Task described() {
+    return with(progress, setup.described());
+  }
+
   public Task with(Progress other) {
+    return with(other, setup.after(other));
+  }
+
+  private Task with(Progress newProgress, TaskSetup newSetup) {
     return new Task(
         taskArn,
         clusterArn,
@@ -225,6 +337,7 @@ public record Task(
         createdAt,
         cpu,
         memory,
-        other);
+        newProgress,
+        newSetup);
   }
 }

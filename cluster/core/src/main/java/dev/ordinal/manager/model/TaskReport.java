@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +11,18 @@ import org.jspecify.annotations.Nullable;
  * @param status null: the report is only about containers
  */
 public record TaskReport(
-    @Nullable TaskStatus status, @Nullable String reason, List<OfContainer> containers) {
+    @Nullable TaskStatus status,
+    @Nullable String reason,
+    List<OfContainer> containers,
+    @JsonUnwrapped TaskTimes times) {
   public TaskReport {
     containers = Lists.copyOrEmpty(containers);
+  }
+
+  /** Without times. */
+  public TaskReport(
+      @Nullable TaskStatus status, @Nullable String reason, List<OfContainer> containers) {
+    this(status, reason, containers, TaskTimes.NONE);
   }
 
   /** The part about one container. */
@@ -21,9 +31,20 @@ public record TaskReport(
       TaskStatus status,
       @Nullable Integer exitCode,
       @Nullable String reason,
-      List<Container.NetworkBinding> networkBindings) {
+      List<Container.NetworkBinding> networkBindings,
+      @JsonUnwrapped Container.Observed runtime) {
     public OfContainer {
       networkBindings = Lists.copyOrEmpty(networkBindings);
+    }
+
+    /** Without health, image and address. */
+    public OfContainer(
+        String name,
+        TaskStatus status,
+        @Nullable Integer exitCode,
+        @Nullable String reason,
+        List<Container.NetworkBinding> networkBindings) {
+      this(name, status, exitCode, reason, networkBindings, Container.Observed.NOTHING);
     }
   }
 }
