@@ -1,6 +1,7 @@
 package dev.ordinal.journal;
 
 import dev.ordinal.journal.feed.Feed;
+import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateStore;
@@ -19,21 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Upkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
-
-  /**
-   * The state is saved after so many bytes of applied commands. Time alone is no reason: a save
-   * makes nothing durable, and takes a processor from the next commit.
-   */
-  private static final long SAVED_BYTES = 1L << 20;
-
-  /** The state is collected this often. That also saves it if its changes take much memory. */
-  private static final Duration PERIOD = Duration.ofMillis(500);
-
-  /**
-   * A start applies again what was not flushed, which takes as long as the first time. Where keys
-   * are looked up on the disk, that is long for few bytes.
-   */
-  static final Duration REPLAY_MAX = Duration.ofSeconds(4);
 
   /** How long at least what is below the floor is kept for subscribers that still need it. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -68,7 +54,7 @@ final class Upkeep implements AutoCloseable {
   private final AtomicBoolean flushWanted = new AtomicBoolean();
   private volatile boolean compactionWanted;
 
-  /** A new level is flushed at once, so that an older program refuses the directory. */
+  /** The feature level when the last flush began. */
   private volatile FeatureLevel flushedLevel;
 
   /** The floor when the present span of {@link #PATIENCE} began, and one before. */
@@ -87,7 +73,7 @@ final class Upkeep implements AutoCloseable {
   }
 
   void start() {
-    long nanos = PERIOD.toNanos();
+    long nanos = SavePolicy.PERIOD.toNanos();
     var _ = threads.scheduleWithFixedDelay(guarded(this::look), nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
@@ -119,7 +105,7 @@ final class Upkeep implements AutoCloseable {
       pendingNanos += nanos;
     }
     unsavedBytes += bytes;
-    if (unsavedBytes >= SAVED_BYTES) {
+    if (SavePolicy.isSaveDue(unsavedBytes)) {
       unsavedBytes = 0;
       threads.execute(guarded(store::save));
     }
@@ -152,8 +138,7 @@ final class Upkeep implements AutoCloseable {
 
   private void look() {
     if (flushWanted.getAndSet(false)
-        || isFlushDue()
-        || store.head().settings().level() != flushedLevel) {
+        || SavePolicy.isFlushDue(unflushed(), policy.bytesMax(), policy.ageMax())) {
       long slot = flush();
       LOG.atDebug().addKeyValue("slot", slot).log("state is durable");
     }
@@ -166,11 +151,12 @@ final class Upkeep implements AutoCloseable {
     }
   }
 
-  private synchronized boolean isFlushDue() {
-    return pendingChanges > 0
-        && (pendingBytes >= policy.bytesMax()
-            || pendingNanos >= REPLAY_MAX.toNanos()
-            || System.nanoTime() - oldestNanos >= policy.ageMax().toNanos());
+  private SavePolicy.Unflushed unflushed() {
+    boolean levelRaised = store.head().settings().level() != flushedLevel;
+    synchronized (this) {
+      return new SavePolicy.Unflushed(
+          pendingChanges, pendingBytes, pendingNanos, System.nanoTime() - oldestNanos, levelRaised);
+    }
   }
 
   /** Makes durable what was written before the call; answers the slot through which it is. */

@@ -13,6 +13,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.MemoryStateStore;
@@ -137,7 +138,7 @@ class JournalTest {
       List<Command> commands = List.of(put("a", "1"));
       store.write(StateMachine.open(store).apply(1, Commands.entryHash(1), commands).changes());
 
-      upkeep.applied(1, Upkeep.REPLAY_MAX.toNanos());
+      upkeep.applied(1, SavePolicy.REPLAY_MAX.toNanos());
 
       await().until(() -> upkeep.durableSlot() == 1);
     }

@@ -108,7 +108,7 @@ public abstract class KeyIndex {
     }
   }
 
-  private static int hash(byte[] bytes, int from, int length) {
+  static int hash(byte[] bytes, int from, int length) {
     long hash = SECRET + length;
     int at = from;
     int end = from + length;

@@ -44,7 +44,7 @@ final class RocksDatabase implements StateDatabase {
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
   private final FlushOptions waiting = new FlushOptions().setWaitForFlush(true);
   private final ReadOptions reading = new ReadOptions();
-  private final Lifetime lifetime = new Lifetime();
+  private final CloseGuard lifetime = new CloseGuard();
   private final TableMerger merger;
 
   /** Fails with what RocksDB says; a failed open leaves nothing behind. */

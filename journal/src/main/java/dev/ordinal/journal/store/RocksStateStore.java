@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.state.Head;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,7 @@ public final class RocksStateStore extends RowStateStore {
   private final RocksDatabase files;
 
   private RocksStateStore(RocksDatabase files, StateDatabase database, StateMemory memory) {
-    super(database, memory, CHECKPOINT_BYTES);
+    super(database, memory, SavePolicy.CHECKPOINT_BYTES);
     this.files = files;
   }
 

@@ -6,6 +6,8 @@ import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.saving.SavePolicy;
+import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
@@ -29,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * then, and no later write is attempted.
  */
 public sealed class RowStateStore implements StateStore permits RocksStateStore {
-  /** With so much of changed keys on the heap, a checkpoint is due. */
-  static final long CHECKPOINT_BYTES = 12L << 20;
 
   private static final int REPLAYED_RECORDS = 1024;
 
@@ -38,13 +38,13 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   private static final long KEYS_PAGE_BYTES = 1L << 20;
 
   private final StateDatabase database;
-  private final HotVersions hot;
+  private final ReadCache hot;
   private final JournalReader journal;
   private final VersionReader reader;
   private final StateWriter writer;
 
   /** Used by the thread that writes. */
-  private final RecentVersions recent;
+  private final ApplyCache recent;
 
   /**
    * Goes on from what {@code database} holds, which then belongs to this store.
@@ -53,10 +53,10 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
    */
   public RowStateStore(StateDatabase database, StateMemory memory, long checkpointBytes) {
     this.database = database;
-    this.hot = new HotVersions(memory.hotBytes());
-    this.recent = new RecentVersions(memory.recentBytes());
+    this.hot = new ReadCache(memory.hotBytes());
+    this.recent = new ApplyCache(memory.recentBytes());
     this.journal = new JournalReader(database);
-    this.writer = new StateWriter(database, checkpointBytes, hot::remove);
+    this.writer = new StateWriter(database, new SavePolicy(checkpointBytes), hot::remove);
     this.reader = new VersionReader(database, writer::generations);
     replay();
   }
@@ -78,7 +78,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public static RowStateStore inMemory(Head initial) {
     StateDatabase database = new MemoryDatabase();
     format(database, 0, initial);
-    return new RowStateStore(database, StateMemory.SMALL, CHECKPOINT_BYTES);
+    return new RowStateStore(database, StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
   }
 
   /** Makes {@code empty} hold the state before the first slot. */
@@ -126,7 +126,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public void save() {
-    writer.saveWhatIsDue();
+    writer.writeBack(Trigger.COMMAND_BYTES);
   }
 
   @Override
@@ -198,7 +198,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public List<SessionImage> sessions() {
-    writer.save();
+    writer.writeBack(Trigger.LISTING);
     return SessionBytes.images(database);
   }
 
@@ -217,7 +217,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public @Nullable LeaseImage lease(long lease) {
     byte[] end = lease == -1 ? null : LeaseBytes.headerRow(lease + 1);
     while (true) {
-      Unsaved unsaved = writer.unsaved();
+      WriteBuffer unsaved = writer.unsaved();
       List<LeaseImage> saved = LeaseBytes.images(database, LeaseBytes.headerRow(lease), end);
       // If another save began meanwhile, the database may be ahead of these changes.
       if (writer.unsaved().equals(unsaved)) {
@@ -228,7 +228,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public List<LeaseImage> leases() {
-    writer.save();
+    writer.writeBack(Trigger.LISTING);
     return LeaseBytes.images(database, LeaseBytes.headerRow(0), null);
   }
 
@@ -236,7 +236,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
     requireKept(afterOrder);
     // First: what leaves the memory meanwhile is in the database then.
-    Unsaved unsaved = writer.unsaved();
+    WriteBuffer unsaved = writer.unsaved();
     List<JournalRecord> records =
         unsaved.record(afterOrder + 1) == null
             ? journal.after(afterOrder, countMax)
@@ -284,7 +284,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public void close() {
     try {
       if (writer.isSound()) {
-        writer.checkpoint();
+        writer.writeBack(Trigger.DRAIN);
         long _ = writer.flush();
       }
     } finally {
@@ -294,7 +294,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /** Returns when the database has everything, though not durably. */
   final void checkpoint() {
-    writer.checkpoint();
+    writer.writeBack(Trigger.DRAIN);
   }
 
   /** Flushes as RocksDB does by itself at any time: without a checkpoint. */

@@ -25,7 +25,7 @@ final class SnapshotScan implements AutoCloseable {
   private final Generations kept;
   private final long order;
   private final Newest newest;
-  private final Unsaved unsaved;
+  private final WriteBuffer unsaved;
   private final KeyRange range;
   private final List<Ended> ended = new ArrayList<>();
 
@@ -36,7 +36,7 @@ final class SnapshotScan implements AutoCloseable {
       StateDatabase database,
       VersionReader reader,
       Supplier<Generations> generations,
-      Unsaved unsaved,
+      WriteBuffer unsaved,
       KeyRange range,
       long order) {
     this.reader = reader;
@@ -89,9 +89,9 @@ final class SnapshotScan implements AutoCloseable {
   }
 
   private @Nullable Key least() {
-    Key least = Unsaved.lesser(changed, newest.key);
+    Key least = WriteBuffer.lesser(changed, newest.key);
     for (Ended each : ended) {
-      least = Unsaved.lesser(least, each.key);
+      least = WriteBuffer.lesser(least, each.key);
     }
     return least;
   }

@@ -2,6 +2,9 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.saving.SavePolicy;
+import dev.ordinal.journal.saving.SavePolicy.Action;
+import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
@@ -21,15 +24,12 @@ final class StateWriter {
   /** A write of superseded versions takes about this fraction of a full checkpoint. */
   private static final int PIECES = 12;
 
-  /** A delta is worth a save when it takes this fraction of a full checkpoint. */
-  private static final int DELTAS = 4;
-
   /** A generation takes at most this fraction of the quota. */
   private static final int QUOTA_GENERATIONS = 16;
 
   private final StateDatabase database;
-  private final FormerRows former;
-  private final long checkpointBytes;
+  private final Format4Cleaner former;
+  private final SavePolicy policy;
   private final Consumer<Key> checkpointed;
 
   /** Held by who changes the database. Fair, since one after the other may want it for long. */
@@ -42,13 +42,13 @@ final class StateWriter {
 
   private volatile long generationBytesMax = Generation.BYTES_MAX;
 
-  /** Whether a checkpoint was written since the last flush. Used with {@link #saving} held. */
-  private boolean hasFreshCheckpoint;
+  /** Guarded by {@link #saving}. */
+  private boolean flushedSinceCheckpoint = true;
 
   /** That of the database. */
   private volatile Head saved;
 
-  private volatile Unsaved unsaved = new Unsaved(new Delta(), new ChangedKeys());
+  private volatile WriteBuffer unsaved = new WriteBuffer(new Delta(), new DirtyKeys());
 
   /** What readers may name. */
   private volatile Head head;
@@ -69,11 +69,11 @@ final class StateWriter {
    * {@code checkpointed} hears of each key after a checkpoint has written it, and before it leaves
    * the changed keys.
    */
-  StateWriter(StateDatabase database, long checkpointBytes, Consumer<Key> checkpointed) {
+  StateWriter(StateDatabase database, SavePolicy policy, Consumer<Key> checkpointed) {
     this.checkpointed = checkpointed;
-    this.checkpointBytes = checkpointBytes;
+    this.policy = policy;
     this.database = database;
-    this.former = new FormerRows(database);
+    this.former = new Format4Cleaner(database);
     this.head = MetaBytes.head(StateDirectory.required(database, MetaBytes.HEAD_ROW));
     this.generationStart = head;
     this.saved = head;
@@ -98,7 +98,7 @@ final class StateWriter {
     return head;
   }
 
-  Unsaved unsaved() {
+  WriteBuffer unsaved() {
     return unsaved;
   }
 
@@ -113,11 +113,10 @@ final class StateWriter {
 
   /** Takes in a slot; {@code addVersions} calls {@link #add} for each of its effects. */
   void write(Changes changes, Runnable addVersions) {
-    Successor.require(head, changes);
-    // One checkpoint is being written, the next is full, and as much again waits to be saved.
-    if (unsaved.bytes() > 3 * checkpointBytes) {
+    GapCheck.require(head, changes);
+    if (policy.needsBackpressure(unsaved.bytes())) {
       long began = System.nanoTime();
-      saveWhatIsDue();
+      writeBack(Trigger.BACKPRESSURE);
       longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
     }
     synchronized (this) {
@@ -129,8 +128,9 @@ final class StateWriter {
     }
   }
 
-  /** See {@link ChangedKeys#add}. */
+  /** See {@link DirtyKeys#add}. */
   void add(Effect effect, long order, Function<Key, Version> newest) {
+    long checkpointBytes = policy.checkpointBytes();
     unsaved.keys().add(effect, order, newest, checkpointBytes + checkpointBytes / 3);
   }
 
@@ -168,50 +168,41 @@ final class StateWriter {
     }
   }
 
-  /** Returns when the database has records, sessions and leases of all slots. */
-  void save() {
-    exclusively(() -> sealAndWrite(false));
+  /** Saves or checkpoints, if the policy says so for {@code trigger}. Returns when that is done. */
+  void writeBack(Trigger trigger) {
+    exclusively(() -> sealAndWrite(trigger));
   }
 
-  /** Returns when the database has everything. */
-  void checkpoint() {
-    exclusively(() -> sealAndWrite(true));
-  }
-
-  /** Saves, with a checkpoint if it is time for one. */
-  void saveWhatIsDue() {
-    exclusively(() -> sealAndWrite(isCheckpointDue()));
-  }
-
-  private synchronized boolean isSaveDue() {
-    return isCheckpointDue() || unsaved.delta().bytes() >= checkpointBytes / DELTAS;
-  }
-
-  private synchronized boolean isCheckpointDue() {
-    return unsaved.keys().isFull(checkpointBytes)
-        || generations.isLastFull(generationStart, head, generationBytesMax);
-  }
-
-  private void sealAndWrite(boolean withCheckpoint) {
+  private void sealAndWrite(Trigger trigger) {
     Head through;
-    boolean checkpoint;
+    Action action;
     synchronized (this) {
       requireSound(); // a slot may have failed half-way meanwhile
       through = head;
-      checkpoint =
-          withCheckpoint
-              && (generations.writtenThrough() < through.order().order()
-                  || generations.isLastFull(generationStart, through, generationBytesMax));
-      if (!checkpoint && through.slot().slot() == saved.slot().slot()) {
+      action = policy.next(trigger, measure());
+      if (action == Action.NOTHING) {
         return;
       }
-      unsaved = unsaved.sealed(checkpoint);
+      unsaved = unsaved.sealed(action == Action.CHECKPOINT);
     }
-    writeSealed(through, checkpoint);
+    writeSealed(through, action == Action.CHECKPOINT);
+  }
+
+  /** The input of the policy. The caller holds both locks. */
+  private SavePolicy.Unsaved measure() {
+    SavePolicy.Dirty dirty =
+        new SavePolicy.Dirty(
+            head.order().order() - generations.writtenThrough(),
+            unsaved.keys().bytes(),
+            unsaved.keys().tombstones(),
+            generations.isLastFull(generationStart, head, generationBytesMax),
+            flushedSinceCheckpoint);
+    return new SavePolicy.Unsaved(
+        head.slot().slot() - saved.slot().slot(), unsaved.delta().bytes(), dirty);
   }
 
   private void writeSealed(Head through, boolean checkpoint) {
-    Unsaved present = unsaved;
+    WriteBuffer present = unsaved;
     RowBatch rows = new RowBatch();
     present.sealedDelta().putInto(rows);
     FeatureLevel level = through.settings().level();
@@ -225,11 +216,11 @@ final class StateWriter {
     if (checkpoint) {
       writeCheckpoint(present.sealedKeys());
     }
-    unsaved = new Unsaved(present.delta(), present.keys());
+    unsaved = new WriteBuffer(present.delta(), present.keys());
   }
 
-  private void writeCheckpoint(ChangedKeys keys) {
-    keys.writeSuperseded(generations, database, checkpointBytes / PIECES);
+  private void writeCheckpoint(DirtyKeys keys) {
+    keys.writeSuperseded(generations, database, policy.checkpointBytes() / PIECES);
     long order = saved.order().order();
     Generations after = generations.writing(order, keys.removable());
     if (after.isLastFull(generationStart, saved, generationBytesMax)) {
@@ -239,15 +230,14 @@ final class StateWriter {
     generations = after;
     database.write(keys.newest().put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
     keys.forEach(checkpointed);
-    hasFreshCheckpoint = true;
+    flushedSinceCheckpoint = false;
   }
 
   /** See {@link StateStore#flush}. */
   long flush() {
     exclusively(() -> {
-      // A start finds later versions in the records, so one checkpoint between flushes is enough.
-      sealAndWrite(!hasFreshCheckpoint || isCheckpointDue());
-      hasFreshCheckpoint = false;
+      sealAndWrite(Trigger.FLUSH);
+      flushedSinceCheckpoint = true;
     });
     long slot;
     Generations written;
@@ -278,7 +268,7 @@ final class StateWriter {
       droppedThrough = through;
     }
     if (durable.formerThrough() == 0 && !droppedFormer) {
-      database.dropFiles(StateFamily.HISTORY, FormerRows.FIRST, FormerRows.END);
+      database.dropFiles(StateFamily.HISTORY, Format4Cleaner.FIRST, Format4Cleaner.END);
       droppedFormer = true;
     }
   }
@@ -289,10 +279,7 @@ final class StateWriter {
     List<byte[]> formerDeletions = former.nextDeletions(generations);
     saving.lock();
     try {
-      // The head in the database must allow what is taken off the list.
-      if (isSaveDue() || generations.hasRemovable(through)) {
-        saveWhatIsDue();
-      }
+      writeBack(generations.hasRemovable(through) ? Trigger.GARBAGE_COLLECTION : Trigger.TIMER);
       Generations before = generations;
       Generations after = before.without(through);
       RowBatch rows = new RowBatch();

@@ -26,7 +26,7 @@ final class VersionReader {
   }
 
   /** The version of {@code key} at {@code order}; null: the checkpoint before tells. */
-  @Nullable Version changed(Unsaved unsaved, Key key, long order, JournalReader journal) {
+  @Nullable Version changed(WriteBuffer unsaved, Key key, long order, JournalReader journal) {
     return unsaved.at(
         key,
         order,
@@ -104,7 +104,7 @@ final class VersionReader {
   }
 
   /** With the keys of {@code unsaved} over those of the database. */
-  ScanPage scan(Unsaved unsaved, KeyRange range, long order, PageLimit limit) {
+  ScanPage scan(WriteBuffer unsaved, KeyRange range, long order, PageLimit limit) {
     Key end = range.end();
     if (end != null && end.compareTo(range.start()) <= 0) {
       return ScanPage.EMPTY;

@@ -7,6 +7,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.transaction.Command;
@@ -125,7 +126,7 @@ class CheckpointTest {
   @Test
   void scansAndRangeDeletionsWriteNothingAndManyDeletionsEndInACheckpoint() {
     MemoryDatabase database = new MemoryDatabase();
-    StateStore store = formatted(database, RowStateStore.CHECKPOINT_BYTES);
+    StateStore store = formatted(database, SavePolicy.CHECKPOINT_BYTES);
     StateMachine machine = StateMachine.open(store);
     List<Operation> puts =
         IntStream.range(0, 2_000)
@@ -176,7 +177,7 @@ class CheckpointTest {
           return answer;
         };
     RowStateStore store =
-        new RowStateStore(proxy(handler), StateMemory.SMALL, RowStateStore.CHECKPOINT_BYTES);
+        new RowStateStore(proxy(handler), StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
     writeThrough(store, 1);
     store.checkpoint();
     Thread writer =
@@ -195,7 +196,7 @@ class CheckpointTest {
   @Test
   void aFlushWritesNoCheckpointIfThereWasOneSinceTheLastFlush() {
     MemoryDatabase database = new MemoryDatabase();
-    RowStateStore store = formatted(database, RowStateStore.CHECKPOINT_BYTES);
+    RowStateStore store = formatted(database, SavePolicy.CHECKPOINT_BYTES);
     writeThrough(store, 5);
     store.checkpoint();
     writeThrough(store, 10);

@@ -23,6 +23,7 @@ final class House {
     "dev.ordinal.journal.outcome..",
     "dev.ordinal.journal.record..",
     "dev.ordinal.journal.retention..",
+    "dev.ordinal.journal.saving..",
     "dev.ordinal.journal.settings..",
     "dev.ordinal.journal.state..",
     "dev.ordinal.journal.transaction..",

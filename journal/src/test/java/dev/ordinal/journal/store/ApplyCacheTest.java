@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
 
-final class RecentVersionsTest {
+final class ApplyCacheTest {
   private static final long ROOM = 64 << 10;
 
   /** It may forget a key, but never answers an older version than the last. */
@@ -21,7 +21,7 @@ final class RecentVersionsTest {
   void whatIsFoundIsTheNewest() {
     for (long seed = 1; seed <= 8; seed++) {
       RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-      RecentVersions recent = new RecentVersions(ROOM);
+      ApplyCache recent = new ApplyCache(ROOM);
       Map<Key, Version> newest = new HashMap<>();
       int found = 0;
       for (long order = 1; order <= 20_000; order++) {
@@ -43,7 +43,7 @@ final class RecentVersionsTest {
 
   @Test
   void aKeyWithoutAVersionIsRememberedAsThat() {
-    RecentVersions recent = new RecentVersions(ROOM);
+    ApplyCache recent = new ApplyCache(ROOM);
     Key key = Key.of("k");
     assertThat(recent.find(key)).isNull();
     Version none = recent.found(key, null);
@@ -53,7 +53,7 @@ final class RecentVersionsTest {
 
   @Test
   void whatIsLargerThanAllRoomIsForgotten() {
-    RecentVersions recent = new RecentVersions(ROOM);
+    ApplyCache recent = new ApplyCache(ROOM);
     Key key = Key.of("k");
     recent.put(key, new Version(1, KeyState.DELETED));
     recent.put(key, new Version(2, new KeyState.Stored(Value.wrap(new byte[(int) ROOM]))));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   entry    BE32 length of the key, BE32 room for a row, BE32 length of the row; key; row
  * </pre>
  */
-final class RecentVersions {
+final class ApplyCache {
   /** What is remembered of a key that has no version. */
   private static final Version NONE = new Version(0, KeyState.DELETED);
 
@@ -90,7 +90,7 @@ final class RecentVersions {
         }
       };
 
-  RecentVersions(long bytesMax) {
+  ApplyCache(long bytesMax) {
     this.bytesMax = bytesMax;
     this.segmentBytes = Math.clamp(bytesMax / SEGMENTS_MIN, 1, SEGMENT_BYTES_MAX);
     this.segments = new Segment[(int) (bytesMax / segmentBytes) + 1];

@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The keys that were written since the last checkpoint. One thread adds, any number read. However
  * often a key was written, a checkpoint makes about two rows of it.
  */
-final class ChangedKeys {
-  /** Scans step over each deleted key that is here, as the scans of a queue do again and again. */
-  private static final int DELETIONS_MAX = 2_000;
+final class DirtyKeys {
 
   private final Map<Key, KeyHistory> histories = new ConcurrentHashMap<>();
 
@@ -62,9 +60,9 @@ final class ChangedKeys {
     return bytes;
   }
 
-  /** Whether a checkpoint is due. Not while another thread adds. */
-  boolean isFull(long bytesMax) {
-    return bytes >= bytesMax || deletions >= DELETIONS_MAX;
+  /** The number of deletions. Not while another thread adds. */
+  long tombstones() {
+    return deletions;
   }
 
   /** The first key from {@code from} on; null: there is none. */

@@ -5,8 +5,8 @@ import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 
 /** The check every store makes before a write: slots and order IDs go on without a gap. */
-final class Successor {
-  private Successor() {}
+final class GapCheck {
+  private GapCheck() {}
 
   /** Throws {@link IllegalArgumentException} if {@code changes} do not follow {@code head}. */
   static void require(Head head, Changes changes) {

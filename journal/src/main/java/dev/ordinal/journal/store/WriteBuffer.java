@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  * What is not in the database. The first two take the next slot; the others are on their way into
  * the database, or empty.
  */
-record Unsaved(Delta delta, ChangedKeys keys, Delta sealedDelta, ChangedKeys sealedKeys) {
-  Unsaved(Delta delta, ChangedKeys keys) {
-    this(delta, keys, new Delta(), new ChangedKeys());
+record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sealedKeys) {
+  WriteBuffer(Delta delta, DirtyKeys keys) {
+    this(delta, keys, new Delta(), new DirtyKeys());
   }
 
   /** With the delta on its way, and for a checkpoint the keys too. */
-  Unsaved sealed(boolean checkpoint) {
+  WriteBuffer sealed(boolean checkpoint) {
     return checkpoint
-        ? new Unsaved(new Delta(), new ChangedKeys(), delta, keys)
-        : new Unsaved(new Delta(), keys, delta, new ChangedKeys());
+        ? new WriteBuffer(new Delta(), new DirtyKeys(), delta, keys)
+        : new WriteBuffer(new Delta(), keys, delta, new DirtyKeys());
   }
 
   /** About what it takes on the heap. For the thread that adds. */
@@ -52,7 +52,7 @@ record Unsaved(Delta delta, ChangedKeys keys, Delta sealedDelta, ChangedKeys sea
     return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
   }
 
-  /** See {@link ChangedKeys#at}. */
+  /** See {@link DirtyKeys#at}. */
   @Nullable Version at(Key key, long order, LongFunction<Version> journal) {
     Version found = keys.at(key, order, journal);
     return found != null ? found : sealedKeys.at(key, order, journal);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@link StateFamily#HISTORY}, and rows of deleted keys among the newest versions. In steps, each
  * one small write. For one thread.
  */
-final class FormerRows {
+final class Format4Cleaner {
   /** Before and after all rows of a family. */
   static final byte[] FIRST = {};
 
@@ -28,7 +28,7 @@ final class FormerRows {
   /** Where the next step begins; null: all was looked at. */
   private byte @Nullable [] next = FIRST;
 
-  FormerRows(StateDatabase database) {
+  Format4Cleaner(StateDatabase database) {
     this.database = database;
   }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Keeps native memory from being freed while a thread is inside: what RocksDB is asked after its
  * end, it answers with a crash of the process.
  */
-final class Lifetime {
+final class CloseGuard {
   private final AtomicInteger users = new AtomicInteger();
   private volatile boolean ended;
 

@@ -54,7 +54,7 @@ final class MemoryTables {
   }
 
   void apply(Changes changes) {
-    Successor.require(head, changes);
+    GapCheck.require(head, changes);
     for (JournalRecord record : changes.records()) {
       records.put(record.order(), record);
       for (Effect effect : record.effects()) {

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of keys that are read a lot, as the last checkpoint has them. Readers look at the
- * {@link ChangedKeys} first, so a write has nothing to do here.
+ * {@link DirtyKeys} first, so a write has nothing to do here.
  *
  * <p>A checkpoint removes its keys after it has written them, and before they leave the changed
  * keys. A removal waits for a lookup of the same key, so no old version comes in after it.
  */
-final class HotVersions {
+final class ReadCache {
   private final Cache<Key, @Nullable Version> versions;
 
-  HotVersions(long bytesMax) {
+  ReadCache(long bytesMax) {
     versions =
         Caffeine.newBuilder()
             .maximumWeight(bytesMax)
