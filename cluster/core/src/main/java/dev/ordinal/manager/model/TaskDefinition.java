@@ -3,15 +3,20 @@ package dev.ordinal.manager.model;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A revision of a task definition. Only its status ever changes.
+ * A revision of a task definition. Only its status and the times of that ever change.
  *
  * @param cpu units for the whole task, 1,024 a core; null: those of its containers
  * @param memory MiB for the whole task, likewise
+ * @param registeredAt null if an older version registered it
+ * @param deleteRequestedAt if set, it is inactive, and is removed once nothing uses it
  */
 public record TaskDefinition(
     String taskDefinitionArn,
@@ -27,7 +32,15 @@ public record TaskDefinition(
     @Nullable String cpu,
     @Nullable String memory,
     @Nullable String executionRoleArn,
-    @Nullable List<String> requiresCompatibilities) {
+    @Nullable List<String> requiresCompatibilities,
+    @Nullable String pidMode,
+    @Nullable String ipcMode,
+    @Nullable RuntimePlatform runtimePlatform,
+    @Nullable Kept ephemeralStorage,
+    @Nullable Boolean enableFaultInjection,
+    @Nullable Moment registeredAt,
+    @Nullable Moment deregisteredAt,
+    @Nullable Moment deleteRequestedAt) {
   private static final Pattern SIZE =
       Pattern.compile(
           "(\\d{1,10})|(\\d{1,9}(?:\\.\\d{1,9})?|\\.\\d{1,9})\\s*(?:vCPU|GB)",
@@ -44,6 +57,48 @@ public record TaskDefinition(
     volumes = Lists.copyOrEmpty(volumes);
     placementConstraints = Lists.copyOrEmpty(placementConstraints);
     requiresAttributes = Lists.copyOrEmpty(requiresAttributes);
+  }
+
+  /** A definition with the fields of release 0.2.0. */
+  @Released
+  public TaskDefinition(
+      String taskDefinitionArn,
+      String family,
+      int revision,
+      Status status,
+      @Nullable String taskRoleArn,
+      @Nullable String networkMode,
+      List<ContainerDefinition> containerDefinitions,
+      List<Volume> volumes,
+      List<PlacementConstraint> placementConstraints,
+      List<Attribute> requiresAttributes,
+      @Nullable String cpu,
+      @Nullable String memory,
+      @Nullable String executionRoleArn,
+      @Nullable List<String> requiresCompatibilities) {
+    this(
+        taskDefinitionArn,
+        family,
+        revision,
+        status,
+        taskRoleArn,
+        networkMode,
+        containerDefinitions,
+        volumes,
+        placementConstraints,
+        requiresAttributes,
+        cpu,
+        memory,
+        executionRoleArn,
+        requiresCompatibilities,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /** {@code 512} and {@code 0.5 GB} are the same, and so are {@code 256} and {@code .25 vCPU}. */
@@ -76,15 +131,91 @@ public record TaskDefinition(
   }
 
   /**
-   * A volume that containers share; without {@code host.sourcePath} it is deleted with the task.
+   * A volume that containers share. It lasts if it has a {@code host.sourcePath}, the scope {@code
+   * shared} or a file system; otherwise it is deleted with the task.
    */
-  public record Volume(String name, @Nullable Host host) {
+  public record Volume(
+      String name,
+      @Nullable Host host,
+      @Nullable DockerVolume dockerVolumeConfiguration,
+      @Nullable EfsVolume efsVolumeConfiguration,
+      @Nullable Boolean configuredAtLaunch) {
     public Volume {
       Objects.requireNonNull(name, "name");
     }
 
+    public Volume(String name, @Nullable Host host) {
+      this(name, host, null, null, null);
+    }
+
     /** The volume's folder on the instance. */
     public record Host(@Nullable String sourcePath) {}
+
+    /**
+     * A volume of Docker. What is missing gets the default of ECS.
+     *
+     * @param scope {@code task}, or {@code shared}: it has the volume's name and lasts
+     * @param autoprovision whether a shared volume is created if it does not exist
+     */
+    public record DockerVolume(
+        String scope,
+        @Nullable Boolean autoprovision,
+        String driver,
+        @Nullable SortedMap<String, String> driverOpts,
+        @Nullable SortedMap<String, String> labels) {
+      public DockerVolume {
+        scope = scope == null || scope.isEmpty() ? "task" : scope;
+        driver = driver == null || driver.isEmpty() ? "local" : driver;
+      }
+
+      public boolean isShared() {
+        return scope.equals("shared");
+      }
+    }
+
+    /** A folder of a file system of EFS; for Ordinal's agent, of a lasting volume of that name. */
+    public record EfsVolume(
+        String fileSystemId,
+        @Nullable String rootDirectory,
+        @Nullable String transitEncryption,
+        @Nullable Integer transitEncryptionPort,
+        @Nullable EfsAccess authorizationConfig) {
+      public EfsVolume {
+        Objects.requireNonNull(fileSystemId, "fileSystemId");
+      }
+
+      /**
+       * The folder within the file system, as a relative path; empty for its root. An access point
+       * is a folder of its own.
+       */
+      public String folder() {
+        String point = authorizationConfig == null ? null : authorizationConfig.accessPointId();
+        if (point != null && !point.isEmpty()) {
+          return point;
+        }
+        return Stream.of(Objects.requireNonNullElse(rootDirectory, "").split("/"))
+            .filter(part -> !part.isEmpty() && !part.equals("."))
+            .collect(Collectors.joining("/"));
+      }
+    }
+
+    /** How a task gets access to a file system of EFS. */
+    public record EfsAccess(@Nullable String accessPointId, @Nullable String iam) {}
+  }
+
+  /** The machines that the images are built for, such as {@code ARM64} and {@code LINUX}. */
+  public record RuntimePlatform(
+      @Nullable String cpuArchitecture, @Nullable String operatingSystemFamily) {}
+
+  /** Whether the containers of a task share one network namespace. */
+  public boolean isAwsvpc() {
+    return "awsvpc".equals(networkMode);
+  }
+
+  /** Whether an essential container has a health check, which then decides the task's health. */
+  public boolean hasHealthCheck() {
+    return containerDefinitions.stream()
+        .anyMatch(container -> container.isEssential() && container.healthCheck() != null);
   }
 
   public boolean isActive() {
@@ -133,6 +264,14 @@ public record TaskDefinition(
         cpu,
         memory,
         executionRoleArn,
-        requiresCompatibilities);
+        requiresCompatibilities,
+        pidMode,
+        ipcMode,
+        runtimePlatform,
+        ephemeralStorage,
+        enableFaultInjection,
+        registeredAt,
+        deregisteredAt,
+        deleteRequestedAt);
   }
 }

@@ -1,6 +1,9 @@
 package dev.ordinal.manager.protocol;
 
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.ContainerDefinition.RestartPolicy;
+import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
@@ -22,20 +25,92 @@ public record PayloadMessage(
     List<OfTask> tasks) {
   public static final String TYPE = "PayloadMessage";
 
-  /** One task. Only {@code desiredStatus} ever changes. */
+  /**
+   * One task. Only {@code desiredStatus} ever changes.
+   *
+   * @param cpu cores for all containers together; null: no limit
+   * @param memory MiB for all containers together; null: no limit
+   * @param networkMode null: {@code bridge}
+   * @param associations the GPUs of its containers
+   */
   public record OfTask(
       String arn,
       String family,
       String version,
       TaskStatus desiredStatus,
       String overrides,
-      List<TaskDefinition.Volume> volumes,
-      List<OfContainer> containers) {}
+      List<OfVolume> volumes,
+      List<OfContainer> containers,
+      @Nullable Double cpu,
+      @Nullable Integer memory,
+      @Nullable String networkMode,
+      @Nullable String pidMode,
+      @Nullable String ipcMode,
+      List<Association> associations) {
+    public OfTask {
+      associations = associations == null ? List.of() : List.copyOf(associations);
+    }
+
+    @Released
+    public OfTask(
+        String arn,
+        String family,
+        String version,
+        TaskStatus desiredStatus,
+        String overrides,
+        List<OfVolume> volumes,
+        List<OfContainer> containers) {
+      this(
+          arn,
+          family,
+          version,
+          desiredStatus,
+          overrides,
+          volumes,
+          containers,
+          null,
+          null,
+          null,
+          null,
+          null,
+          List.of());
+    }
+
+    /** The IDs of the GPUs that the container of this name has for itself. */
+    public List<String> gpuIds(String container) {
+      return associations.stream()
+          .filter(each -> each.type().equals(Association.GPU))
+          .filter(each -> each.containers().contains(container))
+          .map(Association::name)
+          .toList();
+    }
+  }
+
+  /** A device, by its ID, and the containers that use it. */
+  public record Association(String name, String type, List<String> containers) {
+    public static final String GPU = "gpu";
+  }
 
   /**
-   * One container.
+   * One volume.
    *
+   * @param type {@code host}, {@code docker} or {@code efs}: which of the others is set
+   */
+  public record OfVolume(
+      String name,
+      @Nullable String type,
+      TaskDefinition.Volume.@Nullable Host host,
+      TaskDefinition.Volume.@Nullable DockerVolume dockerVolumeConfiguration,
+      TaskDefinition.Volume.@Nullable EfsVolume efsVolumeConfiguration) {}
+
+  /**
+   * One container. Its health check is {@code Healthcheck} in {@code dockerConfig.config}.
+   *
+   * @param portMappings in the network mode {@code awsvpc}, every {@code hostPort} is 0
    * @param overrides JSON as a string
+   * @param startTimeout seconds that other containers wait for this one to meet their condition
+   * @param stopTimeout seconds between SIGTERM and SIGKILL
+   * @param healthCheckType {@code docker} if it has a health check
    */
   public record OfContainer(
       String name,
@@ -51,7 +126,74 @@ public record PayloadMessage(
       List<ContainerDefinition.MountPoint> mountPoints,
       List<ContainerDefinition.VolumeFrom> volumesFrom,
       String overrides,
-      DockerConfig dockerConfig) {}
+      DockerConfig dockerConfig,
+      @Nullable String containerArn,
+      List<ContainerDefinition.Dependency> dependsOn,
+      @Nullable Integer startTimeout,
+      @Nullable Integer stopTimeout,
+      @Nullable RestartPolicy restartPolicy,
+      @Nullable String healthCheckType,
+      @Nullable Kept firelensConfiguration,
+      @Nullable RegistryAuthentication registryAuthentication) {
+    public OfContainer {
+      dependsOn = dependsOn == null ? List.of() : List.copyOf(dependsOn);
+    }
+
+    @Released
+    public OfContainer(
+        String name,
+        String image,
+        int cpu,
+        int memory,
+        boolean essential,
+        @Nullable List<String> entryPoint,
+        @Nullable List<String> command,
+        SortedMap<String, String> environment,
+        List<String> links,
+        List<ContainerDefinition.PortMapping> portMappings,
+        List<ContainerDefinition.MountPoint> mountPoints,
+        List<ContainerDefinition.VolumeFrom> volumesFrom,
+        String overrides,
+        DockerConfig dockerConfig) {
+      this(
+          name,
+          image,
+          cpu,
+          memory,
+          essential,
+          entryPoint,
+          command,
+          environment,
+          links,
+          portMappings,
+          mountPoints,
+          volumesFrom,
+          overrides,
+          dockerConfig,
+          null,
+          List.of(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null);
+    }
+
+    /** Leaves out the environment and the log options, which may hold secrets. */
+    @Override
+    public String toString() {
+      return "container " + name;
+    }
+  }
+
+  /** The credentials for the registry of an image. Only Ordinal's agent reads this form. */
+  public record RegistryAuthentication(String username, String password) {
+    @Override
+    public String toString() {
+      return "credentials of a registry";
+    }
+  }
 
   /** Objects of the Docker API, as JSON strings. */
   public record DockerConfig(String version, String config, String hostConfig) {}

@@ -2,15 +2,18 @@ package dev.ordinal.manager.agents;
 
 import com.google.common.base.Strings;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
+import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskDefinition.Volume;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Translates tasks into the messages of the agent protocol. */
 final class Payloads {
   private static final JsonMapper MAPPER = Times.MILLIS.mapper();
+
+  /** Amazon's agent raises it to the oldest version that its Docker has. */
   private static final String DOCKER_API = "1.17";
+
+  /** The first version with a health check's start period; it has all other settings too. */
+  private static final String DOCKER_API_WITH_ALL = "1.29";
+
+  private static final double UNITS_OF_A_CORE = 1_024;
 
   private Payloads() {}
 
@@ -37,15 +47,27 @@ final class Payloads {
         "{}",
         definition.volumes().stream().map(Payloads::of).toList(),
         definition.containerDefinitions().stream()
-            .map(container -> of(container, overrides(task, container), definition))
-            .toList());
+            .map(container -> of(container, task, definition))
+            .toList(),
+        definition.cpu() == null ? null : Integer.parseInt(definition.cpu()) / UNITS_OF_A_CORE,
+        definition.memory() == null ? null : Integer.valueOf(definition.memory()),
+        definition.networkMode(),
+        definition.pidMode(),
+        definition.ipcMode(),
+        List.of());
   }
 
-  /** Amazon's agent refuses a volume without a host. */
-  private static TaskDefinition.Volume of(TaskDefinition.Volume volume) {
-    return volume.host() == null
-        ? new TaskDefinition.Volume(volume.name(), new TaskDefinition.Volume.Host(null))
-        : volume;
+  private static PayloadMessage.OfVolume of(Volume volume) {
+    String name = volume.name();
+    if (volume.dockerVolumeConfiguration() != null) {
+      return new PayloadMessage.OfVolume(
+          name, "docker", null, volume.dockerVolumeConfiguration(), null);
+    } else if (volume.efsVolumeConfiguration() != null) {
+      return new PayloadMessage.OfVolume(name, "efs", null, null, volume.efsVolumeConfiguration());
+    }
+    // Amazon's agent refuses a volume of this type without a host.
+    Volume.Host host = Objects.requireNonNullElse(volume.host(), new Volume.Host(null));
+    return new PayloadMessage.OfVolume(name, "host", host, null, null);
   }
 
   /** The limit of a container; 0: none. */
@@ -66,93 +88,87 @@ final class Payloads {
   }
 
   private static PayloadMessage.OfContainer of(
-      ContainerDefinition container,
-      Task.Overrides.OfContainer overrides,
-      TaskDefinition definition) {
+      ContainerDefinition container, Task task, TaskDefinition definition) {
+    Task.Overrides.OfContainer overrides = overrides(task, container);
     List<String> command = overrides.command();
+    Values values = values(container, overrides);
+    int memory = memory(container, definition);
     return new PayloadMessage.OfContainer(
         container.name(),
         container.image(),
         container.cpu() > 0 || definition.cpu() == null
             ? container.cpu()
             : Integer.parseInt(definition.cpu()),
-        memory(container, definition),
+        memory,
         container.isEssential(),
         container.entryPoint(),
         container.command(),
-        environment(container.environment(), overrides.environment()),
+        values.environment(),
         container.links(),
-        container.portMappings(),
+        container.portMappings().stream().map(port -> of(port, definition)).toList(),
         container.mountPoints(),
         container.volumesFrom(),
         command == null ? "{}" : MAPPER.writeValueAsString(Map.of("command", command)),
         new PayloadMessage.DockerConfig(
-            DOCKER_API,
-            MAPPER.writeValueAsString(config(container)),
-            MAPPER.writeValueAsString(hostConfig(container, definition))));
+            dockerApi(container),
+            MAPPER.writeValueAsString(DockerSettings.config(container)),
+            MAPPER.writeValueAsString(
+                DockerSettings.hostConfig(container, definition, memory, values.logOptions()))),
+        state(task, container).containerArn(),
+        Objects.requireNonNullElse(container.dependsOn(), List.of()),
+        container.startTimeout(),
+        container.stopTimeout(),
+        container.restartPolicy(),
+        container.healthCheck() == null ? null : "docker",
+        container.firelensConfiguration(),
+        values.registry());
   }
 
-  private static SortedMap<String, String> environment(
-      List<KeyValuePair> defined, @Nullable List<KeyValuePair> overrides) {
+  private static Container state(Task task, ContainerDefinition container) {
+    return task.progress().containers().stream()
+        .filter(each -> each.name().equals(container.name()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String dockerApi(ContainerDefinition container) {
+    boolean isPlain =
+        container.healthCheck() == null
+            && container.linuxParameters() == null
+            && container.systemControls() == null;
+    return isPlain ? DOCKER_API : DOCKER_API_WITH_ALL;
+  }
+
+  private static PortMapping of(PortMapping port, TaskDefinition definition) {
+    return new PortMapping(
+        port.containerPort(),
+        definition.isAwsvpc() ? 0 : port.hostPort(),
+        port.protocol(),
+        null,
+        null,
+        port.containerPortRange());
+  }
+
+  /** Everything of a container that may hold secrets. */
+  private record Values(
+      SortedMap<String, String> environment,
+      Map<String, String> logOptions,
+      PayloadMessage.@Nullable RegistryAuthentication registry) {}
+
+  private static Values values(
+      ContainerDefinition container, Task.Overrides.OfContainer overrides) {
     SortedMap<String, String> environment = new TreeMap<>();
-    defined.forEach(each -> environment.put(each.name(), Strings.nullToEmpty(each.value())));
-    if (overrides != null) {
-      overrides.forEach(each -> environment.put(each.name(), Strings.nullToEmpty(each.value())));
-    }
-    return environment;
-  }
-
-  /** The container's own settings, as "Create a container" of the Docker Engine API has them. */
-  private static Map<String, Object> config(ContainerDefinition container) {
-    Map<String, Object> config = new LinkedHashMap<>();
-    put(config, "Hostname", container.hostname());
-    put(config, "User", container.user());
-    put(config, "WorkingDir", container.workingDirectory());
-    put(config, "Labels", container.dockerLabels());
-    put(config, "NetworkDisabled", container.disableNetworking());
-    return config;
-  }
-
-  /** The settings of the same call that concern the host. */
-  private static Map<String, Object> hostConfig(
-      ContainerDefinition container, TaskDefinition definition) {
-    Map<String, Object> config = new LinkedHashMap<>();
-    put(config, "NetworkMode", definition.networkMode());
-    Integer reservation = container.memoryReservation();
-    put(config, "MemoryReservation", reservation == null ? null : (long) reservation << 20);
-    put(config, "Privileged", container.privileged());
-    put(config, "ReadonlyRootfs", container.readonlyRootFilesystem());
-    put(config, "Dns", container.dnsServers());
-    put(config, "DnsSearch", container.dnsSearchDomains());
-    put(config, "SecurityOpt", container.dockerSecurityOptions());
-    if (container.extraHosts() != null) {
-      config.put(
-          "ExtraHosts",
-          container.extraHosts().stream()
-              .map(host -> host.hostname() + ":" + host.ipAddress())
-              .toList());
-    }
-    if (container.ulimits() != null) {
-      config.put(
-          "Ulimits",
-          container.ulimits().stream()
-              .map(each ->
-                  Map.of("Name", each.name(), "Soft", each.softLimit(), "Hard", each.hardLimit()))
-              .toList());
-    }
+    add(container.environment(), environment);
+    add(Objects.requireNonNullElse(overrides.environment(), List.of()), environment);
+    SortedMap<String, String> logOptions = new TreeMap<>();
     ContainerDefinition.LogConfiguration log = container.logConfiguration();
-    if (log != null) {
-      SortedMap<String, String> options = log.options();
-      config.put(
-          "LogConfig",
-          Map.of("Type", log.logDriver(), "Config", options == null ? Map.of() : options));
+    if (log != null && log.options() != null) {
+      logOptions.putAll(log.options());
     }
-    return config;
+    return new Values(environment, logOptions, null);
   }
 
-  private static void put(Map<String, Object> config, String name, @Nullable Object value) {
-    if (value != null) {
-      config.put(name, value);
-    }
+  private static void add(List<KeyValuePair> variables, Map<String, String> environment) {
+    variables.forEach(each -> environment.put(each.name(), Strings.nullToEmpty(each.value())));
   }
 }

@@ -1,0 +1,116 @@
+package dev.ordinal.manager.model;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The attributes by which an agent says what it can do, and by which a task definition requires it.
+ * The names are those of Amazon's agent, except those with {@code ordinal} in them.
+ */
+public final class Capabilities {
+  private static final String OLD = "com.amazonaws.ecs.capability.";
+  private static final String NEW = "ecs.capability.";
+
+  public static final String PRIVILEGED = OLD + "privileged-container";
+  public static final String HEALTH_CHECK = NEW + "container-health-check";
+
+  /** {@code dependsOn}, {@code startTimeout} and {@code stopTimeout}. */
+  public static final String ORDERING = NEW + "container-ordering";
+
+  public static final String RESTART_POLICY = NEW + "container-restart-policy";
+  public static final String PORT_RANGE = NEW + "network.container-port-range";
+  public static final String EFS = NEW + "efs";
+
+  /** {@code pidMode} and {@code ipcMode}. */
+  public static final String NAMESPACES = NEW + "pid-ipc-namespace-sharing";
+
+  /** One limit of CPU and memory for all containers of a task. */
+  public static final String TASK_LIMITS = NEW + "task-cpu-mem-limit";
+
+  /**
+   * The network mode {@code awsvpc} without a network interface of EC2. Only Ordinal's agent has
+   * it: Amazon's would wait for such an interface.
+   */
+  public static final String TASK_NETWORK = NEW + "ordinal.task-network";
+
+  /** The attribute whose value is {@code linux} or {@code windows}. */
+  public static final String OS_TYPE = "ecs.os-type";
+
+  /** The attribute whose value is {@code x86_64} or {@code arm64}. */
+  public static final String CPU_ARCHITECTURE = "ecs.cpu-architecture";
+
+  /** The log drivers that a definition may name. */
+  public static final List<String> LOG_DRIVERS =
+      List.of(
+          "awsfirelens",
+          "awslogs",
+          "fluentd",
+          "gelf",
+          "journald",
+          "json-file",
+          "local",
+          "none",
+          "splunk",
+          "syslog");
+
+  private Capabilities() {}
+
+  public static String logDriver(String driver) {
+    return OLD + "logging-driver." + driver;
+  }
+
+  public static String volumeDriver(String driver) {
+    return NEW + "docker-plugin." + driver;
+  }
+
+  /** Those of Ordinal's agent when it runs processes. */
+  public static List<Attribute> ofProcesses() {
+    return attributes(common());
+  }
+
+  /** Those of Ordinal's agent when it runs containers. */
+  public static List<Attribute> ofDocker() {
+    return attributes(Stream.concat(common(), Stream.of(PRIVILEGED, TASK_LIMITS)));
+  }
+
+  private static Stream<String> common() {
+    return Stream.concat(
+        Stream.of(
+            HEALTH_CHECK,
+            ORDERING,
+            RESTART_POLICY,
+            PORT_RANGE,
+            EFS,
+            NAMESPACES,
+            TASK_NETWORK,
+            volumeDriver("local")),
+        LOG_DRIVERS.stream().map(Capabilities::logDriver));
+  }
+
+  private static List<Attribute> attributes(Stream<String> names) {
+    return names.map(name -> Attribute.of(name, null)).toList();
+  }
+
+  /** The attribute of a machine whose system property {@code os.arch} is {@code arch}. */
+  public static Attribute architecture(String arch) {
+    String name = arch.toLowerCase(Locale.ROOT);
+    return Attribute.of(
+        CPU_ARCHITECTURE,
+        switch (name) {
+          case "amd64" -> "x86_64";
+          case "aarch64" -> "arm64";
+          default -> name;
+        });
+  }
+
+  /**
+   * Whether an instance runs its tasks as containers. Every version of Amazon's agent names its
+   * Docker API, and every version of Ordinal's offers privileged containers only with Docker.
+   */
+  public static boolean runsContainers(ContainerInstance instance) {
+    return instance.attributes().stream()
+        .map(Attribute::name)
+        .anyMatch(name -> name.equals(PRIVILEGED) || name.startsWith(OLD + "docker-remote-api."));
+  }
+}
