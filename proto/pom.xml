@@ -46,6 +46,9 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
+          <!-- With comments, for docs/reference/grpc.md. -->
+          <outputDescriptorFile>${project.build.directory}/ordinal.protoset</outputDescriptorFile>
+          <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
           <binaryMavenPlugins>
             <binaryMavenPlugin>
               <groupId>io.grpc</groupId>

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The verbs of the command, their options with defaults, and their exit codes. */
-final class Commands {
+public final class Commands {
   /** Names as the launcher knows them, and the classes that say what they take. */
   private static final Map<String, String> PROGRAMS = new LinkedHashMap<>();
 
@@ -118,10 +119,31 @@ final class Commands {
         command.subcommands().values().stream().flatMap(verb -> withVerbs(verb.getCommandSpec())));
   }
 
+  /** All programs and their verbs by what a user types, such as {@code ordinal member add}. */
+  public static SequencedMap<String, CommandSpec> byName() {
+    SequencedMap<String, CommandSpec> verbs = new LinkedHashMap<>();
+    PROGRAMS.keySet().forEach(name -> collect(("ordinal " + name).strip(), spec(name), verbs));
+    return verbs;
+  }
+
+  private static void collect(String name, CommandSpec command, Map<String, CommandSpec> verbs) {
+    verbs.put(name, command);
+    command
+        .subcommands()
+        .forEach((verb, line) -> {
+          if (!verb.equals("help")) {
+            collect(name + " " + verb, line.getCommandSpec(), verbs);
+          }
+        });
+  }
+
+  /** Whether the default of an option is what this machine has. */
+  public static boolean dependsOnMachine(String verb, OptionSpec option) {
+    return OF_THE_MACHINE.contains(verb + " " + option.longestName());
+  }
+
   static void describe(Map<String, String> facts) throws ReflectiveOperationException {
-    for (String name : PROGRAMS.keySet()) {
-      describe(("ordinal " + name).strip(), spec(name), facts);
-    }
+    byName().forEach((name, command) -> describe(name, command, facts));
     for (Map.Entry<String, String> codes : EXIT_CODES.entrySet()) {
       for (Object code : Class.forName(codes.getValue()).getEnumConstants()) {
         Object number = code.getClass().getMethod("code").invoke(code);
@@ -140,19 +162,12 @@ final class Commands {
       }
       for (String each : option.names()) {
         String whole = name + " " + each;
-        facts.put("option " + whole, describe(option, OF_THE_MACHINE.contains(whole)));
+        facts.put("option " + whole, describe(option, dependsOnMachine(name, option)));
       }
     }
     for (PositionalParamSpec argument : command.positionalParameters()) {
       facts.put("argument %s %s".formatted(name, argument.index()), describe(argument, false));
     }
-    command
-        .subcommands()
-        .forEach((verb, line) -> {
-          if (!verb.equals("help")) {
-            describe(name + " " + verb, line.getCommandSpec(), facts);
-          }
-        });
   }
 
   private static String describe(ArgSpec argument, boolean ofTheMachine) {

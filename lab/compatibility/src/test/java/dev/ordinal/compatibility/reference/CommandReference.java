@@ -1,0 +1,88 @@
+package dev.ordinal.compatibility.reference;
+
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ordinal.compatibility.Commands;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Every verb with its options, from the same declarations as {@code --help}. */
+final class CommandReference {
+  /** An option that so many verbs share is described once. */
+  private static final int COMMON_FROM = 8;
+
+  private static final String SERVER = "ordinal server";
+
+  private final SequencedMap<String, CommandSpec> verbs = Commands.byName();
+  private final Set<List<String>> common = new LinkedHashSet<>();
+
+  CommandReference() {
+    Multiset<List<String>> rows = LinkedHashMultiset.create();
+    verbs.keySet().forEach(verb -> rows(verb).forEach(rows::add));
+    rows.elementSet().stream()
+        .filter(
+            row -> row.getFirst().matches("`--[a-z-]+( .*)?`") && rows.count(row) >= COMMON_FROM)
+        .forEach(common::add);
+  }
+
+  String commonOptions() {
+    return OptionTable.of(common.stream());
+  }
+
+  String verbs() {
+    return verbs.keySet().stream()
+        .filter(verb -> verb.contains(" "))
+        .map(this::section)
+        .collect(joining());
+  }
+
+  /** The options of a replica as keys of its configuration file. */
+  String settings() {
+    return Markdown.table(
+        List.of("setting", "default", "range", "meaning"),
+        rows(SERVER)
+            .filter(row -> !row.getFirst().startsWith("`--config "))
+            .map(row ->
+                Stream.concat(Stream.of(asSetting(row.getFirst())), row.stream().skip(1))
+                    .toList()));
+  }
+
+  private static String asSetting(String option) {
+    String key = option.replace("`--", "`");
+    return key.contains(" ") ? key.replaceFirst(" ", "=") : key.replaceFirst("`$", "=true`");
+  }
+
+  private Stream<List<String>> rows(String verb) {
+    return OptionTable.shown(spec(verb)).map(each -> OptionTable.row(verb, each));
+  }
+
+  private CommandSpec spec(String verb) {
+    return Objects.requireNonNull(verbs.get(verb));
+  }
+
+  private String section(String verb) {
+    String help =
+        String.join(" ", spec(verb).usageMessage().description())
+            .replace("%%", "%")
+            .replace("%n", " ");
+    String start = "### %s\n\n%s\n\n".formatted(verb, Markdown.text(help));
+    if (verb.equals(SERVER)) {
+      return start + "Its options are the [settings](settings.md).\n\n";
+    }
+    String shared =
+        rows(verb)
+            .filter(common::contains)
+            .map(row -> row.getFirst().replaceFirst(" .*`", "`"))
+            .collect(joining(", "));
+    return start
+        + OptionTable.of(rows(verb).filter(row -> !common.contains(row)))
+        + (shared.isEmpty() ? "" : "[Common options](#common-options): " + shared + ".\n\n");
+  }
+}
