@@ -11,12 +11,15 @@ import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +48,8 @@ public final class Manager implements AutoCloseable {
     this.presence = new Presence(client);
     ApiContext site =
         new ApiContext(store, settings.realm(), InstantSource.system(), settings.instancesMax());
-    AgentSessions agents = AgentSessions.on(store, presence);
+    AgentSessions agents =
+        AgentSessions.on(store, presence, () -> new SecretReader(client, settings.secretKey()));
     this.server =
         HttpHandler.listen(settings.address(), site, agents, client.access(), settings.secrets());
     this.webhooks = new WebhookDeliveries(client, store, settings.realm());
@@ -76,6 +80,7 @@ public final class Manager implements AutoCloseable {
    * @param instancesMax the limit of container instances in a new cluster
    * @param stoppedKept how long stopped tasks, deregistered instances and deleted services can be
    *     described
+   * @param secretKey the key file for the secrets of tasks; empty: tasks with secrets cannot start
    */
   public record Settings(
       List<String> store,
@@ -83,7 +88,8 @@ public final class Manager implements AutoCloseable {
       Realm realm,
       Map<String, String> secrets,
       long instancesMax,
-      Duration stoppedKept) {
+      Duration stoppedKept,
+      Optional<Path> secretKey) {
     /** What Amazon ECS allowed in 2018. */
     public static final long INSTANCES_MAX = 1_000;
 
@@ -92,6 +98,17 @@ public final class Manager implements AutoCloseable {
     public Settings {
       store = List.copyOf(store);
       secrets = Map.copyOf(secrets);
+    }
+
+    /** Without a key for the secrets of tasks. */
+    public Settings(
+        List<String> store,
+        InetSocketAddress address,
+        Realm realm,
+        Map<String, String> secrets,
+        long instancesMax,
+        Duration stoppedKept) {
+      this(store, address, realm, secrets, instancesMax, stoppedKept, Optional.empty());
     }
   }
 

@@ -3,6 +3,8 @@ package dev.ordinal.manager;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
+import dev.ordinal.manager.secrets.Keyring;
+import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;
@@ -10,6 +12,7 @@ import dev.ordinal.terminal.RequireTlsOption;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -63,6 +66,8 @@ public final class ManagerMain extends Verb {
               + " Without this option everybody may, and signatures are ignored.")
   private Map<String, String> secrets = Map.of();
 
+  @Mixin private SecretKeyOption secretKey = new SecretKeyOption();
+
   private ManagerMain() {}
 
   public static void main(String[] arguments) {
@@ -75,8 +80,12 @@ public final class ManagerMain extends Verb {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     requireTls.apply();
+    if (secretKey.file().isPresent()) {
+      System.err.println(
+          "secrets of tasks use key " + Keyring.read(secretKey.file().get()).primaryId());
+    }
     Manager manager =
         Manager.start(
             new Manager.Settings(
@@ -85,7 +94,8 @@ public final class ManagerMain extends Verb {
                 realm.realm(),
                 secrets,
                 instancesMax,
-                Duration.ofHours(keepStoppedHours)));
+                Duration.ofHours(keepStoppedHours),
+                secretKey.file()));
     if (secrets.isEmpty()) {
       System.err.println("everybody who reaches this port may use it: no --access-key was given");
     }

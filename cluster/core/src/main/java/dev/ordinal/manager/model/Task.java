@@ -34,6 +34,9 @@ public record Task(
   /** How the reason begins if a scheduler stopped the task because it is unhealthy. */
   private static final String FAILED_CHECKS = "Task failed ";
 
+  /** How the reason begins if the manager cannot give a task what it needs to start. */
+  public static final String FAILED_TO_INITIALIZE = "ResourceInitializationError: ";
+
   static final String STOPPED_BY_USER = "Task stopped by user";
   static final String CONTAINER_EXITED = "Essential container in task exited";
 
@@ -231,11 +234,18 @@ public record Task(
           startedAt,
           stoppedAt,
           why,
-          why.startsWith(STOPPED_BY_SCHEDULER) || why.startsWith(FAILED_CHECKS)
-              ? StopCode.SERVICE_SCHEDULER_INITIATED
-              : StopCode.USER_INITIATED,
+          stopCode(why),
           healthStatus,
           times);
+    }
+
+    private StopCode stopCode(String reason) {
+      if (reason.startsWith(FAILED_TO_INITIALIZE) && startedAt == null) {
+        return StopCode.TASK_FAILED_TO_START;
+      }
+      return reason.startsWith(STOPPED_BY_SCHEDULER) || reason.startsWith(FAILED_CHECKS)
+          ? StopCode.SERVICE_SCHEDULER_INITIATED
+          : StopCode.USER_INITIATED;
     }
 
     /** The same, and records the time. */

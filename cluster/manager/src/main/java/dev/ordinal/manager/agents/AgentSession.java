@@ -1,14 +1,17 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.Ack;
 import dev.ordinal.manager.protocol.Heartbeat;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.secrets.SecretReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -39,6 +43,7 @@ public final class AgentSession {
 
   private final ClusterStore store;
   private final Presence presence;
+  private final Supplier<SecretReader> secrets;
   private final Name name;
   private final AgentLink link;
   private final Duration heartbeat;
@@ -50,13 +55,22 @@ public final class AgentSession {
 
   private long heartbeatNanos = System.nanoTime();
 
+  /** Whether a task was not sent because the store did not answer. */
+  private boolean isDelayed;
+
   /**
    * Creates a session; {@link #run} starts it.
    *
    * @param heartbeat the time between two heartbeats, whatever else is sent
    */
   AgentSession(
-      ClusterStore store, Presence presence, Name name, AgentLink link, Duration heartbeat) {
+      ClusterStore store,
+      Presence presence,
+      Supplier<SecretReader> secrets,
+      Name name,
+      AgentLink link,
+      Duration heartbeat) {
+    this.secrets = secrets;
     this.store = store;
     this.presence = presence;
     this.name = name;
@@ -125,6 +139,9 @@ public final class AgentSession {
         return next;
       }
       giveSignOfLife();
+      if (isDelayed) {
+        return Signal.TASKS_CHANGED;
+      }
     }
   }
 
@@ -141,14 +158,28 @@ public final class AgentSession {
     Catalog catalog = store.latest();
     List<PayloadMessage.OfTask> tasks = new ArrayList<>();
     Set<String> present = new HashSet<>();
+    TaskMessages messages = new TaskMessages(store, catalog, secrets.get());
+    isDelayed = false;
     for (Versioned<Task> each : catalog.tasksOn(name.cluster(), name.instance())) {
       Task task = each.value();
       present.add(task.taskArn());
       TaskStatus desired = task.progress().desiredStatus();
-      if (told.put(task.taskArn(), desired) != desired) {
+      if (told.get(task.taskArn()) != desired) {
         try {
-          tasks.add(Payloads.of(task, catalog.definition(task.taskDefinitionArn()).orElseThrow()));
+          messages
+              .of(task)
+              .ifPresent(message -> {
+                tasks.add(message);
+                told.put(task.taskArn(), desired);
+              });
+        } catch (OrdinalException | EcsException unavailable) {
+          isDelayed = true;
+          LOG.atWarn()
+              .addKeyValue("task", task.taskArn())
+              .setCause(unavailable)
+              .log("the store did not answer about a task's secrets; trying again");
         } catch (RuntimeException fault) {
+          told.put(task.taskArn(), desired);
           // The instance's other tasks must still be sent.
           LOG.atError()
               .addKeyValue("task", task.taskArn())

@@ -3,25 +3,31 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.secrets.SecretReader;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Supplier;
 
 /** The agents that are connected to this manager. */
 public final class AgentSessions implements ClusterStore.TaskListener {
   private final ClusterStore store;
   private final Presence presence;
+  private final Supplier<SecretReader> secrets;
 
   /** The latest session of each instance. */
   private final ConcurrentMap<AgentSession.Name, AgentSession> sessions = new ConcurrentHashMap<>();
 
-  private AgentSessions(ClusterStore store, Presence presence) {
+  private AgentSessions(ClusterStore store, Presence presence, Supplier<SecretReader> secrets) {
+    this.secrets = secrets;
     this.store = store;
     this.presence = presence;
   }
 
-  public static AgentSessions on(ClusterStore store, Presence presence) {
-    AgentSessions sessions = new AgentSessions(store, presence);
+  /** {@code secrets} makes a reader for each payload. */
+  public static AgentSessions on(
+      ClusterStore store, Presence presence, Supplier<SecretReader> secrets) {
+    AgentSessions sessions = new AgentSessions(store, presence, secrets);
     store.listen(sessions);
     return sessions;
   }
@@ -41,7 +47,8 @@ public final class AgentSessions implements ClusterStore.TaskListener {
   /** Starts to serve an agent that {@link #isKnown}, and ends its earlier connection. */
   public AgentSession open(String cluster, String instance, AgentLink link) {
     AgentSession.Name name = name(cluster, instance);
-    AgentSession session = new AgentSession(store, presence, name, link, AgentSession.HEARTBEAT);
+    AgentSession session =
+        new AgentSession(store, presence, secrets, name, link, AgentSession.HEARTBEAT);
     Optional.ofNullable(sessions.put(name, session)).ifPresent(AgentSession::end);
     Thread.ofVirtual()
         .name("agent " + name.instance())

@@ -1,10 +1,8 @@
 package dev.ordinal.manager.agents;
 
-import com.google.common.base.Strings;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
-import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -14,9 +12,7 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Translates tasks into the messages of the agent protocol. */
@@ -37,8 +33,13 @@ final class Payloads {
     return MAPPER.writeValueAsString(new Frame<>(type, message));
   }
 
-  static PayloadMessage.OfTask of(Task task, TaskDefinition defined) {
-    TaskDefinition definition = defined.with(task.overrides());
+  /**
+   * The message for one task.
+   *
+   * @param definition with the task's overrides
+   */
+  static PayloadMessage.OfTask of(
+      Task task, TaskDefinition definition, Function<ContainerDefinition, ContainerValues> values) {
     return new PayloadMessage.OfTask(
         task.taskArn(),
         definition.family(),
@@ -47,7 +48,7 @@ final class Payloads {
         "{}",
         definition.volumes().stream().map(Payloads::of).toList(),
         definition.containerDefinitions().stream()
-            .map(container -> of(container, task, definition))
+            .map(container -> of(container, task, definition, values.apply(container)))
             .toList(),
         definition.cpu() == null ? null : Integer.parseInt(definition.cpu()) / UNITS_OF_A_CORE,
         definition.memory() == null ? null : Integer.valueOf(definition.memory()),
@@ -80,7 +81,7 @@ final class Payloads {
         : Math.max(Integer.parseInt(definition.memory()), container.reservedMemory());
   }
 
-  private static Task.Overrides.OfContainer overrides(Task task, ContainerDefinition container) {
+  static Task.Overrides.OfContainer overrides(Task task, ContainerDefinition container) {
     return task.overrides().containerOverrides().stream()
         .filter(each -> container.name().equals(each.name()))
         .findFirst()
@@ -88,10 +89,9 @@ final class Payloads {
   }
 
   private static PayloadMessage.OfContainer of(
-      ContainerDefinition container, Task task, TaskDefinition definition) {
+      ContainerDefinition container, Task task, TaskDefinition definition, ContainerValues values) {
     Task.Overrides.OfContainer overrides = overrides(task, container);
     List<String> command = overrides.command();
-    Values values = values(container, overrides);
     int memory = memory(container, definition);
     return new PayloadMessage.OfContainer(
         container.name(),
@@ -147,28 +147,5 @@ final class Payloads {
         null,
         null,
         port.containerPortRange());
-  }
-
-  /** Everything of a container that may hold secrets. */
-  private record Values(
-      SortedMap<String, String> environment,
-      Map<String, String> logOptions,
-      PayloadMessage.@Nullable RegistryAuthentication registry) {}
-
-  private static Values values(
-      ContainerDefinition container, Task.Overrides.OfContainer overrides) {
-    SortedMap<String, String> environment = new TreeMap<>();
-    add(container.environment(), environment);
-    add(Objects.requireNonNullElse(overrides.environment(), List.of()), environment);
-    SortedMap<String, String> logOptions = new TreeMap<>();
-    ContainerDefinition.LogConfiguration log = container.logConfiguration();
-    if (log != null && log.options() != null) {
-      logOptions.putAll(log.options());
-    }
-    return new Values(environment, logOptions, null);
-  }
-
-  private static void add(List<KeyValuePair> variables, Map<String, String> environment) {
-    variables.forEach(each -> environment.put(each.name(), Strings.nullToEmpty(each.value())));
   }
 }

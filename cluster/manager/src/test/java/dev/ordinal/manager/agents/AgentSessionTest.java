@@ -8,10 +8,12 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -62,6 +64,7 @@ class AgentSessionTest {
         new AgentSession(
             store,
             presence,
+            () -> new SecretReader(client, Optional.empty()),
             new AgentSession.Name("default", "busy"),
             link,
             Duration.ofMillis(100));
