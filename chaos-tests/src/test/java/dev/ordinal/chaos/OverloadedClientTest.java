@@ -89,7 +89,7 @@ class OverloadedClientTest {
             Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
             narrow,
             Profile.SMALL,
-            ServerConfig.Door.DEFAULT,
+            ServerConfig.ClientLimits.DEFAULT,
             ServerConfig.Tls.NONE);
     return ServerSupervisor.start(
         config,

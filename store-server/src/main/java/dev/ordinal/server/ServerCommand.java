@@ -182,25 +182,25 @@ final class ServerCommand implements Callable<Integer> {
       names = "--stream-credit",
       paramLabel = "N",
       description = "Transactions that may be unanswered on one stream.")
-  private int streamCredit = ServerConfig.Door.DEFAULT.streamCredit();
+  private int streamCredit = ServerConfig.ClientLimits.DEFAULT.streamCredit();
 
   @Within(min = 1, max = 64)
   @Option(
       names = "--read-threads",
       paramLabel = "N",
       description = "For long reads, and for those that had to wait.")
-  private int readThreads = ServerConfig.Door.DEFAULT.readThreads();
+  private int readThreads = ServerConfig.ClientLimits.DEFAULT.readThreads();
 
   @Within(min = 1, max = 65_536)
   @Option(
       names = "--read-queue-max",
       paramLabel = "N",
       description = "Reads that may wait at a time, for a thread or for what they are to see.")
-  private int readQueueMax = ServerConfig.Door.DEFAULT.readQueueMax();
+  private int readQueueMax = ServerConfig.ClientLimits.DEFAULT.readQueueMax();
 
   @Within(min = 1, max = 65_536)
   @Option(names = "--subscribers-max", paramLabel = "N", description = "Subscriptions at a time.")
-  private int subscribersMax = ServerConfig.Door.DEFAULT.subscribersMax();
+  private int subscribersMax = ServerConfig.ClientLimits.DEFAULT.subscribersMax();
 
   /** {@code stores}: how log and state are reached. */
   ServerCommand(Stores stores) {
@@ -241,7 +241,7 @@ final class ServerCommand implements Callable<Integer> {
           place(),
           driving(),
           isGiven("--profile") ? cluster.profile() : formattedProfile(),
-          new ServerConfig.Door(streamCredit, readThreads, readQueueMax, subscribersMax),
+          new ServerConfig.ClientLimits(streamCredit, readThreads, readQueueMax, subscribersMax),
           encryption.read());
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());

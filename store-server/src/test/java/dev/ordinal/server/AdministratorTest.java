@@ -77,7 +77,7 @@ class AdministratorTest {
         config.place(),
         config.driving(),
         config.profile(),
-        config.door(),
+        config.clientLimits(),
         new ServerConfig.Tls(both, both));
   }
 
@@ -169,7 +169,7 @@ class AdministratorTest {
             usual.place(),
             usual.driving(),
             usual.profile(),
-            usual.door(),
+            usual.clientLimits(),
             ServerConfig.Tls.NONE);
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(members.member(1).clients().socketAddress())

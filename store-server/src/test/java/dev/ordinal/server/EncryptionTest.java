@@ -94,7 +94,12 @@ class EncryptionTest {
 
   private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
     return new ServerConfig(
-        config.node(), config.place(), config.driving(), config.profile(), config.door(), tls);
+        config.node(),
+        config.place(),
+        config.driving(),
+        config.profile(),
+        config.clientLimits(),
+        tls);
   }
 
   private static OrdinalClient client(TestCluster cluster, @Nullable Path certificate) {

@@ -269,7 +269,7 @@ class NodeAdmissionTest {
   private ServerConfig encrypted(ServerConfig usual) {
     ServerConfig.Tls own = tls.getOrDefault(usual.node().number(), usual.tls());
     return new ServerConfig(
-        usual.node(), usual.place(), usual.driving(), usual.profile(), usual.door(), own);
+        usual.node(), usual.place(), usual.driving(), usual.profile(), usual.clientLimits(), own);
   }
 
   /** It asks a follower, and must find the leader although it is not admitted. */
@@ -282,7 +282,8 @@ class NodeAdmissionTest {
     var place = new Addressing(address, null, null, usual.place().metrics(), seeds, null);
     var self = new ServerConfig.Node(folder, node, cluster.id());
     var config =
-        new ServerConfig(self, place, usual.driving(), usual.profile(), usual.door(), named(name));
+        new ServerConfig(
+            self, place, usual.driving(), usual.profile(), usual.clientLimits(), named(name));
     joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }

@@ -100,7 +100,12 @@ class RenewalTest {
 
   private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
     return new ServerConfig(
-        config.node(), config.place(), config.driving(), config.profile(), config.door(), tls);
+        config.node(),
+        config.place(),
+        config.driving(),
+        config.profile(),
+        config.clientLimits(),
+        tls);
   }
 
   private static Path issue(Path certs, Holder holder, Duration validity) {

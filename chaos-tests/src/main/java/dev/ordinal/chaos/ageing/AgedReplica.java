@@ -13,7 +13,6 @@ import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Stores;
-import dev.ordinal.server.leader.LogProposal;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.wiring.ServerSupervisor;
 import java.nio.file.Path;
@@ -77,7 +76,7 @@ final class AgedReplica implements AutoCloseable {
             usual.rates(),
             usual.threading()),
         Profile.SMALL,
-        ServerConfig.Door.DEFAULT,
+        ServerConfig.ClientLimits.DEFAULT,
         ServerConfig.Tls.NONE);
   }
 
@@ -105,11 +104,14 @@ final class AgedReplica implements AutoCloseable {
 
   private CompletableFuture<Outcome> propose(Command command) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    LogProposal.submit(
-        replica(),
-        command,
-        outcome::complete,
-        refusal -> outcome.completeExceptionally(new IllegalStateException("refused: " + refusal)));
+    server
+        .server()
+        .api()
+        .submitInternal(
+            command,
+            outcome::complete,
+            refusal ->
+                outcome.completeExceptionally(new IllegalStateException("refused: " + refusal)));
     return outcome.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 

@@ -17,6 +17,7 @@ class ImportDirectionTest {
             "consensus",
             "journal",
             "server",
+            "server.rpc",
             "client",
             "scheduler",
             "manager",
@@ -98,6 +99,36 @@ class ImportDirectionTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.ordinal.proto..")
+        .check(House.production());
+  }
+
+  @Test
+  void theStoreApiKnowsNoGrpc() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "dev.ordinal.server.api..",
+            "dev.ordinal.server.auth..",
+            "dev.ordinal.server.commit..",
+            "dev.ordinal.server.error..",
+            "dev.ordinal.server.read..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.grpc..", "dev.ordinal.server.rpc..")
+        .check(House.production());
+  }
+
+  @Test
+  void onlyTheCommitPipelineProposes() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName("dev.ordinal.server.commit.CommitPipeline")
+        .should()
+        .callMethod(
+            "dev.ordinal.server.replica.StoreReplica",
+            "propose",
+            "dev.ordinal.server.replica.SlotProposal",
+            "dev.ordinal.server.replica.ProposalCallback")
         .check(House.production());
   }
 

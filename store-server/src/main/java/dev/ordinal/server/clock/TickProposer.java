@@ -3,7 +3,7 @@ package dev.ordinal.server.clock;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
-import dev.ordinal.server.leader.LogProposal;
+import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.replica.StoreReplica;
 
 /**
@@ -12,10 +12,12 @@ import dev.ordinal.server.replica.StoreReplica;
  */
 public final class TickProposer {
   private final StoreReplica replica;
+  private final CommitPipeline commits;
   private final Stopwatch stopwatch = new Stopwatch(Pace.DEFAULT, System.nanoTime());
 
-  public TickProposer(StoreReplica replica) {
+  public TickProposer(StoreReplica replica, CommitPipeline commits) {
     this.replica = replica;
+    this.commits = commits;
   }
 
   /** To be called as often as {@link Pace#DEFAULT} says; never blocks. */
@@ -24,7 +26,7 @@ public final class TickProposer {
     ClockState state = ClockState.of(replica.journal()); // first: no time before its mark counts
     Command.Tick tick = stopwatch.look(System.nanoTime(), leads, state);
     if (tick != null) {
-      LogProposal.submit(replica, tick, this::decided, stopwatch::refused);
+      commits.submitInternal(tick, this::decided, stopwatch::refused);
     }
   }
 

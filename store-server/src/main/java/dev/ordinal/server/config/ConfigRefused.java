@@ -10,10 +10,4 @@ public final class ConfigRefused extends RuntimeException {
   public ConfigRefused(@Nullable String message) {
     super(message);
   }
-
-  public static void requireWithin(String key, long value, long min, long max) {
-    if (value < min || value > max) {
-      throw new ConfigRefused("%s must be from %d to %d, was %d".formatted(key, min, max, value));
-    }
-  }
 }

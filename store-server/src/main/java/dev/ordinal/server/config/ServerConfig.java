@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param driving time and threads of consensus
  */
 public record ServerConfig(
-    Node node, Addressing place, Driving driving, Profile profile, Door door, Tls tls) {
+    Node node,
+    Addressing place,
+    Driving driving,
+    Profile profile,
+    ClientLimits clientLimits,
+    Tls tls) {
   /** Throws {@link IllegalArgumentException} if some of it makes no sense. */
   public ServerConfig {
     var _ = driving.settings();
@@ -100,11 +105,6 @@ public record ServerConfig(
      * Scrubbing: a terabyte takes a day and a half.
      */
     public static final Rates DEFAULT = new Rates(80, 8);
-
-    public Rates {
-      ConfigRefused.requireWithin("snapshot-rate", snapshotMib, 1, 65_536);
-      ConfigRefused.requireWithin("scrub-rate", scrubMib, 0, 65_536);
-    }
   }
 
   /**
@@ -115,14 +115,8 @@ public record ServerConfig(
    * @param readQueueMax reads under way, whether they wait for one of them or for what they are to
    *     see
    */
-  public record Door(int streamCredit, int readThreads, int readQueueMax, int subscribersMax) {
-    public static final Door DEFAULT = new Door(2048, 2, 1024, 1024);
-
-    public Door {
-      ConfigRefused.requireWithin("stream-credit", streamCredit, 1, 65_536);
-      ConfigRefused.requireWithin("read-threads", readThreads, 1, 64);
-      ConfigRefused.requireWithin("read-queue-max", readQueueMax, 1, 65_536);
-      ConfigRefused.requireWithin("subscribers-max", subscribersMax, 1, 65_536);
-    }
+  public record ClientLimits(
+      int streamCredit, int readThreads, int readQueueMax, int subscribersMax) {
+    public static final ClientLimits DEFAULT = new ClientLimits(2048, 2, 1024, 1024);
   }
 }

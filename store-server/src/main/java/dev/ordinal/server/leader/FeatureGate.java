@@ -4,6 +4,7 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.replica.StoreReplica;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +21,7 @@ public final class FeatureGate {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureGate.class);
 
   private final StoreReplica replica;
+  private final CommitPipeline commits;
   private final Function<FeatureLevel, List<Integer>> nodesBelow;
   private final Supplier<FeatureLevel> required;
   private final AtomicBoolean underWay = new AtomicBoolean();
@@ -33,9 +35,11 @@ public final class FeatureGate {
    */
   public FeatureGate(
       StoreReplica replica,
+      CommitPipeline commits,
       Function<FeatureLevel, List<Integer>> nodesBelow,
       Supplier<FeatureLevel> required) {
     this.replica = replica;
+    this.commits = commits;
     this.nodesBelow = nodesBelow;
     this.required = required;
     this.announced = level();
@@ -91,6 +95,6 @@ public final class FeatureGate {
   /** After a refusal, the next look of whoever leads proposes it again. */
   private void raiseTo(FeatureLevel next, Runnable answered) {
     Command command = new Command.Configure(new SettingsChange.RaiseLevel(next));
-    LogProposal.submit(replica, command, _ -> answered.run(), _ -> answered.run());
+    commits.submitInternal(command, _ -> answered.run(), _ -> answered.run());
   }
 }

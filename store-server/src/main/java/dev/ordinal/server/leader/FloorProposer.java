@@ -4,6 +4,7 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.replica.StoreReplica;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,10 +15,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class FloorProposer {
   private final StoreReplica replica;
+  private final CommitPipeline commits;
   private final AtomicBoolean underWay = new AtomicBoolean();
 
-  public FloorProposer(StoreReplica replica) {
+  public FloorProposer(StoreReplica replica, CommitPipeline commits) {
     this.replica = replica;
+    this.commits = commits;
   }
 
   /** Reads the journal, so it may block. */
@@ -40,7 +43,7 @@ public final class FloorProposer {
   private void propose(RetentionChange change) {
     if (underWay.compareAndSet(false, true)) {
       Command command = new Command.Retain(change);
-      LogProposal.submit(replica, command, _ -> underWay.set(false), _ -> underWay.set(false));
+      commits.submitInternal(command, _ -> underWay.set(false), _ -> underWay.set(false));
     }
   }
 }

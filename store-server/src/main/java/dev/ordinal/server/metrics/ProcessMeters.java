@@ -1,6 +1,6 @@
 package dev.ordinal.server.metrics;
 
-import dev.ordinal.server.rpc.ProcessFigures;
+import dev.ordinal.server.status.ProcessFigures;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;

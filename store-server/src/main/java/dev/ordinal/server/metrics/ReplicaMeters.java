@@ -14,7 +14,7 @@ import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.replica.Counts;
 import dev.ordinal.server.replica.RefusalKind;
 import dev.ordinal.server.replica.StoreReplica;
-import dev.ordinal.server.rpc.ReplicaFacts;
+import dev.ordinal.server.status.ReplicaFacts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

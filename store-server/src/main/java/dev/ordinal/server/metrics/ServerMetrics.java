@@ -7,7 +7,7 @@ import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
-import dev.ordinal.server.rpc.ReplicaFacts;
+import dev.ordinal.server.status.ReplicaFacts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.FunctionCounter;

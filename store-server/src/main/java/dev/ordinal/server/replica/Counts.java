@@ -54,11 +54,11 @@ public final class Counts {
     }
   }
 
-  void refusedAtDoor(Outcome outcome) {
+  public void refusedAtDoor(Outcome outcome) {
     refused(outcome, refusedAtDoor);
   }
 
-  void repeatedAtDoor() {
+  public void repeatedAtDoor() {
     repeatsAtDoor.increment();
   }
 

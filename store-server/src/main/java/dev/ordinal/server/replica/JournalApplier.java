@@ -123,7 +123,7 @@ final class JournalApplier implements Applier {
 
   /** Answers leave after each slot, so that clients go on while the next one is applied. */
   private static void answer(List<Submitted> own, List<Outcome> outcomes) {
-    Set<Bundle> bundles = new LinkedHashSet<>();
+    Set<ReplyBatch> bundles = new LinkedHashSet<>();
     int next = 0;
     for (Submitted submitted : own) {
       List<Outcome> its = outcomes.subList(next, next + submitted.count());

@@ -16,6 +16,13 @@ public final class SlotProposal {
   private final List<Command> commands = new ArrayList<>();
   private long bytes;
 
+  /** A proposal of one command. */
+  public static SlotProposal of(Payload command, Command decoded) {
+    SlotProposal proposal = new SlotProposal();
+    proposal.add(command, decoded);
+    return proposal;
+  }
+
   /** Whether {@code next} fits in as well. */
   public boolean hasRoom(Payload next) {
     return encoded.isEmpty() || ROOM.admit(encoded.size() + 1, bytes + next.length());
@@ -37,7 +44,7 @@ public final class SlotProposal {
   }
 
   /** Of the encoded commands. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 }

@@ -8,20 +8,12 @@ import dev.ordinal.consensus.driver.Clocks;
 import dev.ordinal.consensus.driver.DriverFigures;
 import dev.ordinal.consensus.driver.Freshness;
 import dev.ordinal.consensus.driver.ReplicaDriver;
-import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.Journal;
-import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.store.StorageFailure;
-import dev.ordinal.journal.transaction.Command;
-import dev.ordinal.journal.transaction.Origin;
-import dev.ordinal.journal.transaction.Transaction;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** One replica: what the doors can ask of it. All methods are safe from any thread. */
 public final class StoreReplica implements AutoCloseable {
@@ -50,65 +42,16 @@ public final class StoreReplica implements AutoCloseable {
         start.apply(new JournalApplier(journal, tickets, progress, counts, watch), this::answered);
   }
 
-  /**
-   * Puts {@code command} into the log, unless its outcome is certain already: {@code encoded} is
-   * what it was decoded from.
-   */
-  public void propose(Payload encoded, Command command, Caller caller) {
-    Outcome foregone = foregone(command);
-    if (foregone != null) {
-      caller.decided(List.of(foregone)).send();
-    } else {
-      SlotProposal alone = new SlotProposal();
-      alone.add(encoded, command);
-      propose(alone, caller);
-    }
-  }
-
-  /** Puts {@code proposal} into the log, in which nothing is {@link #foregone}. */
-  public void propose(SlotProposal proposal, Caller caller) {
+  /** Hands {@code proposal} to consensus, unchecked. Only {@code CommitPipeline} calls this. */
+  public void propose(SlotProposal proposal, ProposalCallback caller) {
     driver.propose(tickets.issue(proposal, caller), proposal.encoded());
-  }
-
-  /**
-   * The outcome of {@code command} if that is certain already; null: it has to be decided.
-   *
-   * <p>Only what a transaction has read can doom it for good, and only one of a session can have an
-   * outcome already. Others than the leader would be right as well, but a caller must learn from
-   * them who leads.
-   */
-  public @Nullable Outcome foregone(Command command) {
-    if (!(command instanceof Command.Submit(Transaction transaction, _, _))
-        || !(transaction.snapshot() != null || transaction.origin().hasSession())
-        || driver.view().role() != ReplicaView.Role.LEADER) {
-      return null;
-    }
-    try {
-      Outcome foregone = journal.foregone(transaction);
-      if (foregone != null) {
-        count(foregone, transaction.origin());
-      }
-      return foregone;
-    } catch (StorageFailure e) {
-      return null; // who applies meets it too, and ends the process
-    }
-  }
-
-  /** An outcome that is told again was counted when it was made. */
-  private void count(Outcome foregone, Origin origin) {
-    if (origin.hasSession()
-        && journal.recordedOutcome(origin.session(), origin.sequence()) != null) {
-      counts.repeatedAtDoor();
-    } else {
-      counts.refusedAtDoor(foregone);
-    }
   }
 
   /**
    * Tells {@code reader} which slot a linearizable read must see, or, after {@code patience}, that
    * nobody could confirm one.
    */
-  public void read(Reader reader, Duration patience) {
+  public void read(ReadIndexCallback reader, Duration patience) {
     driver.read(tickets.issue(new Tickets.Pending.Reading(reader, freshness.now())), patience);
   }
 
@@ -121,7 +64,7 @@ public final class StoreReplica implements AutoCloseable {
   public void refresh(Duration patience) {
     if (refreshing.compareAndSet(false, true)) {
       read(
-          new Reader() {
+          new ReadIndexCallback() {
             @Override
             public void confirmed(RequestAnswer.ReadableAt readable) {
               refreshing.set(false);
@@ -173,18 +116,18 @@ public final class StoreReplica implements AutoCloseable {
 
   private void answered(long ticket, RequestAnswer verdict) {
     switch (tickets.redeem(ticket)) {
-      case Tickets.Pending.Submitted(int count, _, _, Caller caller, _) -> {
+      case Tickets.Pending.Submitted(int count, _, _, ProposalCallback caller, _) -> {
         counts.notLogged(verdict, count);
         caller.refused(verdict);
       }
-      case Tickets.Pending.Reading(Reader reader, Clocks.Moment asked) ->
+      case Tickets.Pending.Reading(ReadIndexCallback reader, Clocks.Moment asked) ->
           answer(reader, asked, verdict);
       case Tickets.Pending.Changing(Consumer<RequestAnswer> caller) -> caller.accept(verdict);
       case null -> throw new IllegalStateException("ticket %d has no owner".formatted(ticket));
     }
   }
 
-  private void answer(Reader reader, Clocks.Moment asked, RequestAnswer verdict) {
+  private void answer(ReadIndexCallback reader, Clocks.Moment asked, RequestAnswer verdict) {
     switch (verdict) {
       case RequestAnswer.ReadableAt readable -> {
         freshness.confirmed(asked, readable);

@@ -30,17 +30,21 @@ final class Tickets {
      * @param commands null: they have to be decoded again
      */
     record Submitted(
-        int count, long bytes, @Nullable List<Command> commands, Caller caller, long nanos)
+        int count,
+        long bytes,
+        @Nullable List<Command> commands,
+        ProposalCallback caller,
+        long nanos)
         implements Pending {}
 
     /** Came at {@code asked}. */
-    record Reading(Reader reader, Clocks.Moment asked) implements Pending {}
+    record Reading(ReadIndexCallback reader, Clocks.Moment asked) implements Pending {}
 
     /** A change of the members or of the leader. */
     record Changing(Consumer<RequestAnswer> caller) implements Pending {}
   }
 
-  long issue(SlotProposal proposal, Caller caller) {
+  long issue(SlotProposal proposal, ProposalCallback caller) {
     List<Command> commands = proposal.commands();
     boolean fits = waitingBytes.addAndGet(proposal.bytes()) <= DECODED_BYTES_MAX;
     return issue(

@@ -6,7 +6,30 @@ import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
 import dev.ordinal.proto.store.v1.StoreGrpc;
+import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.commit.CommitPipeline;
+import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.read.HotKeyQueue;
 import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.rpc.admin.AdminService;
+import dev.ordinal.server.rpc.admin.RetentionService;
+import dev.ordinal.server.rpc.admin.StatusCalls;
+import dev.ordinal.server.rpc.auth.AccessService;
+import dev.ordinal.server.rpc.call.ReadPool;
+import dev.ordinal.server.rpc.call.Replies;
+import dev.ordinal.server.rpc.call.RpcCall;
+import dev.ordinal.server.rpc.commit.ConflictRows;
+import dev.ordinal.server.rpc.commit.StreamedCommits;
+import dev.ordinal.server.rpc.commit.UnaryCommit;
+import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
+import dev.ordinal.server.rpc.lease.LeaseService;
+import dev.ordinal.server.rpc.lease.SessionCalls;
+import dev.ordinal.server.rpc.read.PageReader;
+import dev.ordinal.server.rpc.read.ReadCalls;
+import dev.ordinal.server.rpc.subscribe.FeedThread;
+import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
+import dev.ordinal.server.status.ReplicaFacts;
 import dev.ordinal.server.wire.BytesMarshaller;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -25,9 +48,10 @@ public final class ClientServices {
   private final ReplicaFacts facts;
   private final Authorizer access;
   private final Means means;
-  private final Leaders leaders;
-  private final QuotaCheck quota;
-  private final Exchange.Backend backend;
+  private final LeaderHints leaders;
+  private final StoreApi store;
+  private final CommitPipeline commits;
+  private final RpcCall.Backend backend;
 
   /**
    * The threads that answer.
@@ -41,33 +65,41 @@ public final class ClientServices {
       ScheduledExecutorService timer,
       Consumer<RuntimeException> failStop) {}
 
-  public ClientServices(StoreReplica replica, ReplicaFacts facts, Authorizer access, Means means) {
+  public ClientServices(
+      StoreApi store,
+      CommitPipeline commits,
+      StoreReplica replica,
+      ReplicaFacts facts,
+      Authorizer access,
+      Means means) {
     this.replica = replica;
     this.facts = facts;
     this.access = access;
     this.means = means;
-    this.leaders = new Leaders(facts.peers()::address);
-    this.quota = new QuotaCheck(replica, facts.gate());
-    ReadCoordinator reads = new ReadCoordinator(replica, leaders, means.timer);
+    this.leaders = new LeaderHints(facts.peers()::address);
+    this.store = store;
+    this.commits = commits;
     Replies replies = new Replies(means.failStop);
-    this.backend = new Exchange.Backend(replica, access, leaders, reads, means.pool, replies);
+    this.backend = new RpcCall.Backend(store, access, leaders, means.pool, replies);
   }
 
   public List<ServerServiceDefinition> all() {
     LeaseService leases = new LeaseService(replica.journal(), access);
     RetentionService retention =
         new RetentionService(replica.journal(), facts.node(), access::heldUpBy);
-    AdminService admin = new AdminService(replica, facts, leaders);
+    AdminService admin = new AdminService(replica, commits, facts, leaders);
     AccessService rules = new AccessService(access);
     return List.of(
-        store(),
+        storeService(),
         service(
             LeaseGrpc.getServiceDescriptor(),
             route(LeaseGrpc.getGrantMethod(), leases::grant),
             route(LeaseGrpc.getRevokeMethod(), leases::revoke),
             route(LeaseGrpc.getTimeToLiveMethod(), leases::timeToLive),
             route(LeaseGrpc.getListMethod(), (_, call) -> leases.list(call)),
-            stream(LeaseGrpc.getKeepAliveMethod(), new KeepAlives(replica, leaders, access)::open)),
+            stream(
+                LeaseGrpc.getKeepAliveMethod(),
+                new KeepAliveBatcher(store, leaders, access)::open)),
         service(
             RetentionGrpc.getServiceDescriptor(),
             route(RetentionGrpc.getShowMethod(), (_, call) -> call.answer(retention.present())),
@@ -83,30 +115,40 @@ public final class ClientServices {
             route(AccessGrpc.getChangeMethod(), rules::change)));
   }
 
-  private ServerServiceDefinition store() {
-    Pages pages = new Pages(replica.journal());
-    Reads reads = new Reads(backend.reads(), pages, new KeyTurns(replica, means.timer));
+  private ServerServiceDefinition storeService() {
+    PageReader pages = new PageReader(store);
+    var streams =
+        new StreamedCommits.Shared(
+            store,
+            leaders,
+            access,
+            new ConflictRows(pages),
+            replica.counts(),
+            facts.config().clientLimits().streamCredit());
+    ReadCalls reads = new ReadCalls(store, pages, new HotKeyQueue(replica, means.timer));
     SessionCalls sessions = new SessionCalls(replica.journal(), access);
-    Subscriptions subscriptions =
-        new Subscriptions(replica, backend.reads(), means.pool, means.feed, backend.replies());
+    SubscribeCalls subscriptions =
+        new SubscribeCalls(store, means.pool, means.feed, backend.replies());
     return service(
         StoreGrpc.getServiceDescriptor(),
         single(
-            inBytes(StoreGrpc.getCommitMethod()), new CommitUnary(replica, leaders, access, quota)),
-        stream(inBytes(StoreGrpc.getCommitStreamMethod()), replies -> commitStream(pages, replies)),
+            inBytes(StoreGrpc.getCommitMethod()),
+            new UnaryCommit(store, leaders, replica.counts())),
+        stream(
+            inBytes(StoreGrpc.getCommitStreamMethod()), replies -> commitStream(streams, replies)),
         single(StoreGrpc.getSubscribeMethod(), subscriptions::subscribe),
         route(StoreGrpc.getReadMethod(), reads::read),
         route(StoreGrpc.getReadStreamMethod(), reads::readStream),
         route(StoreGrpc.getOpenSessionMethod(), sessions::open),
         route(StoreGrpc.getCloseSessionMethod(), sessions::close),
         route(StoreGrpc.getQueryOutcomeMethod(), sessions::query),
-        route(StoreGrpc.getStatusMethod(), new StatusCalls(replica, facts, leaders)::status));
+        route(
+            StoreGrpc.getStatusMethod(), new StatusCalls(store, replica, facts, leaders)::status));
   }
 
-  private CommitConnection commitStream(Pages pages, StreamObserver<CommitReplyFrame> replies) {
-    var door =
-        new CommitConnection.Door(leaders, access, quota, facts.config().door().streamCredit());
-    var connection = new CommitConnection(replica, door, new PresentRows(pages), replies);
+  private static StreamedCommits commitStream(
+      StreamedCommits.Shared shared, StreamObserver<CommitReplyFrame> replies) {
+    var connection = new StreamedCommits(shared, replies);
     connection.open();
     return connection;
   }
@@ -117,11 +159,11 @@ public final class ClientServices {
   }
 
   private <Q, R> ServerMethodDefinition<Q, R> route(
-      MethodDescriptor<Q, R> method, BiConsumer<Q, Exchange<R>> handler) {
+      MethodDescriptor<Q, R> method, BiConsumer<Q, RpcCall<R>> handler) {
     return single(
         method,
         (request, reply) -> {
-          Exchange<R> call = new Exchange<>(backend, reply);
+          RpcCall<R> call = new RpcCall<>(backend, reply);
           call.run(() -> handler.accept(request, call));
         });
   }

@@ -13,8 +13,13 @@ import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.DiskReport;
+import dev.ordinal.server.api.ReplicaApi;
+import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AccessFacts;
+import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.clock.Pace;
 import dev.ordinal.server.clock.TickProposer;
+import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DataFolder;
@@ -22,8 +27,12 @@ import dev.ordinal.server.data.Scrubber;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.disk.DiskMonitor;
 import dev.ordinal.server.disk.WriteGate;
+import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.leader.AdminBootstrap;
 import dev.ordinal.server.leader.FeatureGate;
 import dev.ordinal.server.leader.FloorProposer;
+import dev.ordinal.server.leader.MemberReplacer;
+import dev.ordinal.server.leader.NodeAdmission;
 import dev.ordinal.server.metrics.MetricsEndpoint;
 import dev.ordinal.server.metrics.ServerMetrics;
 import dev.ordinal.server.net.EventLoops;
@@ -34,20 +43,16 @@ import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.peer.OwnStarts;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
+import dev.ordinal.server.read.ReadCoordinator;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
-import dev.ordinal.server.rpc.AccessFacts;
-import dev.ordinal.server.rpc.AccessInterceptor;
-import dev.ordinal.server.rpc.AdminBootstrap;
-import dev.ordinal.server.rpc.Authorizer;
 import dev.ordinal.server.rpc.ClientServices;
-import dev.ordinal.server.rpc.ConnectionQuota;
-import dev.ordinal.server.rpc.FeedThread;
-import dev.ordinal.server.rpc.Intake;
-import dev.ordinal.server.rpc.MemberReplacer;
-import dev.ordinal.server.rpc.NodeAdmission;
-import dev.ordinal.server.rpc.ReadPool;
-import dev.ordinal.server.rpc.ReplicaFacts;
+import dev.ordinal.server.rpc.auth.AccessInterceptor;
+import dev.ordinal.server.rpc.auth.ConnectionQuota;
+import dev.ordinal.server.rpc.call.ReadPool;
+import dev.ordinal.server.rpc.limit.RequestLimiter;
+import dev.ordinal.server.rpc.subscribe.FeedThread;
+import dev.ordinal.server.status.ReplicaFacts;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -94,8 +99,10 @@ public final class StoreServer implements AutoCloseable {
   private final Authorizer access;
   private final NodeAdmission admission;
   private final StoreReplica replica;
+  private final CommitPipeline commits;
+  private final StoreApi api;
   private final FeatureGate features;
-  private final Listener door;
+  private final Listener clientPort;
 
   /**
    * Starts a server on a formatted directory.
@@ -120,7 +127,7 @@ public final class StoreServer implements AutoCloseable {
       metrics.certificate("clients", config.tls().clients());
       metrics.certificate("peers", config.tls().peers());
       endpoint = endpoint(doors.metrics());
-      loops = opened(config.loops("clients", doorThreads()));
+      loops = opened(config.loops("clients", clientThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.profile().clients()));
       ClientServices.Means means = means();
       access = new Authorizer(folder.journal(), this::nodesLacking);
@@ -131,15 +138,21 @@ public final class StoreServer implements AutoCloseable {
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
       admission = new NodeAdmission(access, folder.journal(), peers, config);
       replica = opened(startReplica());
-      features = new FeatureGate(replica, peers::nodesBelow, this::requiredLevel);
+
       TlsRequirements.checkClients(config.tls(), AccessFacts.needsCertificates(access));
-      ReplicaFacts facts =
-          new ReplicaFacts(config, folder, peers, leaderChanges::get, monitorDisks());
+      WriteGate disks = monitorDisks();
+      commits = new CommitPipeline(replica, access, disks);
+      ReadCoordinator reads =
+          new ReadCoordinator(replica, new LeaderHints(peers::address), loops.timer());
+      api = new ReplicaApi(replica, commits, reads, disks);
+      features = new FeatureGate(replica, commits, peers::nodesBelow, this::requiredLevel);
+      ReplicaFacts facts = new ReplicaFacts(config, folder, peers, leaderChanges::get, disks);
       metrics.serve(replica, facts, outbound);
       metrics.shareRefusals(AccessFacts.shareRefusals(access));
       open.push(metrics::stop);
       startUpkeep(facts);
-      door = opened(door(new ClientServices(replica, facts, access, means)));
+      clientPort =
+          opened(clientPort(new ClientServices(api, commits, replica, facts, access, means)));
     } catch (RuntimeException e) {
       closeAll();
       throw e;
@@ -183,13 +196,14 @@ public final class StoreServer implements AutoCloseable {
     ThreadFactory thread = Thread.ofPlatform().name("upkeep").daemon().factory();
     ScheduledExecutorService blocking = opened(Executors.newSingleThreadScheduledExecutor(thread));
     Duration second = Duration.ofSeconds(1);
-    every(Pace.DEFAULT.look(), loops.timer(), new TickProposer(replica)::look);
+    every(Pace.DEFAULT.look(), loops.timer(), new TickProposer(replica, commits)::look);
     every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::look);
     every(Duration.ofMillis(100), loops.timer(), features::look);
-    every(second, blocking, new FloorProposer(replica)::look);
-    every(second, blocking, new AdminBootstrap(access, replica, config.node().dir())::look);
+    every(second, blocking, new FloorProposer(replica, commits)::look);
+    every(
+        second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::look);
     every(second, blocking, access::review);
-    every(Duration.ofMillis(200), blocking, () -> admission.look(replica));
+    every(Duration.ofMillis(200), blocking, () -> admission.look(replica, commits));
     every(second, blocking, this::watchCertificates);
     long scrubMib = config.driving().rates().scrubMib();
     if (scrubMib > 0) {
@@ -291,19 +305,19 @@ public final class StoreServer implements AutoCloseable {
 
   /** Opened before the replica, which answers through them until it is closed. */
   private ClientServices.Means means() {
-    ServerConfig.Door limits = config.door();
+    ServerConfig.ClientLimits limits = config.clientLimits();
     ReadPool pool = opened(new ReadPool(limits.readThreads(), limits.readQueueMax(), outbound));
     FeedThread feed = opened(new FeedThread(limits.subscribersMax(), outbound, this::failed));
     return new ClientServices.Means(pool, feed, loops.timer(), this::failed);
   }
 
-  private Listener door(ClientServices own) {
-    Intake intake = new Intake(config.door().streamCredit());
+  private Listener clientPort(ClientServices own) {
+    RequestLimiter limiter = new RequestLimiter(config.clientLimits().streamCredit());
     AccessInterceptor gate = new AccessInterceptor(access);
     List<ServerServiceDefinition> services = new ArrayList<>(own.all());
     services.add(health.getHealthService().bindService());
     services.add(ProtoReflectionServiceV1.newInstance().bindService());
-    services.replaceAll(each -> intake.before(ServerInterceptors.intercept(each, gate)));
+    services.replaceAll(each -> limiter.before(ServerInterceptors.intercept(each, gate)));
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.CLIENTS,
@@ -311,7 +325,7 @@ public final class StoreServer implements AutoCloseable {
             config.tls().clients(),
             services,
             builder -> {
-              builder.addStreamTracerFactory(intake);
+              builder.addStreamTracerFactory(limiter);
               outbound.guard(builder);
               builder.addTransportFilter(new ConnectionQuota(access));
             },
@@ -319,7 +333,7 @@ public final class StoreServer implements AutoCloseable {
         loops);
   }
 
-  private int doorThreads() {
+  private int clientThreads() {
     return config.profile().clientThreads(Runtime.getRuntime().availableProcessors());
   }
 
@@ -332,12 +346,17 @@ public final class StoreServer implements AutoCloseable {
 
   /** Where clients reach it. */
   public HostPort address() {
-    return door.address();
+    return clientPort.address();
   }
 
   /** Where metrics are; null: nowhere. */
   public @Nullable HostPort metricsAddress() {
     return endpoint == null ? null : endpoint.address();
+  }
+
+  /** The store behind the gRPC services, for other protocols and tools in this process. */
+  public StoreApi api() {
+    return api;
   }
 
   /** What is under way to clients: for tests that look inside. */
@@ -377,7 +396,7 @@ public final class StoreServer implements AutoCloseable {
   public void close() {
     health.enterTerminalState();
     metrics.stop();
-    door.drain();
+    clientPort.drain();
     closeAll();
   }
 

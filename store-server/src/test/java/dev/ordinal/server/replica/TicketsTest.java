@@ -2,9 +2,10 @@ package dev.ordinal.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
-import dev.ordinal.server.leader.LogProposal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,20 @@ class TicketsTest {
     assertThat(redeem(whole)).containsExactly(COMMAND);
   }
 
+  private static final class Ignoring implements ProposalCallback {
+    @Override
+    public ReplyBatch decided(List<Outcome> outcomes) {
+      return ReplyBatch.NONE;
+    }
+
+    @Override
+    public void refused(RequestAnswer answer) {}
+  }
+
   private long issue(long bytes) {
     SlotProposal proposal = new SlotProposal();
     proposal.add(Payload.wrap(new byte[(int) bytes]), COMMAND);
-    return tickets.issue(proposal, new LogProposal(_ -> {}, _ -> {}));
+    return tickets.issue(proposal, new Ignoring());
   }
 
   private @Nullable List<Command> redeem(long ticket) {

@@ -162,7 +162,7 @@ class LateStateTest {
             usual.rates(),
             Threading.SEPARATE),
         config.profile(),
-        config.door(),
+        config.clientLimits(),
         config.tls());
   }
 

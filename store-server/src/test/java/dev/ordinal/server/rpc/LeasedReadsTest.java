@@ -66,6 +66,11 @@ class LeasedReadsTest {
             usual.rates(),
             usual.threading());
     return new ServerConfig(
-        config.node(), config.place(), leased, config.profile(), config.door(), config.tls());
+        config.node(),
+        config.place(),
+        leased,
+        config.profile(),
+        config.clientLimits(),
+        config.tls());
   }
 }

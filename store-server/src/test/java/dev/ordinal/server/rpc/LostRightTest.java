@@ -32,10 +32,17 @@ import dev.ordinal.proto.store.v1.RetentionReply;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.outbound.Outbound;
+import dev.ordinal.server.rpc.call.ReadPool;
+import dev.ordinal.server.rpc.call.Replies;
+import dev.ordinal.server.rpc.call.RpcCall;
+import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
@@ -227,24 +234,23 @@ class LostRightTest {
     AccessRule membership = member("root", "deputy");
     add(as("admin"), List.of(membership));
     StoreServer server = cluster.server(1);
-    Leaders leaders = new Leaders(cluster.members()::member);
+    LeaderHints leaders = new LeaderHints(cluster.members()::member);
     RowStateStore noRules = RowStateStore.inMemory(Head.initial(1, Horizon.Limits.SMALL));
     try (EventLoops loops = new EventLoops("test", 1);
         Outbound outbound = new Outbound(loops.timer(), Outbound.PATIENCE);
         Journal unruled = Journal.openStill(noRules)) {
-      Exchange.Backend backend =
-          new Exchange.Backend(
-              server.replica(),
+      RpcCall.Backend backend =
+          new RpcCall.Backend(
+              server.api(),
               new Authorizer(unruled, _ -> List.of()),
               leaders,
-              new ReadCoordinator(server.replica(), leaders, loops.timer()),
               new ReadPool(0, 1, outbound),
               new Replies(_ -> {}));
       BindableService service =
           new LeaseGrpc.LeaseImplBase() {
             @Override
             public void revoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeReply> reply) {
-              Exchange<LeaseRevokeReply> call = new Exchange<>(backend, reply);
+              RpcCall<LeaseRevokeReply> call = new RpcCall<>(backend, reply);
               remove(as("admin"), membership);
               new LeaseService(unruled, backend.access()).revoke(request, call);
             }

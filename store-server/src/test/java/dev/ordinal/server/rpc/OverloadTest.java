@@ -24,6 +24,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -71,7 +72,8 @@ class OverloadTest {
             usual.logBytesMax(),
             usual.rates(),
             usual.threading());
-    ServerConfig.Door door = new ServerConfig.Door(config.door().streamCredit(), 1, 1, 1);
+    ServerConfig.ClientLimits door =
+        new ServerConfig.ClientLimits(config.clientLimits().streamCredit(), 1, 1, 1);
     return new ServerConfig(
         config.node(), config.place(), narrow, config.profile(), door, config.tls());
   }

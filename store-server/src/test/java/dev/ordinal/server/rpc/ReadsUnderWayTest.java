@@ -46,9 +46,9 @@ class ReadsUnderWayTest {
   }
 
   private static ServerConfig narrow(ServerConfig config) {
-    ServerConfig.Door usual = config.door();
-    ServerConfig.Door narrow =
-        new ServerConfig.Door(usual.streamCredit(), 1, READS_MAX, usual.subscribersMax());
+    ServerConfig.ClientLimits usual = config.clientLimits();
+    ServerConfig.ClientLimits narrow =
+        new ServerConfig.ClientLimits(usual.streamCredit(), 1, READS_MAX, usual.subscribersMax());
     return new ServerConfig(
         config.node(), config.place(), config.driving(), config.profile(), narrow, config.tls());
   }

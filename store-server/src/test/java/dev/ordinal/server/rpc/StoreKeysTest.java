@@ -25,7 +25,6 @@ import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
-import dev.ordinal.server.leader.LogProposal;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
@@ -139,7 +138,7 @@ class StoreKeysTest {
     String key = Reserved.RULE_PREFIX + "nonsense";
     Transaction write = Transaction.blind(List.of(new Put(Key.of(key), Value.of("1"), true)));
     Command command = new Command.Submit(write, Command.Submit.BY_THE_STORE);
-    LogProposal.submit(cluster.server(1).replica(), command, _ -> {}, _ -> {});
+    cluster.server(1).api().submitInternal(command, _ -> {}, _ -> {});
     await().until(() -> keys().contains(key));
     assertThat(commitAlone(put("after", "1"))).isPositive();
   }

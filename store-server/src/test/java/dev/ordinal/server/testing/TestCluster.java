@@ -102,7 +102,7 @@ public final class TestCluster implements AutoCloseable {
           new ServerConfig.Driving(
               usual.tick(), usual.timing(), usual.queue(), bytes, usual.rates(), usual.threading()),
           config.profile(),
-          config.door(),
+          config.clientLimits(),
           config.tls());
     };
   }
@@ -129,7 +129,7 @@ public final class TestCluster implements AutoCloseable {
             Addressing.asConfigured(new Addressing.Metrics.At(new HostPort("127.0.0.1", 0))),
             CALM,
             Profile.SMALL,
-            ServerConfig.Door.DEFAULT,
+            ServerConfig.ClientLimits.DEFAULT,
             ServerConfig.Tls.NONE));
   }
 
@@ -173,7 +173,12 @@ public final class TestCluster implements AutoCloseable {
             null);
     ServerConfig joining =
         new ServerConfig(
-            usual.node(), place, usual.driving(), usual.profile(), usual.door(), usual.tls());
+            usual.node(),
+            place,
+            usual.driving(),
+            usual.profile(),
+            usual.clientLimits(),
+            usual.tls());
     servers.put(node, ServerSupervisor.start(joining, (_, failure) -> failures.add(failure)));
   }
 

@@ -1,0 +1,74 @@
+package dev.ordinal.server.api;
+
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.Subscription;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.read.SnapshotReader;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.commit.CommandGroup;
+import dev.ordinal.server.commit.CommitPipeline;
+import dev.ordinal.server.commit.PendingCommit;
+import dev.ordinal.server.commit.TransactionBatch;
+import dev.ordinal.server.read.ReadCallback;
+import dev.ordinal.server.read.ReadConsistency;
+import dev.ordinal.server.read.ReadDeadline;
+import dev.ordinal.server.replica.ReplyBatch;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store as a client-facing protocol sees it: submit, read, subscribe and status. It has no gRPC
+ * types. All methods are safe for use by several threads, and none waits for consensus.
+ *
+ * <p>Transactions are authorized here. For a read or a subscription, the protocol first registers
+ * the call with {@link Authorizer}, which also ends the call if it loses its right later.
+ */
+public interface StoreApi {
+  /** Submits a client's transaction, see {@link CommitPipeline#submit}. */
+  void submit(@Nullable AuthorizedCall author, Payload transaction, PendingCommit commit);
+
+  /** Submits several transactions at once, see {@link CommitPipeline#batch}. */
+  TransactionBatch batch(@Nullable AuthorizedCall author, ReplyBatch replies);
+
+  /** Submits other commands for a client, see {@link CommitPipeline#submitCommands}. */
+  void submitCommands(@Nullable AuthorizedCall author, CommandGroup group, PendingCommit commit);
+
+  /** Submits a command of the server itself, see {@link CommitPipeline#submitInternal}. */
+  void submitInternal(
+      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure);
+
+  /**
+   * Waits until this replica has a snapshot with {@code consistency}, and passes its order ID to
+   * {@code callback}. Read the rows from {@link #snapshots}.
+   *
+   * @param history the history that the client's order IDs belong to; 0 accepts any
+   * @throws RequestFailure if the order ID is negative, or the store has another history
+   */
+  void read(
+      ReadConsistency consistency, long history, ReadDeadline deadline, ReadCallback callback);
+
+  /** The same as {@link #read} without waiting; empty if it would have to wait. */
+  OptionalLong tryRead(ReadConsistency consistency, long history);
+
+  /** The last order ID that this replica has applied. */
+  long lastOrder();
+
+  /** Reads rows as of any retained order ID (MVCC). It may read the disk. */
+  SnapshotReader snapshots();
+
+  /**
+   * Starts a subscription, which etcd calls a watch. The caller pulls its events, and closes it.
+   *
+   * @param afterOrder where to resume, which {@link #read} must have waited for; empty to load the
+   *     current state first
+   * @param wake runs when an idle subscription has new events; must not block
+   */
+  Subscription subscribe(Selection selection, OptionalLong afterOrder, Runnable wake);
+
+  StoreStatus status();
+}

@@ -1,0 +1,65 @@
+package dev.ordinal.server.auth;
+
+import dev.ordinal.server.access.Demand;
+import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.error.RequestFailure;
+import java.util.List;
+
+/** A call while it is under way: by whom, and what it takes. It can be ended at any time. */
+public final class AuthorizedCall {
+  /** Ends a call on the transport that it came in on. Safe for use by several threads. */
+  public interface Transport {
+    /** Ends the call with {@code why}, unless it has ended already. */
+    void refuse(RequestFailure why);
+
+    boolean isRefused();
+  }
+
+  private final Principal who;
+  private final String method;
+  private final Demand demand;
+  private final Transport call;
+  private volatile List<RequiredRight> needs = List.of();
+
+  public AuthorizedCall(Principal who, String method, Demand demand, Transport call) {
+    this.demand = demand;
+    this.who = who;
+    this.method = method;
+    this.call = call;
+  }
+
+  public Principal who() {
+    return who;
+  }
+
+  public String method() {
+    return method;
+  }
+
+  public Demand demand() {
+    return demand;
+  }
+
+  /** Of the last request. */
+  List<RequiredRight> needs() {
+    return needs;
+  }
+
+  public void asks(List<RequiredRight> wanted) {
+    needs = wanted;
+  }
+
+  /** What it takes of its caller's share while it is under way. */
+  public IdentityQuotas.Amounts amounts() {
+    return IdentityQuotas.Amounts.of(IdentityQuotas.Kind.CALLS, 1)
+        .and(IdentityQuotas.Kind.SUBSCRIPTIONS, demand() == Demand.SUBSCRIBE ? 1 : 0);
+  }
+
+  public boolean isRefused() {
+    return call.isRefused();
+  }
+
+  public void refuse(RequestFailure why) {
+    call.refuse(why);
+  }
+}

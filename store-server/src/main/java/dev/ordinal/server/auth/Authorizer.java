@@ -1,0 +1,369 @@
+package dev.ordinal.server.auth;
+
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.proto.store.v1.OpenSession;
+import dev.ordinal.server.access.Demand;
+import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.access.Right;
+import dev.ordinal.server.access.Rights;
+import dev.ordinal.server.access.Rule;
+import dev.ordinal.server.access.TransactionNeeds;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The judge of every call, by the rules that this replica has applied. Calls under way are judged
+ * again when the rules change, before anyone hears of what committed after the change.
+ */
+public final class Authorizer {
+  private final Journal journal;
+  private final Function<FeatureLevel, List<Integer>> nodesLacking;
+  private final Owners owners;
+  private final IdentityQuotas shares;
+  private final Map<AuthorizedCall, IdentityQuotas.Reservation> calls = new ConcurrentHashMap<>();
+  private volatile AccessPolicy policy;
+  private volatile boolean rulesExpected;
+
+  /**
+   * Comes before anything is applied to {@code journal}.
+   *
+   * @param nodesLacking the nodes that keep the store below a feature level
+   */
+  public Authorizer(Journal journal, Function<FeatureLevel, List<Integer>> nodesLacking) {
+    this.journal = journal;
+    this.nodesLacking = nodesLacking;
+    this.owners = new Owners(journal);
+    this.shares = new IdentityQuotas(journal::holdingOf);
+    this.policy = AccessPolicy.of(journal);
+    journal.onRules(this::reload);
+  }
+
+  private void reload() {
+    policy = AccessPolicy.of(journal);
+    review();
+  }
+
+  /**
+   * Ends the calls whose callers have lost their right, or whose proof has expired. Not those that
+   * commit: each transaction is judged by itself, and its author must hear what became of it.
+   */
+  public void review() {
+    for (AuthorizedCall call : calls.keySet()) {
+      if (call.demand() != Demand.TRANSACTION && call.demand() != Demand.GRANTED) {
+        authorize(call);
+      }
+    }
+  }
+
+  public AccessPolicy policy() {
+    return policy;
+  }
+
+  /** Without any rule, nothing is asked of callers, and commits carry nothing more. */
+  public boolean hasRules() {
+    return !policy.isEmpty();
+  }
+
+  /** The nodes for which a rule that needs {@code level} has to wait. */
+  public List<Integer> heldUpBy(FeatureLevel level) {
+    return nodesLacking.apply(level);
+  }
+
+  public void expectRules(boolean expected) {
+    rulesExpected = expected;
+  }
+
+  /** Whether the store was formatted with an administrator, whose rules have yet to come here. */
+  public boolean awaitsRules() {
+    return rulesExpected && !hasRules();
+  }
+
+  public boolean isEnforced() {
+    return policy.rights().areEnforced();
+  }
+
+  /**
+   * All rules for an administrator; for others those about themselves, and those about the prefixes
+   * that they administer.
+   */
+  public Map<Rule, String> rulesFor(Principal caller) {
+    Principal who = isImpostor(caller) || needsRenewal(caller) ? Principal.NOBODY : caller;
+    Map<Rule, String> all = policy.rows();
+    if (mayAll(who)) {
+      return all;
+    }
+    Rights rights = policy.rights().of(who.name());
+    Set<String> roles = new TreeSet<>();
+    for (Rule rule : all.keySet()) {
+      if (rule instanceof Rule.Member member && concerns(member, who)) {
+        roles.add(member.role());
+      } else if (rule instanceof Rule.Grant grant
+          && rights.reach(new RequiredRight(Right.ADMIN, KeyRange.under(grant.prefix())))) {
+        roles.add(grant.role());
+      }
+    }
+    Map<Rule, String> told = new LinkedHashMap<>(all);
+    told.keySet()
+        .removeIf(rule ->
+            switch (rule) {
+              case Rule.Enforced() -> false;
+              case Rule.Signer _ -> true;
+              case Rule.Member(String role, _) -> !roles.contains(role);
+              case Rule.Grant(String role, _, _) -> !roles.contains(role);
+            });
+    return told;
+  }
+
+  private static boolean concerns(Rule.Member member, Principal who) {
+    return member.identity().equals(who.name())
+        || member.identity().equals(IdentityRights.EVERYBODY);
+  }
+
+  /**
+   * From now on {@code call} ends when it loses its right. Throws what the caller is told if it has
+   * too many others under way.
+   */
+  public void enter(AuthorizedCall call) {
+    calls.put(call, take(call.who(), call.amounts()));
+  }
+
+  public void leave(AuthorizedCall call) {
+    IdentityQuotas.Reservation held = calls.remove(call);
+    if (held != null) {
+      held.release();
+    }
+  }
+
+  /**
+   * For what may outlast {@code access on}: it is always counted, and refused only from then on.
+   */
+  public IdentityQuotas.Reservation take(Principal who, IdentityQuotas.Amounts wanted) {
+    return isEnforced() ? shares.reserve(who, wanted) : shares.count(who, wanted);
+  }
+
+  /**
+   * Reserves {@code wanted} for a command until that is answered, if rights are judged. Throws what
+   * the caller is told if its share has no room.
+   */
+  public IdentityQuotas.Reservation reserve(
+      @Nullable AuthorizedCall caller, IdentityQuotas.Amounts wanted) {
+    return isEnforced()
+        ? reserve(judged(caller), judged(caller).who(), wanted)
+        : IdentityQuotas.Reservation.NONE;
+  }
+
+  /** The same for a call that takes from the share of {@code owner}. */
+  public IdentityQuotas.Reservation reserve(
+      AuthorizedCall judged, Principal owner, IdentityQuotas.Amounts wanted) {
+    try {
+      return shares.reserve(owner, wanted);
+    } catch (RequestFailure e) {
+      if (!e.isRetryable()) {
+        AuditLog.refused(judged.who(), judged.method(), e.getMessage());
+      }
+      throw e;
+    }
+  }
+
+  public IdentityQuotas shares() {
+    return shares;
+  }
+
+  /** Whether the call goes on; if not, its caller has been told why. */
+  public boolean authorize(AuthorizedCall call) {
+    if (call.isRefused()) {
+      return false;
+    }
+    if (!isEnforced() || call.demand() == Demand.NOTHING) {
+      return true;
+    }
+    String objection = objection(call.who(), call.needs());
+    if (objection == null) {
+      return true;
+    }
+    call.refuse(denied(call, objection));
+    return false;
+  }
+
+  /**
+   * False: the caller has lost its right, and was told. Throws as {@link #judged} does, if rights
+   * are judged by now.
+   */
+  public boolean mayGoOn(@Nullable AuthorizedCall caller) {
+    return !isEnforced() || !judged(caller).isRefused();
+  }
+
+  /** Whether {@code caller} has the right to read {@code key}. */
+  public boolean mayRead(@Nullable AuthorizedCall caller, Key key) {
+    return !isEnforced()
+        || policy.rights().of(judged(caller).who().name()).allow(RequiredRight.of(Right.READ, key));
+  }
+
+  /** What the caller is told, and a line for those who look after the store. */
+  private RequestFailure denied(AuthorizedCall call, String why) {
+    AuditLog.refused(call.who(), call.method(), why);
+    Principal who = call.who();
+    if (needsRenewal(who)) {
+      return Errors.renewalNeeded("%s is refused: %s".formatted(who.name(), why));
+    }
+    if (who.refusal() != null) {
+      return Errors.badCertificate(who.refusal());
+    }
+    return who.isNobody() ? Errors.noIdentity(why) : Errors.denied(who.name(), why);
+  }
+
+  /** Whether {@code who} may get through again with a newer certificate or token. */
+  public boolean needsRenewal(Principal who) {
+    return who.hasExpired() || hasLostKey(who);
+  }
+
+  private boolean hasLostKey(Principal who) {
+    TrustedKey key = who.key();
+    return key != null && !key.equals(policy.keys().get(key.rule()));
+  }
+
+  private @Nullable String objection(Principal who, List<RequiredRight> needs) {
+    if (who.hasExpired()) {
+      return who.key() == null ? "its certificate has expired" : "its token has expired";
+    }
+    if (hasLostKey(who)) {
+      return "the key that signed its token was removed or replaced";
+    }
+    if (isImpostor(who)) {
+      return "only a token of that issuer proves this identity";
+    }
+    Rights rights = policy.rights().of(who.name());
+    if (rights.isEmpty()) {
+      return "it has no right at all";
+    }
+    RequiredRight lacking = rights.lacking(needs);
+    return lacking == null ? null : "it may not " + lacking;
+  }
+
+  /**
+   * Whether a certificate, or a key without an issuer, gives it the name of an issuer's subject.
+   */
+  private boolean isImpostor(Principal who) {
+    return who.issuer() == null && policy.rights().issuerOf(who.name()) != null;
+  }
+
+  /**
+   * Throws what a caller is told who came before there were rules here, when nobody asked for its
+   * name: a replica that is new hears of old rules late.
+   */
+  private static AuthorizedCall judged(@Nullable AuthorizedCall caller) {
+    if (caller == null) {
+      throw Errors.rulesChanged();
+    }
+    return caller;
+  }
+
+  /** Throws what the author is told if {@code transaction} asks for more than it may. */
+  public void requireRight(@Nullable AuthorizedCall author, Transaction transaction) {
+    if (!isEnforced()) {
+      return;
+    }
+    AuthorizedCall judged = judged(author);
+    requireNeeds(judged, TransactionNeeds.of(transaction));
+    if (transaction.origin().hasSession()) {
+      requireSession(judged, transaction.origin().session());
+    }
+  }
+
+  /** Throws what the author is told if it may not make {@code change} of rules. */
+  public void requireRightToRules(@Nullable AuthorizedCall author, Transaction change) {
+    if (isEnforced()) {
+      requireNeeds(judged(author), TransactionNeeds.of(change));
+    }
+  }
+
+  private void requireNeeds(AuthorizedCall author, TransactionNeeds needs) {
+    String objection = objection(author.who(), needs.needs());
+    if (objection != null) {
+      throw denied(author, objection);
+    }
+    requireLeases(author, needs.leases());
+  }
+
+  /** Throws what the caller is told if {@code session} is another's, or may become that. */
+  public void requireSession(@Nullable AuthorizedCall caller, long session) {
+    if (!isEnforced() || mayAll(judged(caller).who())) {
+      return;
+    }
+    AuthorizedCall judged = judged(caller);
+    long opened = journal.head().sessionsOpened();
+    if (session > opened) {
+      throw Errors.sessionAhead(session, opened);
+    }
+    if (owners.isSessionOfAnother(judged.who(), session)) {
+      throw denied(judged, "session %d is not its own".formatted(session));
+    }
+  }
+
+  /** Throws what the caller is told if one of {@code leases} is another's. */
+  public void requireLeases(@Nullable AuthorizedCall caller, Collection<Long> leases) {
+    if (leases.isEmpty() || !isEnforced() || mayAll(judged(caller).who())) {
+      return;
+    }
+    AuthorizedCall judged = judged(caller);
+    Principal who = judged.who();
+    Rights rights = policy.rights().of(who.name());
+    for (long lease : leases) {
+      LeaseImage foreign = owners.leaseNotOf(who.name(), lease);
+      if (foreign != null && !mayEnd(rights, foreign)) {
+        throw denied(judged, "lease %d is not its own".formatted(lease));
+      }
+    }
+  }
+
+  /** One from before rights were judged is for those who may write all that ends with it. */
+  private static boolean mayEnd(Rights rights, LeaseImage lease) {
+    return Stream.concat(lease.keys().stream(), lease.claims().keySet().stream())
+        .allMatch(
+            key -> !Ownership.isLeaseKey(key) && rights.allow(RequiredRight.of(Right.WRITE, key)));
+  }
+
+  /** The session that {@code caller} opens, as its own. */
+  public OpenSession owned(@Nullable AuthorizedCall caller, OpenSession session) {
+    if (!isEnforced()) {
+      return session;
+    }
+    String identity = judged(caller).who().name();
+    return session.toBuilder().setName(Ownership.sessionName(identity, session.getName())).build();
+  }
+
+  /**
+   * The identity that owns {@code lease} once {@code caller} has granted it; null: nobody. Throws
+   * what the caller is told if it is another's.
+   */
+  public @Nullable String grantor(@Nullable AuthorizedCall caller, long lease) {
+    requireLeases(caller, List.of(lease));
+    return lease < 1 || !isEnforced() ? null : judged(caller).who().name();
+  }
+
+  public boolean isLeaseOf(String identity, long lease) {
+    return owners.isLeaseOf(identity, lease);
+  }
+
+  /** Administrators may, and everybody where rights are not judged. */
+  public boolean mayAll(Principal who) {
+    return !isEnforced() || policy.rights().of(who.name()).allow(RequiredRight.ADMINISTRATOR);
+  }
+}

@@ -1,0 +1,202 @@
+package dev.ordinal.server.auth;
+
+import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.server.access.LeaseUse;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps each identity within its share of what the store has once for all. A share counts what is
+ * in the state and what is under way, so requests cannot pass it by coming at the same time.
+ * Callers without an identity have one share together.
+ */
+public final class IdentityQuotas {
+  /** What is shared, and how much of it one identity may have at a time. */
+  public enum Kind {
+    CONNECTIONS("connections", 1_024),
+    CALLS("calls under way", 4_096),
+    TRANSACTIONS("unanswered transactions", 10_000),
+    TRANSACTION_BYTES("bytes of unanswered transactions", 8 << 20),
+    SUBSCRIPTIONS("subscriptions", 256),
+    SESSIONS("sessions", 10_000),
+    SESSION_BYTES("bytes of sessions and their unacknowledged outcomes", 8 << 20),
+    LEASES("leases, including those for a time to live", 10_000),
+    LEASED_KEYS("keys and claims that end with a lease or a time to live", 50_000),
+    LEASE_BYTES("bytes of leases and their keys", 12 << 20);
+
+    private final String words;
+    private final int most;
+
+    Kind(String words, int most) {
+      this.words = words;
+      this.most = most;
+    }
+
+    public int most() {
+      return most;
+    }
+
+    private long in(Holding holding) {
+      return switch (this) {
+        case SESSIONS -> holding.sessions();
+        case SESSION_BYTES -> holding.sessionBytes();
+        case LEASES -> holding.leases();
+        case LEASED_KEYS -> holding.leasedKeys();
+        case LEASE_BYTES -> holding.leaseBytes();
+        case CONNECTIONS, CALLS, TRANSACTIONS, TRANSACTION_BYTES, SUBSCRIPTIONS -> 0;
+      };
+    }
+
+    /** In the words of an error: {@code 256 subscriptions}. */
+    String share() {
+      return most + " " + words;
+    }
+
+    /** Whether it lasts as long as a call or connection. The other kinds wait for the log. */
+    boolean endsWithItsCaller() {
+      return this == CONNECTIONS || this == CALLS || this == SUBSCRIPTIONS;
+    }
+  }
+
+  /** Amounts by kind. Not safe for use by several threads. */
+  public static final class Amounts {
+    private final Map<Kind, Long> byKind = new EnumMap<>(Kind.class);
+
+    public static Amounts of(Kind kind, long amount) {
+      return new Amounts().and(kind, amount);
+    }
+
+    public static Amounts of(LeaseUse use) {
+      return of(Kind.LEASES, use.leases())
+          .and(Kind.LEASED_KEYS, use.keys())
+          .and(Kind.LEASE_BYTES, use.leases() * LeasePresence.LEASE_BYTES + use.keyBytes());
+    }
+
+    /** Adds to these amounts, and returns them. */
+    public Amounts and(Kind kind, long amount) {
+      byKind.merge(kind, amount, Long::sum);
+      return this;
+    }
+
+    long get(Kind kind) {
+      return byKind.getOrDefault(kind, 0L);
+    }
+
+    private void add(Amounts other, int sign) {
+      other.byKind.forEach((kind, amount) -> byKind.merge(kind, sign * amount, Long::sum));
+    }
+
+    private boolean isEmpty() {
+      return byKind.values().stream().allMatch(amount -> amount == 0);
+    }
+  }
+
+  /** What was taken of a share, until it has ended or is in the state. */
+  public interface Reservation {
+    Reservation NONE = () -> {};
+
+    /** To be called once. */
+    void release();
+
+    /** This one and {@code other}, to be released together. */
+    default Reservation and(Reservation other) {
+      return () -> {
+        release();
+        other.release();
+      };
+    }
+  }
+
+  private record Refusal(Kind kind, RequestFailure error) {}
+
+  private final LongFunction<Holding> holdings;
+  private final Amounts refused = new Amounts();
+
+  /** By owner ID; no value is empty. */
+  private final Map<Long, Amounts> underWay = new HashMap<>();
+
+  /**
+   * @param holdings what an owner ID has in the state; it must include a command before the
+   *     command's reservation is released
+   */
+  public IdentityQuotas(LongFunction<Holding> holdings) {
+    this.holdings = holdings;
+  }
+
+  /** Takes all of {@code wanted}, or throws what the caller is told. */
+  public synchronized Reservation reserve(Principal who, Amounts wanted) {
+    Amounts taken = underWay.get(who.ownerId());
+    Refusal refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
+    if (refusal != null) {
+      throw counted(refusal);
+    }
+    return count(who, wanted);
+  }
+
+  /** With its share used up, an identity must acknowledge each outcome before it gets another. */
+  public void requireRoomForOutcome(Principal who, Origin origin) {
+    Kind kind = Kind.SESSION_BYTES;
+    if (origin.hasSession()
+        && origin.acknowledgedThrough() < origin.sequence() - 1
+        && !hasRoom(who, Amounts.of(kind, 1))) {
+      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), kind.share())));
+    }
+  }
+
+  /** How often a share had no room for {@code kind}, over all identities. */
+  public synchronized long refusedCount(Kind kind) {
+    return refused.get(kind);
+  }
+
+  private synchronized RequestFailure counted(Refusal refusal) {
+    refused.and(refusal.kind(), 1);
+    return refusal.error();
+  }
+
+  /** Takes {@code wanted} even beyond the share: for what begins while rights are not judged. */
+  public synchronized Reservation count(Principal who, Amounts wanted) {
+    underWay.computeIfAbsent(who.ownerId(), _ -> new Amounts()).add(wanted, 1);
+    return () -> release(who, wanted);
+  }
+
+  /** Whether {@code wanted} fits beside what {@code who} has in the state. */
+  public boolean hasRoom(Principal who, Amounts wanted) {
+    return refusal(who, new Amounts(), wanted) == null;
+  }
+
+  private @Nullable Refusal refusal(Principal who, Amounts taken, Amounts wanted) {
+    Holding holding = holdings.apply(who.ownerId());
+    Kind busy = null;
+    for (Kind kind : wanted.byKind.keySet()) {
+      long more = wanted.get(kind);
+      long has = kind.in(holding) + (kind.endsWithItsCaller() ? taken.get(kind) : 0);
+      if (more > 0 && has + more > kind.most) {
+        return new Refusal(
+            kind,
+            Errors.shareExhausted(who.name(), kind.share(), has, more, kind.endsWithItsCaller()));
+      }
+      if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most) {
+        busy = kind;
+      }
+    }
+    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), busy.share()));
+  }
+
+  private synchronized void release(Principal who, Amounts returned) {
+    Amounts taken = underWay.get(who.ownerId());
+    if (taken == null) {
+      throw new IllegalStateException(who.name() + " gave back more than it had");
+    }
+    taken.add(returned, -1);
+    if (taken.isEmpty()) {
+      underWay.remove(who.ownerId());
+    }
+  }
+}

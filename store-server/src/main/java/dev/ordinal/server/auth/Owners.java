@@ -1,0 +1,62 @@
+package dev.ordinal.server.auth;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.proto.store.v1.Command;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up whose sessions and leases are, see {@link Ownership}. It is used on network threads, so
+ * no lookup waits for a write.
+ */
+public final class Owners {
+  private static final long SESSIONS_KNOWN_MAX = 10_000;
+
+  private final Journal journal;
+
+  /** By session its owner ID, which never changes. Every commit asks for it. */
+  private final Cache<Long, @Nullable Long> sessionOwners =
+      Caffeine.newBuilder().maximumSize(SESSIONS_KNOWN_MAX).build();
+
+  Owners(Journal journal) {
+    this.journal = journal;
+  }
+
+  /** What makes {@code lease}, just granted, one of {@code identity}. */
+  public static Command.Builder claim(String identity, long lease) {
+    Key key = Ownership.leaseKey(identity, lease);
+    Operation.Put put = new Operation.Put(key, Value.of(""), true, new Tenure.Leased(lease));
+    return Command.newBuilder()
+        .setTransaction(CommandEncoder.encode(Transaction.blind(List.of(put))));
+  }
+
+  boolean isSessionOfAnother(Principal who, long session) {
+    Long owner = sessionOwners.get(session, this::ownerOfSession);
+    return owner != null && owner != Ownership.NOBODY && owner != who.ownerId();
+  }
+
+  private @Nullable Long ownerOfSession(long session) {
+    String name = journal.sessionName(session);
+    return name == null ? null : Long.valueOf(Ownership.ofSession(name));
+  }
+
+  /** Null: it is one of {@code identity}, or there is none of this number. */
+  @Nullable LeaseImage leaseNotOf(String identity, long lease) {
+    return isLeaseOf(identity, lease) ? null : journal.lease(lease);
+  }
+
+  public boolean isLeaseOf(String identity, long lease) {
+    long now = journal.reader().lastOrder();
+    return journal.reader().get(Ownership.leaseKey(identity, lease), now) != null;
+  }
+}

@@ -1,0 +1,187 @@
+package dev.ordinal.server.commit;
+
+import dev.ordinal.consensus.core.ReplicaView;
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.codec.CommandCodec;
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.disk.WriteGate;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.replica.ProposalCallback;
+import dev.ordinal.server.replica.ReplyBatch;
+import dev.ordinal.server.replica.SlotProposal;
+import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.wire.CommitFrames;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only way into the replicated log. The package documentation follows a put from here to the
+ * disk. All methods are safe for use by several threads, and return without waiting for consensus.
+ *
+ * <p>A client's transaction passes every step of {@link #admit}. Other commands skip the steps that
+ * do not apply to them: see {@link #submitCommands} and {@link #submitInternal}.
+ */
+public final class CommitPipeline {
+  private final StoreReplica replica;
+  private final Authorizer access;
+  private final WriteGate disks;
+  private final TransactionGate gate;
+  private final Precheck precheck;
+
+  public CommitPipeline(StoreReplica replica, Authorizer access, WriteGate disks) {
+    this.replica = replica;
+    this.access = access;
+    this.disks = disks;
+    this.gate = new TransactionGate(replica.journal(), access);
+    this.precheck = new Precheck(replica);
+  }
+
+  /**
+   * Submits one transaction of a client.
+   *
+   * @param author null if the store had no access rules when the call began
+   * @param transaction an encoded {@code Command} message that has only its transaction set
+   */
+  public void submit(@Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
+    CheckedCommand checked = admit(author, transaction, commit);
+    if (checked != null) {
+      propose(SlotProposal.of(checked.encoded(), checked.submit()), commit);
+    }
+  }
+
+  /**
+   * Starts a batch of transactions. {@code replies} is flushed once per slot with their results.
+   */
+  public TransactionBatch batch(@Nullable AuthorizedCall author, ReplyBatch replies) {
+    return new TransactionBatch(this, author, replies);
+  }
+
+  /**
+   * Submits the commands that an API built for a client. {@code commit} gets the outcome of the
+   * first. They count against the author's quota, but not against the disk quota: a full store must
+   * still open sessions, revoke leases and change its retention.
+   */
+  public void submitCommands(
+      @Nullable AuthorizedCall author, CommandGroup group, PendingCommit commit) {
+    SlotProposal proposal = new SlotProposal();
+    try {
+      for (Payload command : group.commands()) {
+        Payload stamped = stamp(command, group.authorizedAt());
+        proposal.add(stamped, wellFormed(CommandCodec.decode(stamped.bytes())));
+      }
+      IdentityQuotas.Amounts wanted =
+          group
+              .amounts()
+              .and(IdentityQuotas.Kind.TRANSACTIONS, group.commands().size())
+              .and(IdentityQuotas.Kind.TRANSACTION_BYTES, proposal.bytes());
+      commit.hold(access.reserve(author, wanted));
+    } catch (RequestFailure failure) {
+      commit.onRejected(failure);
+      return;
+    }
+    propose(proposal, commit);
+  }
+
+  /**
+   * Submits a command of the server itself, such as a clock tick. No access rule and no quota
+   * applies. One of the callbacks runs once, and must not block.
+   */
+  public void submitInternal(
+      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure) {
+    Outcome known = precheck.outcomeOf(command);
+    if (known != null) {
+      onOutcome.accept(known);
+      return;
+    }
+    Payload encoded = Payload.wrap(CommandEncoder.encode(command));
+    propose(SlotProposal.of(encoded, command), new Internal(onOutcome, onConsensusFailure));
+  }
+
+  /**
+   * Runs all checks on a client's transaction: stamp, decode, authorize, precheck, disk quota,
+   * author's quota. Returns null if {@code commit} has got its result instead.
+   */
+  @Nullable CheckedCommand admit(
+      @Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
+    Outcome known;
+    try {
+      // The stamp is read before the rules are: a change between the two must not go unnoticed.
+      Payload stamped =
+          access.hasRules() ? stamp(transaction, replica.progress().order()) : transaction;
+      CheckedCommand checked = gate.authorize(author, stamped, decodeTransaction(stamped));
+      commit.onDecoded(checked.submit().transaction());
+      // Before the quotas: the retry of a committed transaction gets its outcome in a full store.
+      known = precheck.outcomeOf(checked.submit());
+      if (known == null) {
+        requireDiskSpace(checked);
+        commit.hold(gate.reserve(author, checked));
+        return checked;
+      }
+    } catch (RequestFailure failure) {
+      commit.onRejected(failure);
+      return null;
+    }
+    commit.onOutcome(known);
+    return null;
+  }
+
+  /**
+   * Records in the command which access rules authorized it. The state machine refuses the command
+   * if a rule changed after {@code order}, so a revoked right cannot be used by a queued request.
+   */
+  private static Payload stamp(Payload command, long order) {
+    return CommitFrames.judgedAt(command, order);
+  }
+
+  private static Command.Submit decodeTransaction(Payload encoded) {
+    if (wellFormed(CommandCodec.decodeSent(encoded.bytes())) instanceof Command.Submit submit) {
+      return submit;
+    }
+    throw new IllegalArgumentException("the submitted command is not a transaction");
+  }
+
+  static Command wellFormed(Command decoded) {
+    if (decoded instanceof Command.Malformed malformed) {
+      throw Errors.of(malformed);
+    }
+    return decoded;
+  }
+
+  /** Only the leader checks. On other replicas consensus answers with the leader's address. */
+  private void requireDiskSpace(CheckedCommand checked) {
+    if (replica.consensus().role() != ReplicaView.Role.LEADER) {
+      return;
+    }
+    switch (disks.admit(checked.submit().transaction(), checked.encoded().length())) {
+      case ADMITTED -> {}
+      case DELAYED -> throw Errors.nearQuota();
+      case STORE_FULL -> throw Errors.storeFull(disks.advice());
+    }
+  }
+
+  void propose(SlotProposal proposal, ProposalCallback callback) {
+    replica.propose(proposal, callback);
+  }
+
+  private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure)
+      implements ProposalCallback {
+    @Override
+    public ReplyBatch decided(List<Outcome> outcomes) {
+      onOutcome.accept(outcomes.getFirst());
+      return ReplyBatch.NONE;
+    }
+
+    @Override
+    public void refused(RequestAnswer answer) {
+      onConsensusFailure.accept(answer);
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.ordinal.server.commit;
+
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.codec.CommandCodec;
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.server.access.LeaseUse;
+import dev.ordinal.server.access.StoreKeys;
+import dev.ordinal.server.auth.AuditLog;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The checks that a client's transaction passes before it enters the log: the store's own keys, its
+ * author's rights, and its author's share. Each throws what the author is told.
+ */
+final class TransactionGate {
+  private final Journal journal;
+  private final Authorizer access;
+
+  TransactionGate(Journal journal, Authorizer access) {
+    this.journal = journal;
+    this.access = access;
+  }
+
+  /** Checks the rights. The result may differ from what was sent, see {@link StoreKeys}. */
+  CheckedCommand authorize(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
+    Transaction transaction = sent.transaction();
+    boolean skipsKeys = StoreKeys.areWrittenBy(transaction);
+    if (skipsKeys) {
+      transaction = StoreKeys.skippedIn(transaction);
+      requireNoStoreKeys(author, transaction);
+    }
+    access.requireRight(author, transaction);
+    long owner = ownerOfLeases(author, transaction);
+    return skipsKeys || owner != Ownership.NOBODY
+        ? encode(new Command.Submit(transaction, sent.judgedAt(), owner))
+        : new CheckedCommand(encoded, sent);
+  }
+
+  private static void requireNoStoreKeys(@Nullable AuthorizedCall author, Transaction transaction) {
+    if (StoreKeys.areWrittenBy(transaction)) {
+      RequestFailure refusal = Errors.storeKeys();
+      if (author != null) {
+        AuditLog.refused(author.who(), author.method(), refusal.getMessage());
+      }
+      throw refusal;
+    }
+  }
+
+  /** To whom the leases count that {@code transaction} makes for a time to live. */
+  private long ownerOfLeases(@Nullable AuthorizedCall author, Transaction transaction) {
+    return author != null
+            && access.isEnforced()
+            && journal.head().settings().level().isAtLeast(FeatureLevel.V0_3)
+            && transaction.hasOperation(TransactionGate::hasTimeToLive)
+        ? author.who().ownerId()
+        : Ownership.NOBODY;
+  }
+
+  private static boolean hasTimeToLive(Operation operation) {
+    return operation instanceof Operation.Put put && put.tenure() instanceof Tenure.Limited;
+  }
+
+  /** Decodes it again, as the followers will: it has grown, and may exceed a limit by now. */
+  private static CheckedCommand encode(Command.Submit submit) {
+    byte[] encoded = CommandEncoder.encode(submit);
+    Command decoded = CommitPipeline.wellFormed(CommandCodec.decode(encoded));
+    return new CheckedCommand(Payload.wrap(encoded), (Command.Submit) decoded);
+  }
+
+  /** Reserves the most that {@code checked} can add to its author's share, until it is answered. */
+  IdentityQuotas.Reservation reserve(@Nullable AuthorizedCall author, CheckedCommand checked) {
+    if (author == null || !access.isEnforced()) {
+      return IdentityQuotas.Reservation.NONE;
+    }
+    Transaction transaction = checked.submit().transaction();
+    access.shares().requireRoomForOutcome(author.who(), transaction.origin());
+    LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
+    if (use.keys() > 0 && !access.shares().hasRoom(author.who(), IdentityQuotas.Amounts.of(use))) {
+      use = LeaseUse.of(transaction, attachments());
+    }
+    IdentityQuotas.Reservation pooled =
+        use.keys() == 0 ? IdentityQuotas.Reservation.NONE : reserveOwnerless(author, transaction);
+    try {
+      return pooled.and(
+          access.reserve(
+              author,
+              IdentityQuotas.Amounts.of(use)
+                  .and(IdentityQuotas.Kind.TRANSACTIONS, 1)
+                  .and(IdentityQuotas.Kind.TRANSACTION_BYTES, checked.encoded().length())));
+    } catch (RequestFailure e) {
+      pooled.release();
+      throw e;
+    }
+  }
+
+  /** Keys of leases without an owner count for no identity, so these leases have one share. */
+  private IdentityQuotas.Reservation reserveOwnerless(
+      AuthorizedCall author, Transaction transaction) {
+    if (journal.holdingOf(Ownership.NOBODY).leases() == 0) {
+      return IdentityQuotas.Reservation.NONE;
+    }
+    Map<Long, Boolean> ownerless = new HashMap<>();
+    LeaseUse use =
+        LeaseUse.ofGranted(
+            transaction,
+            lease -> ownerless.computeIfAbsent(lease, id -> isOwnerless(author.who(), id)),
+            attachments());
+    return use.keys() == 0
+        ? IdentityQuotas.Reservation.NONE
+        : access.reserve(author, Principal.OWNERLESS, IdentityQuotas.Amounts.of(use));
+  }
+
+  private boolean isOwnerless(Principal author, long lease) {
+    LeaseImage image = access.isLeaseOf(author.name(), lease) ? null : journal.lease(lease);
+    return image != null && image.keys().stream().noneMatch(Ownership::isLeaseKey);
+  }
+
+  /**
+   * Tells whether a lease has a key already. It reads the leases, which is slow, but it lets an
+   * identity with a full share update its keys and return its claims.
+   */
+  private BiPredicate<Long, Key> attachments() {
+    Map<Long, Set<Key>> attached = new HashMap<>();
+    return (lease, key) -> attached.computeIfAbsent(lease, this::keysOf).contains(key);
+  }
+
+  private Set<Key> keysOf(long lease) {
+    Set<Key> keys = new HashSet<>();
+    LeaseImage image = journal.lease(lease);
+    if (image != null) {
+      keys.addAll(image.keys());
+      keys.addAll(image.claims().keySet());
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,450 @@
+package dev.ordinal.server.error;
+
+import com.google.protobuf.Duration;
+import com.google.protobuf.Message;
+import com.google.rpc.Code;
+import com.google.rpc.RetryInfo;
+import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.codec.OutcomeCodec;
+import dev.ordinal.journal.outcome.GroupOutcome;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.retention.Retention;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Reserved;
+import dev.ordinal.proto.store.v1.Conflict;
+import dev.ordinal.proto.store.v1.Lag;
+import dev.ordinal.proto.store.v1.LeaderHint;
+import dev.ordinal.proto.store.v1.LimitExceeded;
+import dev.ordinal.proto.store.v1.NotConfirmed;
+import dev.ordinal.proto.store.v1.NotLeader;
+import dev.ordinal.proto.store.v1.OutcomeUnknown;
+import dev.ordinal.proto.store.v1.Overloaded;
+import dev.ordinal.proto.store.v1.Retained;
+import dev.ordinal.proto.store.v1.Violation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Everything that can go wrong, as gRPC errors: docs/reference/errors.md is this class in words.
+ * The codes follow what the caller should do: call again (UNAVAILABLE), read again (ABORTED), mend
+ * the state first (FAILED_PRECONDITION).
+ */
+public final class Errors {
+  /** After this a leader may be known, or a queue shorter. */
+  public static final long RETRY_AFTER_MILLIS = 50;
+
+  /** The reason of {@link #storeFull}. */
+  public static final String STORE_FULL = "STORE_FULL";
+
+  private static final int REFUSALS_MAX = 16;
+
+  /**
+   * Clients of gRPC take 8 KiB of trailers unless they are told otherwise, and get nothing at all
+   * of longer ones. Details travel in base64, with the message; a key at its limit fits.
+   */
+  private static final int REFUSALS_BYTES_MAX = 4_300;
+
+  public static final String RULES_CHANGED =
+      "the rules of access changed while this was under way; nothing happened, ask again";
+
+  public static final String SLOT_FULL =
+      "other transactions are deleting many keys; nothing happened, send this one again";
+
+  private Errors() {}
+
+  public static RequestFailure invalid(String reason, String message) {
+    return error(Code.INVALID_ARGUMENT, reason, message);
+  }
+
+  public static RequestFailure limit(String what, long value, long allowed) {
+    LimitExceeded detail =
+        LimitExceeded.newBuilder().setWhat(what).setValue(value).setAllowed(allowed).build();
+    return error(
+        Code.INVALID_ARGUMENT,
+        "LIMIT_EXCEEDED",
+        new Limits.Breach(what, value, allowed).toString(),
+        detail);
+  }
+
+  /** The command was refused at the door, before it could enter the log. */
+  public static RequestFailure malformed(String reason) {
+    return error(Code.INVALID_ARGUMENT, "MALFORMED", reason);
+  }
+
+  /** {@code order} is not, or no longer, an order ID that can be read at. */
+  public static RequestFailure notRetained(String message, Retained detail) {
+    return error(Code.OUT_OF_RANGE, "NOT_RETAINED", message, detail);
+  }
+
+  public static RequestFailure of(Command.Malformed command) {
+    Limits.Breach breach = command.breach();
+    return breach == null
+        ? malformed(command.reason())
+        : limit(breach.what(), breach.value(), breach.allowed());
+  }
+
+  /** What a read or a subscription asks for lies below the floor. */
+  public static RequestFailure of(NotRetained trimmed) {
+    return notRetained(
+        String.valueOf(trimmed.getMessage()),
+        Retained.newBuilder()
+            .setFloor(trimmed.floor())
+            .setCurrentOrder(trimmed.lastOrder())
+            .setWantedOrder(trimmed.wanted())
+            .build());
+  }
+
+  /** The leader says so, who knows: nothing had committed at {@code wanted} when it was asked. */
+  public static RequestFailure beyondHead(long wanted, Head head) {
+    long floor = head.retention().floor();
+    long last = head.order().order();
+    return error(
+        Code.OUT_OF_RANGE,
+        "BEYOND_HEAD",
+        "order ID %d has not been reached: the last one is %d, and %d to %d can be read"
+            .formatted(wanted, last, floor, last),
+        retained(floor, last, head.history()).toBuilder().setWantedOrder(wanted).build());
+  }
+
+  /** What a read must see was not applied here in time. */
+  public static RequestFailure lag(long wanted, long applied, LeaderHint leader) {
+    return error(
+        Code.UNAVAILABLE,
+        "REPLICA_BEHIND",
+        "this replica has applied order ID %d and waited for %s in vain; ask the leader"
+            .formatted(applied, wanted > applied ? wanted : "what was decided before the read"),
+        Lag.newBuilder().setAppliedOrder(applied).setWantedOrder(wanted).setLeader(leader).build());
+  }
+
+  private static RequestFailure notConfirmed(LeaderHint asked) {
+    String message =
+        asked.getNode() == 0
+            ? "this replica knows no leader that could say what a linearizable read must see"
+            : "node %d, which leads as far as this replica knows, did not say in time what a"
+                    .formatted(asked.getNode())
+                + " linearizable read must see, or found no majority";
+    return error(
+        Code.UNAVAILABLE,
+        "NOT_CONFIRMED",
+        message,
+        NotConfirmed.newBuilder().setLeader(asked).build());
+  }
+
+  public static RequestFailure overloaded(String what, long queued, long queuedMax) {
+    return error(
+        Code.RESOURCE_EXHAUSTED,
+        "OVERLOADED",
+        "%d %s wait already; try again later".formatted(queued, what),
+        Overloaded.newBuilder().setQueued(queued).setQueuedMax(queuedMax).build(),
+        retryInfo());
+  }
+
+  /** A replica that leads since a moment ago may have yet to hear of it. */
+  public static RequestFailure sessionAhead(long session, long opened) {
+    return again(
+        "OVERLOADED",
+        "session %d is not known here, %d is the last one so far; try again later"
+            .formatted(session, opened));
+  }
+
+  public static RequestFailure notLeader(LeaderHint leader) {
+    String message =
+        leader.getNode() == 0
+            ? "this replica does not lead, and knows no leader at present"
+            : "this replica does not lead; node %d at %s does"
+                .formatted(leader.getNode(), leader.getAddress());
+    return error(
+        Code.UNAVAILABLE,
+        "NOT_LEADER",
+        message,
+        NotLeader.newBuilder().setLeader(leader).build(),
+        retryInfo());
+  }
+
+  /** A change of the members that cannot be; {@code message} says what to do. */
+  public static RequestFailure changeRefused(String reason, String message) {
+    return error(Code.FAILED_PRECONDITION, reason, message);
+  }
+
+  /** A change of the members that may be asked for again soon, as it was. */
+  public static RequestFailure changeLater(String reason, String message) {
+    return error(Code.UNAVAILABLE, reason, message, retryInfo());
+  }
+
+  static RequestFailure outcomeUnknown(String reason, String message, Origin origin) {
+    OutcomeUnknown detail =
+        OutcomeUnknown.newBuilder()
+            .setSession(origin.session())
+            .setSequence(origin.sequence())
+            .build();
+    return error(Code.FAILED_PRECONDITION, reason, message, detail);
+  }
+
+  public static RequestFailure unexpected(Throwable cause) {
+    return error(Code.INTERNAL, "UNEXPECTED", "unexpected failure in the server: " + cause);
+  }
+
+  /** What consensus said instead of logging a command or confirming a read. */
+  public static RequestFailure of(RequestAnswer verdict, Origin origin, LeaderHints leaders) {
+    return switch (verdict) {
+      case RequestAnswer.NotLeader(int leader) -> notLeader(leaders.hint(leader));
+      case RequestAnswer.Overloaded(int queued) -> overloaded("requests", queued, queued);
+      case RequestAnswer.TooLarge(long length, int lengthMax) ->
+          limit("command bytes", length, lengthMax);
+      case RequestAnswer.Undetermined() ->
+          outcomeUnknown(
+              "UNDETERMINED",
+              "leadership was lost while the transaction was under way; it may take effect or not",
+              origin);
+      case RequestAnswer.Unconfirmed(int leader) -> notConfirmed(leaders.hint(leader));
+      case RequestAnswer.ReadableAt _, RequestAnswer.OnMembership _ ->
+          throw new IllegalArgumentException("not an error: " + verdict);
+    };
+  }
+
+  /** The error for every outcome but {@link Outcome.Committed} and the sessions' own. */
+  public static RequestFailure of(Outcome outcome, Origin origin, long history) {
+    return switch (outcome) {
+      case Outcome.Refused(List<GroupOutcome> groups, long currentOrder) ->
+          refused(groups, currentOrder);
+      case Outcome.TooOld(long horizon, long currentOrder) ->
+          notRetained(
+              "the snapshot is older than order ID %d, the oldest still judged; read again"
+                  .formatted(horizon),
+              retained(horizon, currentOrder, history));
+      case Outcome.OutOfRange(long currentOrder, long present) ->
+          notRetained(
+              "the snapshot lies beyond order ID %d, or in another history than %016x"
+                  .formatted(currentOrder, present),
+              retained(0, currentOrder, present));
+      case Outcome.SessionUnknown(long session) ->
+          outcomeUnknown(
+              "SESSION_UNKNOWN",
+              "session %d is not open (any more); read before deciding whether to repeat"
+                  .formatted(session),
+              origin);
+      case Outcome.SequenceForgotten(long sequence, long acknowledgedThrough) ->
+          outcomeUnknown(
+              "SEQUENCE_FORGOTTEN",
+              "sequence %d is not judged again: everything through %d was acknowledged"
+                  .formatted(sequence, acknowledgedThrough),
+              origin);
+      case Outcome.Malformed(String reason) -> malformed(reason);
+      case Outcome.RulesChanged _ -> rulesChanged();
+      case Outcome.SlotFull _ -> again("OVERLOADED", SLOT_FULL);
+      case Outcome.HoldRefused refused -> holdRefused(refused, history);
+      case Outcome.LeaseUnknown(long lease) -> leaseUnknown(lease);
+      case Outcome.LeasesFull(int leasesMax) ->
+          error(
+              Code.RESOURCE_EXHAUSTED,
+              "LEASES_FULL",
+              "the store has %d leases, and they or their keys fill its bound; end some first"
+                  .formatted(leasesMax));
+      case Outcome.Committed _,
+          Outcome.SessionOpened _,
+          Outcome.SessionClosed _,
+          Outcome.LeaseGranted _,
+          Outcome.LeaseRevoked _,
+          Outcome.KeptAlive _,
+          Outcome.ClockMarked _,
+          Outcome.TickOutdated _,
+          Outcome.Retains _ ->
+          throw new IllegalArgumentException("not an error: " + outcome);
+    };
+  }
+
+  /** The caller's certificate was not accepted, so it is anonymous, and that is not enough. */
+  public static RequestFailure badCertificate(CertificateRefused refusal) {
+    return error(
+        Code.UNAUTHENTICATED,
+        refusal.hasExpired() ? "EXPIRED" : "BAD_CERTIFICATE",
+        "the store refuses this caller: " + refusal.getMessage());
+  }
+
+  public static RequestFailure noIdentity(String why) {
+    return error(
+        Code.UNAUTHENTICATED,
+        "NO_IDENTITY",
+        "this store asks its callers for a certificate or a token, and this call has none: " + why);
+  }
+
+  /** The caller lacks a right. The error does not reveal whether the target exists. */
+  public static RequestFailure denied(String identity, String why) {
+    return error(
+        Code.PERMISSION_DENIED,
+        "DENIED",
+        "%s is refused: %s; 'ordinal access' shows and gives rights".formatted(identity, why));
+  }
+
+  /** {@code identity} uses {@code has} of its {@code share}, and asks for {@code more}. */
+  public static RequestFailure shareExhausted(
+      String identity, String share, long has, long more, boolean retryable) {
+    String message =
+        "one identity may have %s; %s has %d and asks for %d more: end some first"
+            .formatted(share, identity, has, more);
+    Message[] details = retryable ? new Message[] {retryInfo()} : new Message[0];
+    return error(Code.RESOURCE_EXHAUSTED, "SHARE_EXHAUSTED", message, details);
+  }
+
+  /** The share has no room until the requests of {@code identity} have been answered. */
+  public static RequestFailure shareBusy(String identity, String share) {
+    return again(
+        "OVERLOADED",
+        "one identity may have %s, and pending requests of %s reach this; try again later"
+            .formatted(share, identity));
+  }
+
+  /** The caller can come again with a certificate or a token that was renewed. */
+  public static RequestFailure renewalNeeded(String why) {
+    return error(Code.UNAUTHENTICATED, "EXPIRED", why);
+  }
+
+  public static RequestFailure storeKeys() {
+    return error(
+        Code.PERMISSION_DENIED,
+        "DENIED",
+        "the keys under %s belong to the store, and no transaction may write them; 'ordinal access'"
+                .formatted(Reserved.PREFIX)
+            + " changes the rules");
+  }
+
+  public static RequestFailure badToken(String why) {
+    return error(Code.UNAUTHENTICATED, "BAD_TOKEN", "the token does not count: " + why);
+  }
+
+  /** The request needs {@code level}, and {@code nodes} keep the store below it. */
+  public static RequestFailure olderNodes(List<Integer> nodes, FeatureLevel level) {
+    return error(
+        Code.FAILED_PRECONDITION,
+        "OLDER_NODES",
+        "this needs version %s on all nodes, but these run an older one or have not connected: %s;"
+                .formatted(level.version(), nodes)
+            + " upgrade and start them, or remove them");
+  }
+
+  public static RequestFailure noAdministrator() {
+    return error(
+        Code.FAILED_PRECONDITION,
+        "NO_ADMINISTRATOR",
+        "nobody would have 'admin' on all keys, and so nobody could change the rules: give it to"
+            + " somebody first");
+  }
+
+  /** Nothing happened, and the same call can be made again soon. */
+  private static RequestFailure again(String reason, String message) {
+    Overloaded detail = Overloaded.getDefaultInstance();
+    return error(Code.RESOURCE_EXHAUSTED, reason, message, detail, retryInfo());
+  }
+
+  /** Backpressure: the disks have no room until a flush or a compaction ends. */
+  public static RequestFailure nearQuota() {
+    return again(
+        "OVERLOADED",
+        "the store is near its quota and waits for a flush or a compaction; send it again");
+  }
+
+  public static RequestFailure storeFull(String advice) {
+    return again(STORE_FULL, "the store is full: " + advice);
+  }
+
+  public static RequestFailure rulesChanged() {
+    return again("RULES_CHANGED", RULES_CHANGED);
+  }
+
+  public static RequestFailure rulesAwaited() {
+    return again(
+        "RULES_CHANGED",
+        "the store opens once a leader that was formatted with --administrator has made the rules");
+  }
+
+  private static RequestFailure holdRefused(Outcome.HoldRefused refused, long history) {
+    Retained detail = retained(refused.floor(), refused.currentOrder(), history);
+    return switch (refused.reason()) {
+      case BELOW_FLOOR, BEYOND_HEAD ->
+          notRetained(
+              "a hold can be placed from %d (the floor) to %d (the last order ID)"
+                  .formatted(refused.floor(), refused.currentOrder()),
+              detail);
+      case TOO_MANY ->
+          error(
+              Code.FAILED_PRECONDITION,
+              "TOO_MANY_HOLDS",
+              "there are %d holds already; release one".formatted(Retention.HOLDS_MAX));
+    };
+  }
+
+  public static RequestFailure leaseUnknown(long lease) {
+    return error(
+        Code.NOT_FOUND, "LEASE_UNKNOWN", "lease %d has ended, or never was".formatted(lease));
+  }
+
+  public static Retained retained(long floor, long currentOrder, long history) {
+    return Retained.newBuilder()
+        .setFloor(floor)
+        .setCurrentOrder(currentOrder)
+        .setHistory(history)
+        .build();
+  }
+
+  /**
+   * One conflict is enough: reading again is what helps then, whatever else does not hold. It is
+   * told first.
+   */
+  private static RequestFailure refused(List<GroupOutcome> groups, long currentOrder) {
+    List<Refusal> ordered = new ArrayList<>();
+    for (GroupOutcome group : groups) {
+      if (group instanceof GroupOutcome.Rejected(Refusal refusal)) {
+        ordered.add(refusal);
+      }
+    }
+    ordered.sort(Comparator.comparing(each -> !(each instanceof Refusal.Conflict)));
+    List<dev.ordinal.proto.store.v1.Refusal> first = fitting(ordered);
+    if (ordered.getFirst() instanceof Refusal.Conflict) {
+      return error(
+          Code.ABORTED,
+          "CONFLICT",
+          "something that was read has changed: " + ordered.getFirst(),
+          Conflict.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
+    }
+    return error(
+        Code.FAILED_PRECONDITION,
+        "VIOLATION",
+        "a guard or a bound does not hold: " + ordered.getFirst(),
+        Violation.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
+  }
+
+  /** As many as there is room for; the first one always, if need be without its range. */
+  private static List<dev.ordinal.proto.store.v1.Refusal> fitting(List<Refusal> refusals) {
+    List<dev.ordinal.proto.store.v1.Refusal> fitting = new ArrayList<>();
+    int bytes = 0;
+    for (Refusal refusal : refusals.subList(0, Math.min(REFUSALS_MAX, refusals.size()))) {
+      dev.ordinal.proto.store.v1.Refusal told = OutcomeCodec.toMessage(refusal);
+      bytes += told.getSerializedSize();
+      if (bytes <= REFUSALS_BYTES_MAX) {
+        fitting.add(told);
+      } else if (fitting.isEmpty()) {
+        return List.of(told.toBuilder().clearKey().clearRangeEnd().build());
+      }
+    }
+    return fitting;
+  }
+
+  private static RetryInfo retryInfo() {
+    return RetryInfo.newBuilder()
+        .setRetryDelay(Duration.newBuilder().setNanos((int) RETRY_AFTER_MILLIS * 1_000_000))
+        .build();
+  }
+
+  private static RequestFailure error(
+      Code code, String reason, String message, Message... details) {
+    return new RequestFailure(code, reason, message, List.of(details));
+  }
+}

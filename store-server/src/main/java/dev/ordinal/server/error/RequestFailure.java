@@ -1,0 +1,48 @@
+package dev.ordinal.server.error;
+
+import com.google.protobuf.Message;
+import com.google.rpc.Code;
+import com.google.rpc.RetryInfo;
+import java.util.List;
+
+/**
+ * Why a request failed, independent of the transport. {@link Errors} creates all instances. It is
+ * an expected result, so it has no stack trace.
+ */
+public final class RequestFailure extends RuntimeException {
+  private final Code code;
+  private final String reason;
+  private final List<Message> details;
+
+  RequestFailure(Code code, String reason, String message, List<Message> details) {
+    super(message, null, false, false);
+    this.code = code;
+    this.reason = reason;
+    this.details = details;
+  }
+
+  /** The canonical error code, which tells the client how to react. */
+  public Code code() {
+    return code;
+  }
+
+  /** The stable name of the error, such as {@code NOT_LEADER}. */
+  public String reason() {
+    return reason;
+  }
+
+  /** Structured details, as docs/reference/errors.md lists them. */
+  public List<Message> details() {
+    return details;
+  }
+
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
+
+  /** Whether the client can send the same request again soon. */
+  public boolean isRetryable() {
+    return details.stream().anyMatch(RetryInfo.class::isInstance);
+  }
+}

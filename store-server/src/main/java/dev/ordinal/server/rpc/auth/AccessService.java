@@ -1,0 +1,170 @@
+package dev.ordinal.server.rpc.auth;
+
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.proto.admin.v1.ChangeAccessReply;
+import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
+import dev.ordinal.proto.admin.v1.ShowAccessReply;
+import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.Names;
+import dev.ordinal.server.access.RemainingRights;
+import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.access.Rule;
+import dev.ordinal.server.access.RuleChange;
+import dev.ordinal.server.auth.AccessPolicy;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.auth.TrustedKey;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.outbound.TrafficClass;
+import dev.ordinal.server.rpc.call.RpcCall;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The service {@code ordinal.admin.v1.Access}: rules as rows, and changed by transactions. */
+public final class AccessService {
+  /** Up to where those who administer only a prefix can add rules: each replica keeps them all. */
+  private static final int DELEGATED_RULES_MAX = 10_000;
+
+  private static final long DELEGATED_RULE_BYTES_MAX = 2 << 20;
+
+  /** Of the remaining rights that an error names. More would not fit into its trailers. */
+  private static final int REMAINING_MAX = 3;
+
+  private static final int REMAINING_BYTES_MAX = 1_000;
+
+  private final Authorizer access;
+
+  public AccessService(Authorizer access) {
+    this.access = access;
+  }
+
+  public void show(RpcCall<ShowAccessReply> call) {
+    Principal who = subject(call);
+    call.answerLinearizably(TrafficClass.PAGE, _ -> rulesFor(who));
+  }
+
+  private ShowAccessReply rulesFor(Principal who) {
+    ShowAccessReply.Builder reply = ShowAccessReply.newBuilder().setIdentity(who.name());
+    access.rulesFor(who).forEach((rule, row) -> reply.addRules(AccessCodec.toMessage(rule, row)));
+    return reply.build();
+  }
+
+  public void change(ChangeAccessRequest request, RpcCall<ChangeAccessReply> call) {
+    AccessPolicy policy = access.policy();
+    ChangeRequest resolved = new ChangeRequest(request, policy);
+    RuleChange change = resolved.change();
+    access.requireRightToRules(call.caller(), Transaction.blind(change.requestedWrites()));
+    ChangeAccessReply.Builder reply = report(change).addAllSkippedKeys(resolved.skippedKeys());
+    requireAdministrator(change, subject(call));
+    if (!request.getForce()) {
+      requireNoRemainingRight(change);
+    }
+    List<Operation> writes = change.effectiveWrites();
+    if (writes.isEmpty()) {
+      call.answerLinearizably(TrafficClass.PAGE, order -> unchanged(policy, reply.setOrder(order)));
+      return;
+    }
+    requireRoom(change, subject(call));
+    requireLevel(resolved.level());
+    call.propose(
+        List.of(
+            Command.newBuilder().setTransaction(CommandEncoder.encode(Transaction.blind(writes)))),
+        outcome -> reply.setOrder(call.expect(Outcome.Committed.class, outcome).order()).build());
+  }
+
+  private static Principal subject(RpcCall<?> call) {
+    AuthorizedCall caller = call.caller();
+    return caller == null ? Principal.NOBODY : caller.who();
+  }
+
+  private static ChangeAccessReply.Builder report(RuleChange change) {
+    ChangeAccessReply.Builder reply = ChangeAccessReply.newBuilder();
+    for (Rule rule : change.alreadyPresent()) {
+      reply.addAlreadyPresent(AccessCodec.toMessage(rule, change.add().getOrDefault(rule, "")));
+    }
+    change.notFound().forEach(rule -> reply.addNotFound(AccessCodec.toMessage(rule, "")));
+    return reply;
+  }
+
+  /** Holds only if this replica was not behind when it compared the request with {@code used}. */
+  private ChangeAccessReply unchanged(AccessPolicy used, ChangeAccessReply.Builder reply) {
+    if (!access.policy().equals(used)) {
+      throw Errors.rulesChanged();
+    }
+    return reply.setUnchanged(true).build();
+  }
+
+  private static void requireAdministrator(RuleChange change, Principal caller) {
+    IdentityRights next = new IdentityRights(change.after().keySet());
+    if (!next.areEnforced()) {
+      return;
+    }
+    if (!next.haveAdministrator()) {
+      throw Errors.noAdministrator();
+    }
+    String renamed = renamed(caller, change);
+    if (renamed != null && !next.of(renamed).allow(RequiredRight.ADMINISTRATOR)) {
+      throw Errors.changeRefused(
+          "NO_ADMINISTRATOR",
+          "this would make your identity %s, which is no administrator: give it your role first"
+              .formatted(Names.quoted(renamed)));
+    }
+  }
+
+  /** The new identity of {@code caller}, if the key of its token gets an issuer; else null. */
+  private static @Nullable String renamed(Principal caller, RuleChange change) {
+    TrustedKey key = caller.key();
+    if (key == null || caller.issuer() != null || !change.remove().contains(key.rule())) {
+      return null;
+    }
+    for (Rule rule : change.add().keySet()) {
+      if (rule instanceof Rule.Signer signer && signer.name().equals(key.rule().name())) {
+        return signer.identityOf(caller.name());
+      }
+    }
+    return null;
+  }
+
+  private static void requireNoRemainingRight(RuleChange change) {
+    List<String> remaining = RemainingRights.after(change, REMAINING_MAX);
+    if (remaining.isEmpty()) {
+      return;
+    }
+    String all = String.join("; ", remaining);
+    boolean fits = all.getBytes(StandardCharsets.UTF_8).length <= REMAINING_BYTES_MAX;
+    throw Errors.changeRefused(
+        "RIGHT_REMAINS",
+        "nothing was revoked: %s; remove that too, or use 'access revoke --force'"
+            .formatted(fits ? all : remaining.getFirst()));
+  }
+
+  private void requireRoom(RuleChange change, Principal caller) {
+    if (access.mayAll(caller) || change.alreadyPresent().size() == change.add().size()) {
+      return;
+    }
+    Set<Rule> rules = change.after().keySet();
+    long bytes = rules.stream().mapToLong(rule -> rule.key().length()).sum();
+    if (rules.size() > DELEGATED_RULES_MAX || bytes > DELEGATED_RULE_BYTES_MAX) {
+      throw Errors.changeRefused(
+          "TOO_MANY_RULES",
+          ("the store would have %d rules of %d bytes; beyond %d rules or %d bytes only an"
+                  + " administrator of all keys adds more: revoke some first")
+              .formatted(rules.size(), bytes, DELEGATED_RULES_MAX, DELEGATED_RULE_BYTES_MAX));
+    }
+  }
+
+  private void requireLevel(FeatureLevel level) {
+    List<Integer> older = access.heldUpBy(level);
+    if (!older.isEmpty()) {
+      throw Errors.olderNodes(older, level);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.ordinal.server.rpc.auth;
+
+import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.auth.TokenVerifier;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.net.CallerCertificate;
+import dev.ordinal.server.net.CertificateNames;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLSession;
+
+/** Finds out who calls: by the token of the call, or else the certificate of its connection. */
+final class Authenticator {
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Under which a connection remembers whose it is. */
+  private static final String SUBJECT = "ordinal.subject";
+
+  private final TokenVerifier tokens;
+
+  Authenticator(Authorizer access) {
+    this.tokens = new TokenVerifier(access);
+  }
+
+  /** Throws what the caller is told if its token does not count. */
+  Principal of(ServerCall<?, ?> call, Metadata headers) {
+    String authorization = headers.get(AUTHORIZATION);
+    if (authorization != null) {
+      requireSecrecy(call.getAttributes());
+      return tokens.subject(authorization);
+    }
+    SSLSession connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+    return connection == null ? Principal.NOBODY : subject(connection);
+  }
+
+  /** Throws what the caller is told if others could have read its token on the way. */
+  static void requireSecrecy(Attributes connection) {
+    boolean isFromHere =
+        connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress caller
+            && caller.getAddress().isLoopbackAddress();
+    if (connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null && !isFromHere) {
+      throw Errors.badToken(
+          "it came in plaintext, where others can read it: use TLS, and another token");
+    }
+  }
+
+  /** Whose certificate a connection has shown; nobody without one that counts. */
+  static Principal subject(SSLSession connection) {
+    CallerCertificate shown = CallerCertificate.of(connection);
+    if (shown == null) {
+      return Principal.NOBODY;
+    }
+    try {
+      X509Certificate own = shown.verified();
+      if (connection.getValue(SUBJECT) instanceof Principal known) {
+        return known;
+      }
+      Principal found =
+          new Principal(name(own, shown), own.getNotAfter().toInstant().toEpochMilli(), null);
+      connection.putValue(SUBJECT, found);
+      return found;
+    } catch (CertificateRefused refused) {
+      return Principal.refused(refused);
+    }
+  }
+
+  private static String name(X509Certificate own, CallerCertificate shown)
+      throws CertificateRefused {
+    return CertificateNames.ofClient(own)
+        .filter(IdentityRights::isIdentity)
+        .orElseThrow(() ->
+            shown.logged(
+                new CertificateRefused(
+                    ("has no usable name (serial number %x): it needs a common name or a URI, of"
+                            + " at most 512 bytes of printable text, other than '*'")
+                        .formatted(own.getSerialNumber()))));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.ordinal.server.rpc.call;
+
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.read.ReadDeadline;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the caller and the deadline of the call that the current thread serves. */
+public final class CurrentCall {
+  private static final Context.Key<AuthorizedCall> CALLER = Context.key("authorized call");
+
+  /** How long a read without a deadline waits for a lagging replica. */
+  private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+
+  /** A read waits for half of its deadline, so that the client has time to try another replica. */
+  private static final long DEADLINE_DIVISOR = 2;
+
+  private CurrentCall() {}
+
+  /** Null if the store had no access rules when the call began. */
+  public static @Nullable AuthorizedCall caller() {
+    return CALLER.get();
+  }
+
+  /** The current context, in which {@link #caller} returns {@code caller}. */
+  public static Context contextWith(AuthorizedCall caller) {
+    return Context.current().withValue(CALLER, caller);
+  }
+
+  /** How long a read of this call may wait, from now on. */
+  public static ReadDeadline readDeadline() {
+    Context call = Context.current();
+    Deadline deadline = call.getDeadline();
+    long nanos =
+        deadline == null
+            ? WAIT_MAX.toNanos()
+            : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS) / DEADLINE_DIVISOR);
+    return new ReadDeadline(
+        System.nanoTime() + nanos, stop -> call.addListener(_ -> stop.run(), Runnable::run));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordinal.server.rpc.call;
+
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.error.RequestFailure;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+/**
+ * A call that the door may end on any thread, whatever its service does meanwhile: what that sends
+ * afterwards goes nowhere.
+ */
+public final class RefusableCall<Q, R> extends SimpleForwardingServerCall<Q, R>
+    implements AuthorizedCall.Transport {
+  private boolean closed;
+  private volatile boolean refused;
+
+  public RefusableCall(ServerCall<Q, R> call) {
+    super(call);
+  }
+
+  @Override
+  public boolean isRefused() {
+    return refused;
+  }
+
+  @Override
+  public synchronized void refuse(RequestFailure failure) {
+    if (!closed && !refused) {
+      refused = true;
+      StatusRuntimeException why = Replies.toGrpc(failure);
+      Metadata trailers = why.getTrailers();
+      super.close(why.getStatus(), trailers == null ? new Metadata() : trailers);
+    }
+  }
+
+  @Override
+  public synchronized void sendHeaders(Metadata headers) {
+    if (!refused) {
+      super.sendHeaders(headers);
+    }
+  }
+
+  @Override
+  public synchronized void sendMessage(R message) {
+    if (!refused) {
+      super.sendMessage(message);
+    }
+  }
+
+  @Override
+  public synchronized void close(Status status, Metadata trailers) {
+    if (!refused) {
+      closed = true;
+      super.close(status, trailers);
+    }
+  }
+
+  @Override
+  public boolean isCancelled() {
+    return refused || super.isCancelled();
+  }
+}

@@ -1,0 +1,296 @@
+package dev.ordinal.server.rpc.commit;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.Code;
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.codec.OutcomeCodec;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.proto.store.v1.CommitReplyFrame;
+import dev.ordinal.proto.store.v1.NotAccepted;
+import dev.ordinal.proto.store.v1.TaggedOutcome;
+import dev.ordinal.proto.store.v1.Undetermined;
+import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.commit.PendingCommit;
+import dev.ordinal.server.commit.TransactionBatch;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.outbound.CallFlow;
+import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.ReplyBatch;
+import dev.ordinal.server.rpc.call.CurrentCall;
+import dev.ordinal.server.rpc.call.Replies;
+import dev.ordinal.server.wire.CommitFrames;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's stream of transactions. The outcomes of a slot leave as one frame, with the credit
+ * that they free. Credit returns only with outcomes that were sent, so what gathers for a client
+ * that does not read is bounded by its credit; and one that ignores its credit is not read from.
+ *
+ * <p>Invariant: {@code unanswered} counts what came in and was not sent back, gathered outcomes
+ * included.
+ */
+public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch {
+  /** Of outcomes that wait: a client that leaves more lying is not read from. */
+  private static final long UNREAD_BYTES_MAX = 4 << 20;
+
+  private final Shared shared;
+
+  private final @Nullable AuthorizedCall call = CurrentCall.caller();
+  private final ServerCallStreamObserver<CommitReplyFrame> replies;
+  private final CallFlow flow = CallFlow.current();
+  private final long history;
+
+  private final ReplyFrames frames = new ReplyFrames();
+
+  /** The client reads runs of outcomes. */
+  private volatile boolean runsRead;
+
+  private long countedBytes;
+  private int unanswered;
+  private boolean paused;
+  private boolean halfClosed;
+  private boolean ended;
+
+  /**
+   * What all connections share.
+   *
+   * @param creditMax transactions that may be unanswered on one
+   */
+  public record Shared(
+      StoreApi store,
+      LeaderHints leaders,
+      Authorizer access,
+      ConflictRows rows,
+      Counts counts,
+      int creditMax) {}
+
+  /** Made on the thread on which the call comes in. */
+  public StreamedCommits(Shared shared, StreamObserver<CommitReplyFrame> replies) {
+    this.shared = shared;
+    this.history = shared.store().status().head().history();
+    this.replies = Replies.forgiving(replies);
+    this.replies.disableAutoRequest();
+    this.replies.setOnReadyHandler(this::send);
+  }
+
+  /** Grants the first credit. */
+  public synchronized void open() {
+    replies.onNext(
+        CommitReplyFrame.newBuilder().setCredit(shared.creditMax()).setHistory(history).build());
+    replies.request(1);
+  }
+
+  @Override
+  public void onNext(byte[] frame) {
+    long began = System.nanoTime();
+    List<CommitFrames.Submission> submissions;
+    try {
+      CommitFrames.Frame read = CommitFrames.ofFrame(frame);
+      submissions = read.submissions();
+      runsRead |= read.runsRead();
+    } catch (InvalidProtocolBufferException e) {
+      end(Errors.malformed("not an encoded CommitFrame"));
+      return;
+    }
+    synchronized (this) {
+      unanswered += submissions.size();
+    }
+    TransactionBatch batch = shared.store().batch(call, this);
+    for (CommitFrames.Submission submission : submissions) {
+      batch.add(submission.command(), new Tagged(submission.tag(), submission.rowsWanted()));
+    }
+    batch.submit();
+    shared.counts().spent(Counts.Stage.RECEIVE, began);
+    requestNextFrame();
+  }
+
+  private synchronized void requestNextFrame() {
+    paused = unanswered > shared.creditMax() || frames.bytes() > UNREAD_BYTES_MAX;
+    if (!paused) {
+      replies.request(1);
+    }
+  }
+
+  private TaggedOutcome.Builder rejection(long tag, RequestFailure why) {
+    // The next frame ends such a stream, and the client opens one with its renewed token.
+    boolean needsRenewal =
+        why.code() == Code.UNAUTHENTICATED
+            && call != null
+            && shared.access().needsRenewal(call.who());
+    if (!needsRenewal && !why.isRetryable()) {
+      return invalid(tag, why.getMessage());
+    }
+    TaggedOutcome.Builder retry = later(tag, why.getMessage());
+    retry.getNotAcceptedBuilder().setStoreFull(why.reason().equals(Errors.STORE_FULL));
+    return retry;
+  }
+
+  private void gather(Tagged sender, Outcome outcome) {
+    if (runsRead && outcome instanceof Outcome.Committed committed && committed.isFirstChoice()) {
+      gatherCommitted(sender.tag, committed.order());
+      return;
+    }
+    if (outcome instanceof Outcome.RulesChanged) {
+      gather(later(sender.tag, Errors.RULES_CHANGED));
+      return;
+    }
+    if (outcome instanceof Outcome.SlotFull) {
+      gather(later(sender.tag, Errors.SLOT_FULL));
+      return;
+    }
+    TaggedOutcome.Builder message =
+        TaggedOutcome.newBuilder().setTag(sender.tag).setOutcome(OutcomeCodec.toMessage(outcome));
+    Transaction retried = sender.retried;
+    if (retried != null && hasRoomForRows()) {
+      shared.rows().after(outcome, retried).ifPresent(message::setPresent);
+    }
+    gather(message);
+  }
+
+  private synchronized void gatherCommitted(long tag, long order) {
+    frames.addCommitted(tag, order);
+  }
+
+  private synchronized boolean hasRoomForRows() {
+    return frames.hasRoomForRows();
+  }
+
+  private synchronized void gather(TaggedOutcome.Builder outcome) {
+    frames.add(outcome.build());
+    countGathered();
+  }
+
+  /** Outcomes that wait for their client count towards the memory of its connection. */
+  private void countGathered() {
+    flow.hold(frames.bytes() - countedBytes);
+    countedBytes = frames.bytes();
+  }
+
+  /** Sends what has gathered, if the client reads. */
+  @Override
+  public synchronized void send() {
+    CommitReplyFrame.Builder frame = ended || !replies.isReady() ? null : frames.take();
+    countGathered();
+    if (frame == null) {
+      return;
+    }
+    int count = frame.getCredit();
+    replies.onNext(frame.setHistory(history).build());
+    unanswered -= count;
+    if (halfClosed) {
+      completeWhenAnswered();
+    } else if (paused) {
+      requestNextFrame();
+    }
+  }
+
+  private void completeWhenAnswered() {
+    if (unanswered == 0 && !ended) {
+      ended = true;
+      replies.onCompleted();
+    }
+  }
+
+  private synchronized void end(RequestFailure error) {
+    if (!ended) {
+      ended = true;
+      replies.onError(Replies.toGrpc(error));
+    }
+  }
+
+  /** The client is gone; what it sent goes its way, and nobody hears of it. */
+  @Override
+  public synchronized void onError(Throwable cause) {
+    ended = true;
+  }
+
+  @Override
+  public synchronized void onCompleted() {
+    halfClosed = true;
+    completeWhenAnswered();
+  }
+
+  private static TaggedOutcome.Builder invalid(long tag, String why) {
+    return TaggedOutcome.newBuilder()
+        .setTag(tag)
+        .setNotAccepted(notAccepted(NotAccepted.Reason.INVALID).setMessage(why));
+  }
+
+  /** Nothing of it entered the log; it can be sent again. */
+  private static TaggedOutcome.Builder later(long tag, String why) {
+    return TaggedOutcome.newBuilder()
+        .setTag(tag)
+        .setNotAccepted(
+            notAccepted(NotAccepted.Reason.OVERLOADED)
+                .setRetryAfterMillis(Errors.RETRY_AFTER_MILLIS)
+                .setMessage(why));
+  }
+
+  private static NotAccepted.Builder notAccepted(NotAccepted.Reason reason) {
+    return NotAccepted.newBuilder().setReason(reason);
+  }
+
+  /** One transaction of the stream. The client's tag matches it with its result. */
+  private final class Tagged extends PendingCommit {
+    private final long tag;
+    private final boolean rowsWanted;
+
+    /** The transaction, kept only if a conflict shall return the current rows of its reads. */
+    private @Nullable Transaction retried;
+
+    Tagged(long tag, boolean rowsWanted) {
+      this.tag = tag;
+      this.rowsWanted = rowsWanted;
+    }
+
+    @Override
+    protected void onDecoded(Transaction transaction) {
+      retried = rowsWanted ? transaction : null;
+    }
+
+    @Override
+    protected void onOutcome(Outcome outcome) {
+      gather(this, outcome);
+    }
+
+    @Override
+    protected void onRejected(RequestFailure failure) {
+      gather(rejection(tag, failure));
+    }
+
+    @Override
+    protected void onConsensusFailure(RequestAnswer answer) {
+      gather(refusal(answer).setTag(tag));
+    }
+
+    private TaggedOutcome.Builder refusal(RequestAnswer verdict) {
+      TaggedOutcome.Builder outcome = TaggedOutcome.newBuilder();
+      return switch (verdict) {
+        case RequestAnswer.NotLeader(int leader) ->
+            outcome.setNotAccepted(
+                notAccepted(NotAccepted.Reason.NOT_LEADER)
+                    .setLeader(shared.leaders().hint(leader))
+                    .setRetryAfterMillis(Errors.RETRY_AFTER_MILLIS));
+        case RequestAnswer.Overloaded _ ->
+            outcome.setNotAccepted(
+                notAccepted(NotAccepted.Reason.OVERLOADED)
+                    .setRetryAfterMillis(Errors.RETRY_AFTER_MILLIS));
+        case RequestAnswer.TooLarge tooLarge ->
+            outcome.setNotAccepted(
+                notAccepted(NotAccepted.Reason.INVALID).setMessage(tooLarge.toString()));
+        case RequestAnswer.Undetermined _ ->
+            outcome.setUndetermined(Undetermined.getDefaultInstance());
+        case RequestAnswer.OnReads _, RequestAnswer.OnMembership _ ->
+            throw new IllegalStateException("not a commit: " + verdict);
+      };
+    }
+  }
+}

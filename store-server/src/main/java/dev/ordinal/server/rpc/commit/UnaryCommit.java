@@ -1,0 +1,89 @@
+package dev.ordinal.server.rpc.commit;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.codec.OutcomeCodec;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.proto.store.v1.CommitReply;
+import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.commit.PendingCommit;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.rpc.call.CurrentCall;
+import dev.ordinal.server.rpc.call.Replies;
+import dev.ordinal.server.wire.CommitFrames;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+
+/** The method {@code Commit}: one transaction per call. */
+public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], CommitReply> {
+  private final StoreApi store;
+  private final LeaderHints leaders;
+  private final Counts counts;
+  private final long history;
+
+  public UnaryCommit(StoreApi store, LeaderHints leaders, Counts counts) {
+    this.store = store;
+    this.leaders = leaders;
+    this.counts = counts;
+    this.history = store.status().head().history();
+  }
+
+  @Override
+  public void invoke(byte[] request, StreamObserver<CommitReply> reply) {
+    long began = System.nanoTime();
+    Call call = new Call(reply);
+    try {
+      store.submit(CurrentCall.caller(), CommitFrames.ofRequest(request), call);
+    } catch (InvalidProtocolBufferException e) {
+      call.fail(Errors.malformed("not an encoded CommitRequest"));
+    }
+    counts.spent(Counts.Stage.RECEIVE, began);
+  }
+
+  private final class Call extends PendingCommit {
+    private final StreamObserver<CommitReply> reply;
+    private Origin origin = Origin.NONE;
+
+    Call(StreamObserver<CommitReply> reply) {
+      this.reply = Replies.forgiving(reply);
+    }
+
+    @Override
+    protected void onDecoded(Transaction transaction) {
+      origin = transaction.origin();
+    }
+
+    @Override
+    protected void onOutcome(Outcome outcome) {
+      if (outcome instanceof Outcome.Committed committed) {
+        reply.onNext(
+            CommitReply.newBuilder()
+                .setCommitted(OutcomeCodec.toMessage(committed))
+                .setHistory(history)
+                .build());
+        reply.onCompleted();
+      } else {
+        fail(Errors.of(outcome, origin, history));
+      }
+    }
+
+    @Override
+    protected void onRejected(RequestFailure failure) {
+      fail(failure);
+    }
+
+    @Override
+    protected void onConsensusFailure(RequestAnswer answer) {
+      fail(Errors.of(answer, origin, leaders));
+    }
+
+    void fail(RequestFailure failure) {
+      reply.onError(Replies.toGrpc(failure));
+    }
+  }
+}

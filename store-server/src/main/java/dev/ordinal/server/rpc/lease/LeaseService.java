@@ -1,0 +1,129 @@
+package dev.ordinal.server.rpc.lease;
+
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.state.LeaseImage;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.proto.store.v1.LeaseGrantReply;
+import dev.ordinal.proto.store.v1.LeaseGrantRequest;
+import dev.ordinal.proto.store.v1.LeaseListReply;
+import dev.ordinal.proto.store.v1.LeaseRevokeReply;
+import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
+import dev.ordinal.proto.store.v1.LeaseTimeToLiveReply;
+import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
+import dev.ordinal.proto.store.v1.RevokeLease;
+import dev.ordinal.server.access.LeaseUse;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.auth.Owners;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.outbound.TrafficClass;
+import dev.ordinal.server.rpc.call.RpcCall;
+import dev.ordinal.server.rpc.read.PageReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The service {@code ordinal.store.v1.Lease}. */
+public final class LeaseService {
+  private final Journal journal;
+  private final Authorizer access;
+
+  public LeaseService(Journal journal, Authorizer access) {
+    this.journal = journal;
+    this.access = access;
+  }
+
+  public void grant(LeaseGrantRequest request, RpcCall<LeaseGrantReply> call) {
+    Command.Builder grant = Command.newBuilder();
+    grant.getGrantLeaseBuilder().setLease(request.getLease()).setTtlMillis(request.getTtlMillis());
+    List<Command.Builder> commands = List.of(grant);
+    IdentityQuotas.Amounts amounts = new IdentityQuotas.Amounts();
+    long lease = request.getLease();
+    String owner = access.grantor(call.caller(), lease);
+    if (owner != null) {
+      // Also for a renewal: the lease may end first, and the grant then makes a new one.
+      commands = List.of(grant, Owners.claim(owner, lease));
+      if (!access.isLeaseOf(owner, lease)) {
+        amounts = IdentityQuotas.Amounts.of(LeaseUse.ofLease(keysAfterGrant(owner, lease)));
+      }
+    }
+    call.propose(
+        commands,
+        amounts,
+        outcome -> {
+          var granted = call.expect(Outcome.LeaseGranted.class, outcome);
+          return LeaseGrantReply.newBuilder()
+              .setLease(granted.lease())
+              .setTtlMillis(granted.ttlMillis())
+              .setHistory(call.history())
+              .build();
+        });
+  }
+
+  /** A lease without an owner that is granted again passes to {@code owner} with its keys. */
+  private List<Key> keysAfterGrant(String owner, long lease) {
+    List<Key> keys = new ArrayList<>(List.of(Ownership.leaseKey(owner, lease)));
+    LeaseImage present = journal.lease(lease);
+    if (present != null) {
+      keys.addAll(present.keys());
+      keys.addAll(present.claims().keySet());
+    }
+    return keys;
+  }
+
+  public void revoke(LeaseRevokeRequest request, RpcCall<LeaseRevokeReply> call) {
+    access.requireLeases(call.caller(), List.of(request.getLease()));
+    RevokeLease revoke = RevokeLease.newBuilder().setLease(request.getLease()).build();
+    call.propose(
+        List.of(Command.newBuilder().setRevokeLease(revoke)),
+        outcome -> {
+          long order = call.expect(Outcome.LeaseRevoked.class, outcome).order();
+          return LeaseRevokeReply.newBuilder().setOrder(order).build();
+        });
+  }
+
+  public void timeToLive(LeaseTimeToLiveRequest request, RpcCall<LeaseTimeToLiveReply> call) {
+    call.answerLinearizably(TrafficClass.PAGE, _ -> describe(request, call));
+  }
+
+  private LeaseTimeToLiveReply describe(LeaseTimeToLiveRequest request, RpcCall<?> call) {
+    access.requireLeases(call.caller(), List.of(request.getLease()));
+    long clock = journal.head().clock().millis();
+    LeaseImage lease = journal.lease(request.getLease());
+    if (lease == null) {
+      throw Errors.leaseUnknown(request.getLease());
+    }
+    List<Key> keys = lease.keys().stream().filter(key -> !Ownership.isLeaseKey(key)).toList();
+    LeaseTimeToLiveReply.Builder reply =
+        LeaseTimeToLiveReply.newBuilder()
+            .setTtlMillis(lease.header().ttlMillis())
+            .setRemainingMillis(lease.header().remainingMillis(clock))
+            .setKeyCount(keys.size());
+    if (request.getKeys()) {
+      keys.forEach(key -> reply.addKeys(PageReader.bytes(key)));
+      for (var claim : lease.claims().entrySet()) {
+        reply
+            .addClaimsBuilder()
+            .setKey(PageReader.bytes(claim.getKey()))
+            .setAmount(claim.getValue());
+      }
+    }
+    return reply.build();
+  }
+
+  public void list(RpcCall<LeaseListReply> call) {
+    call.answerLinearizably(TrafficClass.PAGE, _ -> granted());
+  }
+
+  private LeaseListReply granted() {
+    LeaseListReply.Builder reply = LeaseListReply.newBuilder();
+    for (LeaseImage lease : journal.leases()) {
+      if (!lease.header().isOwn()) {
+        reply.addLeases(lease.header().id());
+      }
+    }
+    return reply.build();
+  }
+}

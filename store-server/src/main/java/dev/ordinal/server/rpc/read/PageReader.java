@@ -1,0 +1,83 @@
+package dev.ordinal.server.rpc.read;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.read.SnapshotReader;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.store.PageLimit;
+import dev.ordinal.journal.store.ScanPage;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.proto.store.v1.ReadReply;
+import dev.ordinal.proto.store.v1.Row;
+import dev.ordinal.server.api.StoreApi;
+import java.util.List;
+
+/** Reads pages of the state as of one order ID. */
+public final class PageReader {
+  static final long BYTES_MAX = 1 << 20;
+
+  private final SnapshotReader reader;
+  private final long history;
+
+  public PageReader(StoreApi store) {
+    this.reader = store.snapshots();
+    this.history = store.status().head().history();
+  }
+
+  public ReadReply read(ReadQuery query, long order) {
+    PageLimit limit = new PageLimit(query.rowsMax(), BYTES_MAX);
+    KeyRange range = query.range();
+    Key from = query.resumeAt();
+    return page(
+        range == null
+            ? reader.read(query.keysLeft(), order, limit)
+            : reader.scan(from == null ? range : new KeyRange(from, range.end()), order, limit),
+        order,
+        query.keysOnly());
+  }
+
+  /** The first page of {@code keys}, ascending, at the last order ID. */
+  public ReadReply readLast(List<Key> keys, PageLimit limit) {
+    long order = reader.lastOrder();
+    return page(reader.read(keys, order, limit), order, false);
+  }
+
+  private ReadReply page(ScanPage page, long order, boolean keysOnly) {
+    ReadReply.Builder reply = ReadReply.newBuilder().setOrder(order).setHistory(history);
+    for (dev.ordinal.journal.record.Row row : page.rows()) {
+      reply.addRows(row(row.key(), row.version(), keysOnly));
+    }
+    Key resumeAt = page.resumeAt();
+    if (resumeAt != null) {
+      reply.setContinuation(bytes(resumeAt));
+    }
+    return reply.build();
+  }
+
+  public static Row row(Key key, Version version, boolean keyOnly) {
+    Row.Builder row =
+        Row.newBuilder()
+            .setKey(bytes(key))
+            .setModifiedAt(version.order())
+            .setCreatedAt(version.age().createdAt())
+            .setWrites(version.age().writes());
+    if (!keyOnly) {
+      switch (version.state()) {
+        case KeyState.Stored(Value value) ->
+            row.setValue(UnsafeByteOperations.unsafeWrap(value.bytes()));
+        case KeyState.Counter counter -> row.setCounter(RecordCodec.toMessage(counter));
+        case KeyState.Deleted() ->
+            throw new IllegalStateException("deleted keys are not read: " + key);
+      }
+    }
+    return row.build();
+  }
+
+  public static ByteString bytes(Key key) {
+    return UnsafeByteOperations.unsafeWrap(key.bytes());
+  }
+}

@@ -1,0 +1,126 @@
+package dev.ordinal.server.rpc.subscribe;
+
+import dev.ordinal.server.outbound.Outbound;
+import dev.ordinal.server.rpc.call.ConcurrencyLimit;
+import dev.ordinal.server.rpc.call.Replies;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** The thread that tells subscribers what the journal has for them, a message each in turn. */
+public final class FeedThread implements AutoCloseable {
+  private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * What a message costs a processor, most of it in the network, however few records are in it.
+   * News gather at least for as long as it takes to tell the last ones to everybody.
+   */
+  private static final long MESSAGE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
+
+  /** Up to this long they gather more, so that messages take a sixteenth of all processors. */
+  private static final long SPARING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(15);
+
+  private static final long SPARING = 16 / Runtime.getRuntime().availableProcessors();
+
+  private final ConcurrencyLimit admission;
+  private final Replies replies;
+  private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+  private final RecordReplies whole = new RecordReplies(false);
+  private final RecordReplies bare = new RecordReplies(true);
+  private final Thread thread;
+  private volatile boolean closed;
+  private volatile boolean woken;
+
+  /**
+   * @param failStop ends the process: the first storage error is the last
+   */
+  public FeedThread(int subscribersMax, Outbound outbound, Consumer<RuntimeException> failStop) {
+    this.replies = new Replies(failStop);
+    this.admission = new ConcurrencyLimit("subscribers", subscribersMax);
+    this.thread = Thread.ofPlatform().name("feed").daemon().start(this::run);
+    outbound.whenRoom(this::wake);
+  }
+
+  /** As {@link ConcurrencyLimit#admit}; comes before a subscriber waits for where it begins. */
+  void admit(ServerCallStreamObserver<?> call) {
+    admission.admit(call);
+  }
+
+  /** For {@link Subscriber#pump} alone. */
+  public RecordReplies replies(boolean keysOnly) {
+    return keysOnly ? bare : whole;
+  }
+
+  public void add(Subscriber subscriber) {
+    subscribers.add(subscriber);
+    wake();
+  }
+
+  /** Cheap while nobody subscribes, or while the thread is awake. */
+  void wake() {
+    if (!woken && !subscribers.isEmpty()) {
+      woken = true;
+      LockSupport.unpark(thread);
+    }
+  }
+
+  private void run() {
+    while (!closed) {
+      woken = false;
+      int messages = 0;
+      long restNanos = REST_NANOS_MAX;
+      for (Subscriber subscriber : subscribers) {
+        long rest = pump(subscriber);
+        messages += rest == 0 ? 1 : 0;
+        restNanos = Math.min(restNanos, rest);
+      }
+      if (messages > 0) {
+        long cost = messages * MESSAGE_NANOS;
+        gather(Math.max(cost, Math.min(SPARING * cost, SPARING_NANOS_MAX)));
+      } else if (!woken) {
+        LockSupport.parkNanos(this, restNanos);
+      }
+    }
+  }
+
+  /** Whoever wakes the thread meanwhile is heard afterwards. */
+  private void gather(long nanos) {
+    long until = System.nanoTime() + nanos;
+    for (long left = nanos; left > 0 && !closed; left = until - System.nanoTime()) {
+      LockSupport.parkNanos(this, left);
+    }
+  }
+
+  private long pump(Subscriber subscriber) {
+    if (subscriber.isGone()) {
+      remove(subscriber);
+      return Long.MAX_VALUE;
+    }
+    try {
+      return subscriber.pump(System.nanoTime());
+    } catch (RuntimeException e) {
+      remove(subscriber);
+      subscriber.fail(replies.explained(e));
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private void remove(Subscriber subscriber) {
+    subscribers.remove(subscriber);
+    subscriber.close();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    LockSupport.unpark(thread);
+    try {
+      thread.join(TimeUnit.SECONDS.toMillis(1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

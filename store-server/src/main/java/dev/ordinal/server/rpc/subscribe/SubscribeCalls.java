@@ -1,0 +1,101 @@
+package dev.ordinal.server.rpc.subscribe;
+
+import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.Subscription;
+import dev.ordinal.proto.store.v1.SubscribeReply;
+import dev.ordinal.proto.store.v1.SubscribeRequest;
+import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.outbound.CallFlow;
+import dev.ordinal.server.outbound.TrafficClass;
+import dev.ordinal.server.read.ReadCallback;
+import dev.ordinal.server.read.ReadConsistency;
+import dev.ordinal.server.rpc.call.CurrentCall;
+import dev.ordinal.server.rpc.call.ReadPool;
+import dev.ordinal.server.rpc.call.Replies;
+import dev.ordinal.server.rpc.read.ReadQuery;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.OptionalLong;
+
+/** Subscribe. */
+public final class SubscribeCalls {
+  public static final int PREFIXES_MAX = 256;
+
+  private final StoreApi store;
+  private final ReadPool pool;
+  private final FeedThread feed;
+  private final Replies replies;
+
+  public SubscribeCalls(StoreApi store, ReadPool pool, FeedThread feed, Replies replies) {
+    this.store = store;
+    this.pool = pool;
+    this.feed = feed;
+    this.replies = replies;
+  }
+
+  /**
+   * Begins where the subscriber left off, once this replica has got there itself. Of those who load
+   * a state, some do so while others wait; each gets that of the moment when its turn comes.
+   */
+  public void subscribe(SubscribeRequest request, StreamObserver<SubscribeReply> observer) {
+    ServerCallStreamObserver<SubscribeReply> reply = Replies.forgiving(observer);
+    CallFlow passage = CallFlow.current();
+    replies.guarded(
+        reply,
+        () -> {
+          feed.admit(reply);
+          Selection selection = selection(request);
+          store.read(
+              request.getInitialState()
+                  ? ReadConsistency.LATEST
+                  : new ReadConsistency.At(request.getAfterOrder()),
+              request.getHistory(),
+              CurrentCall.readDeadline(),
+              new ReadCallback(
+                  _ -> replies.guarded(reply, () -> begin(request, selection, passage, reply)),
+                  failure -> reply.onError(Replies.toGrpc(failure))));
+        });
+  }
+
+  private void begin(
+      SubscribeRequest request,
+      Selection selection,
+      CallFlow passage,
+      ServerCallStreamObserver<SubscribeReply> reply) {
+    OptionalLong after =
+        request.getInitialState() ? OptionalLong.empty() : OptionalLong.of(request.getAfterOrder());
+    Subscription subscription = store.subscribe(selection, after, feed::wake);
+    Subscriber subscriber =
+        new Subscriber(
+            subscription,
+            request,
+            feed.replies(request.getKeysOnly()),
+            store.status().head().history(),
+            passage,
+            reply);
+    feed.add(subscriber);
+    if (request.getInitialState()) {
+      load(subscriber, TrafficClass.STATE, passage);
+    }
+  }
+
+  private void load(Subscriber subscriber, TrafficClass cargo, CallFlow passage) {
+    pool.run(
+        cargo,
+        passage,
+        () -> {
+          try {
+            if (subscriber.load()) {
+              load(subscriber, TrafficClass.STATE_REST, passage);
+            }
+          } catch (RuntimeException e) {
+            subscriber.fail(replies.explained(e));
+          }
+          feed.wake();
+        });
+  }
+
+  private static Selection selection(SubscribeRequest request) {
+    return Selection.under(request.getPrefixesList().stream().map(ReadQuery::key).toList());
+  }
+}

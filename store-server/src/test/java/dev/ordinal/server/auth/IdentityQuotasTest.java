@@ -1,0 +1,66 @@
+package dev.ordinal.server.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.server.error.RequestFailure;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+class IdentityQuotasTest {
+  @Test
+  void whatBeganBeforeRightsWereJudged() {
+    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE);
+    IdentityQuotas.Kind kind = IdentityQuotas.Kind.SUBSCRIPTIONS;
+    IdentityQuotas.Reservation early =
+        quotas.count(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, kind.most() + 1));
+    assertExhausted(
+        "has 257", () -> quotas.reserve(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, 1)));
+    early.release();
+    quotas.reserve(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, 1)).release();
+  }
+
+  @Test
+  void bytesThatWaitForTheLog() {
+    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE);
+    IdentityQuotas.Amounts large =
+        IdentityQuotas.Amounts.of(IdentityQuotas.Kind.TRANSACTION_BYTES, 4 << 20);
+    IdentityQuotas.Reservation first = quotas.reserve(Principal.NOBODY, large);
+    var _ = quotas.reserve(Principal.NOBODY, large);
+    RequestFailure refused =
+        catchThrowableOfType(RequestFailure.class, () -> quotas.reserve(Principal.NOBODY, large));
+    assertThat(refused.reason()).isEqualTo("OVERLOADED");
+    first.release();
+    quotas.reserve(Principal.NOBODY, large).release();
+    assertThat(quotas.refusedCount(IdentityQuotas.Kind.TRANSACTION_BYTES)).isOne();
+  }
+
+  @Test
+  void bytesOfSessions() {
+    IdentityQuotas.Kind kind = IdentityQuotas.Kind.SESSION_BYTES;
+    Principal hoarder = new Principal("hoarder", Long.MAX_VALUE, null);
+    Holding full = new Holding(1, kind.most(), 0, 0, 0);
+    IdentityQuotas quotas =
+        new IdentityQuotas(owner -> owner == hoarder.ownerId() ? full : Holding.NONE);
+    Origin unacknowledged = new Origin(1, 5, 3);
+    RequestFailure refused =
+        catchThrowableOfType(
+            RequestFailure.class, () -> quotas.requireRoomForOutcome(hoarder, unacknowledged));
+    assertThat(refused.reason()).isEqualTo("OVERLOADED");
+    assertExhausted(
+        "bytes of sessions", () -> quotas.reserve(hoarder, IdentityQuotas.Amounts.of(kind, 1)));
+
+    quotas.requireRoomForOutcome(hoarder, new Origin(1, 5, 4));
+    quotas.requireRoomForOutcome(hoarder, Origin.NONE);
+    quotas.requireRoomForOutcome(Principal.NOBODY, unacknowledged);
+    assertThat(quotas.refusedCount(kind)).isEqualTo(2);
+  }
+
+  private static void assertExhausted(String what, ThrowingCallable call) {
+    RequestFailure refused = catchThrowableOfType(RequestFailure.class, call);
+    assertThat(refused).hasMessageContaining(what);
+    assertThat(refused.reason()).isEqualTo("SHARE_EXHAUSTED");
+  }
+}
