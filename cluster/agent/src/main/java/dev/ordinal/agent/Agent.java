@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,10 +72,19 @@ public final class Agent implements AutoCloseable {
    *
    * @param cpu units, 1,024 a core
    * @param memory MiB
+   * @param attributes are added to the runtime's capabilities, and replace those of the same name
+   * @param gpus their IDs
    */
-  public record Machine(String cluster, int cpu, int memory, List<Attribute> attributes) {
+  public record Machine(
+      String cluster, int cpu, int memory, List<Attribute> attributes, List<String> gpus) {
     public Machine {
       attributes = List.copyOf(attributes);
+      gpus = List.copyOf(gpus);
+    }
+
+    /** Without GPUs. */
+    public Machine(String cluster, int cpu, int memory, List<Attribute> attributes) {
+      this(cluster, cpu, memory, attributes, List.of());
     }
   }
 
@@ -136,9 +147,16 @@ public final class Agent implements AutoCloseable {
       String cluster,
       @Nullable String containerInstanceArn,
       List<Resource> totalResources,
-      List<Attribute> attributes) {}
+      List<Attribute> attributes,
+      @Nullable List<Device> platformDevices) {}
 
-  private Registration registration() {
+  private record Device(String id, String type) {}
+
+  private Registration registration() throws InterruptedException {
+    Map<String, Attribute> attributes = new LinkedHashMap<>();
+    Stream.concat(runtime.capabilities().stream(), machine.attributes().stream())
+        .forEach(attribute -> attributes.put(attribute.name(), attribute));
+    List<Device> devices = machine.gpus().stream().map(id -> new Device(id, "GPU")).toList();
     return new Registration(
         machine.cluster(),
         identity.read().orElse(null),
@@ -147,7 +165,8 @@ public final class Agent implements AutoCloseable {
             Resource.amount(Resource.MEMORY, machine.memory()),
             Resource.taken(Resource.PORTS, List.of("22")),
             Resource.taken(Resource.PORTS_UDP, List.of())),
-        machine.attributes());
+        List.copyOf(attributes.values()),
+        devices.isEmpty() ? null : devices);
   }
 
   /** Notes what a registration was answered; returns the instance. */
@@ -180,15 +199,13 @@ public final class Agent implements AutoCloseable {
 
   private void take(PayloadMessage payload) {
     for (PayloadMessage.OfTask task : payload.tasks()) {
-      boolean runs = task.desiredStatus() != TaskStatus.STOPPED;
-      TaskRun fresh = new TaskRun(task, runtime, this::report);
+      Outbox outbox = new Outbox(report -> report(task.arn(), report));
+      TaskRun fresh = new TaskRun(task, runtime.sandbox(task), outbox);
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
-      TaskRun run = known == null ? fresh : known;
-      if (!runs) {
-        run.stop();
-      }
       if (known == null) {
         threads.execute(() -> run(task.arn(), fresh));
+      } else if (task.desiredStatus() == TaskStatus.STOPPED) {
+        known.stop();
       }
     }
   }
@@ -200,7 +217,7 @@ public final class Agent implements AutoCloseable {
       registerAgain();
       TimeUnit.MILLISECONDS.sleep(REMEMBERED_MILLIS);
       tasks.remove(arn);
-      runtime.forget(task.task());
+      task.delete();
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
@@ -216,9 +233,10 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Stops the agent and its tasks. */
+  /** Stops the agent, and the tasks that cannot run without it. */
   @Override
   public void close() {
+    tasks.values().forEach(TaskRun::abandon);
     threads.shutdownNow();
     runtime.close();
   }

@@ -3,6 +3,7 @@ package dev.ordinal.agent;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
+import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.manager.model.Attribute;
@@ -19,11 +20,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,6 +58,15 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   @Option(names = "--docker", description = "Run containers in the engine of DOCKER_HOST.")
   private boolean docker;
 
+  @Option(
+      names = "--docker-network",
+      paramLabel = "NAME",
+      description = "The Docker network of tasks in modes bridge and awsvpc. Default: Docker's.")
+  private @Nullable String network;
+
+  @Option(names = "--image-pull", paramLabel = "WHEN", description = ImagePull.HELP)
+  private ImagePull imagePull = ImagePull.ALWAYS;
+
   @Within(min = 1)
   @Option(
       names = "--cpu",
@@ -70,6 +80,13 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
       paramLabel = "MIB",
       description = "Memory for tasks. Default: four fifths of the machine's.")
   private int memory = (int) (machineBytes() * MEMORY_SHARE / BYTES_A_MIB);
+
+  @Option(
+      names = "--gpus",
+      split = ",",
+      paramLabel = "ID",
+      description = "The GPUs for tasks, as 'nvidia-smi -L' shows their UUIDs. Default: none.")
+  private List<String> gpus = List.of();
 
   @Option(
       names = "--attribute",
@@ -89,7 +106,7 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   @Option(
       names = "--stop-timeout",
       paramLabel = "SECONDS",
-      description = "How long a container may take to stop (default: ${DEFAULT-VALUE}).")
+      description = "The stopTimeout of containers that have none (default: ${DEFAULT-VALUE}).")
   private int stopTimeoutSeconds = 30;
 
   @Option(
@@ -123,17 +140,20 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (!docker && (network != null || imagePull != ImagePull.ALWAYS)) {
+      throw new IllegalArgumentException("--docker-network and --image-pull need --docker");
+    }
     Path folder = data.toAbsolutePath();
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     ContainerRuntime runtime =
         docker
-            ? new DockerRuntime(Optional.empty(), patience)
+            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull)
             : new ProcessRuntime(folder.resolve("tasks"), patience);
     HttpClient http = HttpTls.client();
     Agent agent =
         new Agent(
             new ManagerCalls(http, managers, signer()),
-            new Agent.Machine(cluster, cpu, memory, allAttributes()),
+            new Agent.Machine(cluster, cpu, memory, allAttributes(), gpus),
             runtime,
             Optional.of(folder.resolve("instance")));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(agent::close));
@@ -152,9 +172,8 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   }
 
   private List<Attribute> allAttributes() {
-    List<Attribute> all = new ArrayList<>(docker ? DockerRuntime.CAPABILITIES : List.of());
-    all.add(Attribute.of("ecs.os-type", "linux"));
-    attributes.forEach((name, value) -> all.add(Attribute.of(name, value)));
-    return all;
+    return attributes.entrySet().stream()
+        .map(each -> Attribute.of(each.getKey(), each.getValue()))
+        .toList();
   }
 }

@@ -1,145 +1,187 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.life.LifeAction;
+import dev.ordinal.agent.life.LifeEvent;
+import dev.ordinal.agent.life.TaskLife;
+import dev.ordinal.agent.life.TaskPlans;
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.RunningContainer;
-import dev.ordinal.manager.model.TaskReport;
-import dev.ordinal.manager.model.TaskReport.OfContainer;
+import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Runs one task on its own thread. The task ends when it is told to, or when an essential container
- * ends; then the other containers are stopped.
+ * Runs one task: carries out what its {@link TaskLife} decides, and feeds the outcomes back. Every
+ * action has its own thread, so neither a slow pull nor an absent manager delays the others.
  */
 final class TaskRun {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskRun.class);
+
   private final PayloadMessage.OfTask task;
-  private final ContainerRuntime runtime;
-  private final Reporter reporter;
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final TaskSandbox sandbox;
+  private final Outbox outbox;
+  private final TaskLife life;
+  private final BlockingQueue<LifeEvent> events = new LinkedBlockingQueue<>();
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  /** In the order of their starts. */
-  private final Map<PayloadMessage.OfContainer, RunningContainer> running = new LinkedHashMap<>();
+  /** The latest start of each container, by name. */
+  private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
-  /** Containers that could not be started. */
-  private final List<OfContainer> failed = new ArrayList<>();
-
-  /** Whether an essential one is among them. */
-  private boolean isFailed;
-
-  TaskRun(PayloadMessage.OfTask task, ContainerRuntime runtime, Reporter reporter) {
+  TaskRun(PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
     this.task = task;
-    this.runtime = runtime;
-    this.reporter = reporter;
-  }
-
-  /** Reports the progress of a task, and returns when a manager has acknowledged it. */
-  interface Reporter {
-    void report(String task, TaskReport report) throws InterruptedException;
-  }
-
-  PayloadMessage.OfTask task() {
-    return task;
+    this.sandbox = sandbox;
+    this.outbox = outbox;
+    this.life = new TaskLife(TaskPlans.of(task));
   }
 
   void stop() {
-    stopped.complete(null);
+    events.add(new LifeEvent.StopRequested());
   }
 
+  /** Ends all actions and reports, so that the agent's own end is not reported as the task's. */
+  void abandon() {
+    threads.shutdownNow();
+  }
+
+  /** Returns when the task has ended, and a manager has acknowledged that. */
   void run() throws InterruptedException {
-    for (PayloadMessage.OfContainer container : inOrder(task.containers())) {
-      if (!isFailed && !stopped.isDone()) {
-        start(container);
+    try {
+      spawn(outbox::deliver);
+      adopt();
+      while (true) {
+        List<LifeAction> actions = life.decide(System.currentTimeMillis());
+        if (life.isOver()) {
+          sandbox.release(); // Before the last report, which frees the task's ports for others.
+          actions.forEach(this::perform);
+          outbox.awaitLast();
+          return;
+        }
+        actions.forEach(this::perform);
+        nextEvent().ifPresent(life::observe);
+      }
+    } catch (RejectedExecutionException abandoned) {
+      throw new InterruptedException("the agent ends");
+    } finally {
+      abandon();
+    }
+  }
+
+  /** Deletes what the ended task has left on the machine. */
+  void delete() throws InterruptedException {
+    sandbox.delete();
+  }
+
+  /** Takes over the containers that an earlier agent started. */
+  private void adopt() throws InterruptedException {
+    if (task.desiredStatus() == TaskStatus.STOPPED) {
+      life.observe(new LifeEvent.StopRequested());
+    }
+    for (PayloadMessage.OfContainer container : task.containers()) {
+      Optional<RunningContainer> found = sandbox.find(container);
+      if (found.isEmpty()) {
+        continue;
+      }
+      begin(container.name(), found.get(), life::observe);
+      if (found.get().hasExited()) {
+        follow(container.name(), found.get(), life::observe);
       } else {
-        runtime.known(task, container).ifPresent(known -> running.put(container, known));
+        spawn(() -> follow(container.name(), found.get(), events::add));
       }
     }
-    if (!isFailed && !stopped.isDone()) {
-      report(TaskStatus.RUNNING, null);
-      awaitEnd();
-    }
-    running.values().forEach(container -> container.stop().run());
-    for (RunningContainer container : running.values()) {
-      await(container.exit());
-    }
-    report(TaskStatus.STOPPED, isFailed ? "Task failed to start" : null);
   }
 
-  private void start(PayloadMessage.OfContainer container) throws InterruptedException {
+  /** Empty: a deadline has come first. */
+  private Optional<LifeEvent> nextEvent() throws InterruptedException {
+    OptionalLong deadline = life.deadlineMillis();
+    return deadline.isEmpty()
+        ? Optional.of(events.take())
+        : Optional.ofNullable(
+            events.poll(deadline.getAsLong() - System.currentTimeMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  private void perform(LifeAction action) {
+    switch (action) {
+      case LifeAction.Pull(var name) -> spawn(() -> pull(name));
+      case LifeAction.Start(var name) -> spawn(() -> start(name));
+      case LifeAction.Stop(var name) -> spawn(Objects.requireNonNull(started.get(name))::stop);
+      case LifeAction.Report(var report) -> outbox.add(report);
+    }
+  }
+
+  private void pull(String name) throws InterruptedException {
     try {
-      running.put(container, runtime.start(task, container));
-    } catch (ContainerRuntime.StartFailed failure) {
-      fail(container, String.valueOf(failure.getMessage()));
+      sandbox.pull(container(name));
+      events.add(new LifeEvent.Pulled(name));
+    } catch (StartFailed failure) {
+      events.add(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
     } catch (RuntimeException unforeseen) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedException("the agent ends");
-      }
-      // For example a variable whose name is not valid.
-      fail(container, "CannotStartContainerError: " + unforeseen);
+      events.add(new LifeEvent.Failed(name, "CannotPullContainerError: " + unforeseen));
     }
   }
 
-  private void fail(PayloadMessage.OfContainer container, String reason) {
-    failed.add(new OfContainer(container.name(), TaskStatus.STOPPED, null, reason, List.of()));
-    isFailed = isFailed || container.essential();
-  }
-
-  private void awaitEnd() throws InterruptedException {
-    Stream<CompletableFuture<?>> ends =
-        running.entrySet().stream()
-            .filter(entry -> entry.getKey().essential())
-            .map(entry -> entry.getValue().exit());
-    await(
-        CompletableFuture.anyOf(
-            Stream.concat(Stream.of(stopped), ends).toArray(CompletableFuture[]::new)));
-  }
-
-  private static void await(CompletableFuture<?> end) throws InterruptedException {
+  private void start(String name) throws InterruptedException {
+    RunningContainer running;
     try {
-      Object _ = end.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("an end does not fail", e);
+      running = sandbox.start(container(name));
+    } catch (StartFailed failure) {
+      events.add(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
+      return;
+    } catch (RuntimeException unforeseen) {
+      events.add(new LifeEvent.Failed(name, "CannotStartContainerError: " + unforeseen));
+      return;
     }
+    begin(name, running, events::add);
+    follow(name, running, events::add);
   }
 
-  /** Reports the task and all its containers, those that run with this status. */
-  private void report(TaskStatus status, @Nullable String reason) throws InterruptedException {
-    List<OfContainer> parts = new ArrayList<>(failed);
-    running.forEach((container, run) -> {
-      Integer exit = run.exit().isDone() ? run.exit().join() : null;
-      parts.add(new OfContainer(container.name(), status, exit, null, run.bindings()));
+  private void begin(String name, RunningContainer running, Consumer<LifeEvent> observer) {
+    started.put(name, running);
+    observer.accept(new LifeEvent.Started(name, running.start()));
+  }
+
+  private static void follow(String name, RunningContainer running, Consumer<LifeEvent> observer)
+      throws InterruptedException {
+    observer.accept(
+        new LifeEvent.Exited(
+            name,
+            running.awaitExit(health -> observer.accept(new LifeEvent.Checked(name, health)))));
+  }
+
+  private PayloadMessage.OfContainer container(String name) {
+    return task.containers().stream()
+        .filter(container -> container.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private interface Work {
+    void run() throws InterruptedException;
+  }
+
+  private void spawn(Work work) {
+    threads.execute(() -> {
+      try {
+        work.run();
+      } catch (InterruptedException ended) {
+        Thread.currentThread().interrupt();
+      } catch (RuntimeException fault) {
+        LOG.atError().addKeyValue("task", task.arn()).setCause(fault).log("an action failed");
+      }
     });
-    reporter.report(task.arn(), new TaskReport(status, reason, parts));
-  }
-
-  /**
-   * Sorts containers so that those that others link to, or use volumes of, come first. In a cycle,
-   * the first one listed does.
-   */
-  static List<PayloadMessage.OfContainer> inOrder(List<PayloadMessage.OfContainer> containers) {
-    List<PayloadMessage.OfContainer> ordered = new ArrayList<>();
-    List<PayloadMessage.OfContainer> left = new ArrayList<>(containers);
-    while (!left.isEmpty()) {
-      PayloadMessage.OfContainer next =
-          left.stream()
-              .filter(each -> left.stream().noneMatch(other -> needs(each, other.name())))
-              .findFirst()
-              .orElse(left.getFirst());
-      left.remove(next);
-      ordered.add(next);
-    }
-    return ordered;
-  }
-
-  private static boolean needs(PayloadMessage.OfContainer container, String other) {
-    return container.links().stream().anyMatch(link -> link.split(":", 2)[0].equals(other))
-        || container.volumesFrom().stream().anyMatch(from -> from.sourceContainer().equals(other));
   }
 }

@@ -64,7 +64,10 @@ class DockerTaskTest {
         new Agent(
             new ManagerCalls(http, List.of(endpoint)),
             new Agent.Machine("default", 1_024, 2_000, List.of()),
-            new DockerRuntime(Optional.of(NETWORK), Duration.ofSeconds(2)),
+            new DockerRuntime(
+                Optional.of(NETWORK),
+                Duration.ofSeconds(2),
+                dev.ordinal.agent.runtime.ImagePull.MISSING),
             Optional.of(folder.resolve("instance")));
     agent.start();
     await()

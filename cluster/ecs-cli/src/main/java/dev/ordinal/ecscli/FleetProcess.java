@@ -90,7 +90,7 @@ final class FleetProcess {
       Agent agent =
           new Agent(
               manager,
-              LocalMachine.of(wanted.cluster(), index - 1, wanted.instanceType(), List.of()),
+              LocalMachine.USUAL.in(wanted.cluster(), index - 1, wanted.instanceType()),
               new ProcessRuntime(folder.instance(index), PATIENCE),
               Optional.of(folder.identity(index)));
       agents.add(agent);

@@ -4,12 +4,12 @@ import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
+import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.blox.Blox;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
-import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.plan.Health;
@@ -38,8 +38,13 @@ final class Cloud implements AutoCloseable {
   private final ManagerCalls calls;
   private final List<Agent> agents = new ArrayList<>();
 
-  /** Begins without instances. {@code store} is closed with this; port 0 is any free one. */
-  Cloud(LocalCluster store, int managerPort, int bloxPort) throws InterruptedException {
+  /**
+   * Begins without instances. {@code store} is closed with this; port 0 is any free one.
+   *
+   * @param secretKey the file with the key of secrets; empty: tasks can have none
+   */
+  Cloud(LocalCluster store, int managerPort, int bloxPort, Optional<Path> secretKey)
+      throws InterruptedException {
     this.store = store;
     this.manager =
         Manager.start(
@@ -49,7 +54,8 @@ final class Cloud implements AutoCloseable {
                 REALM,
                 Map.of(),
                 Manager.Settings.INSTANCES_MAX,
-                Manager.Settings.STOPPED_KEPT));
+                Manager.Settings.STOPPED_KEPT,
+                secretKey));
     this.services = ServiceScheduler.start(store.addresses(), REALM, ServiceScheduler.Pace.USUAL);
     this.daemons = Blox.start(store.addresses(), loopback(bloxPort), REALM, Health.HEALTHY_AFTER);
     this.calls = new ManagerCalls(http, List.of(URI.create(endpoint())));
@@ -60,14 +66,17 @@ final class Cloud implements AutoCloseable {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
-  /** Adds an instance, with a folder in {@code tasks}; it runs processes or containers. */
-  void add(String type, Path tasks, boolean docker) {
+  /**
+   * Adds an instance, with a folder in {@code tasks}.
+   *
+   * @param docker when it pulls images; empty: it runs processes
+   */
+  void add(String type, LocalMachine size, Path tasks, Optional<ImagePull> docker) {
     Path folder = tasks.resolve("instance-" + (agents.size() + 1));
-    List<Attribute> capabilities = docker ? DockerRuntime.CAPABILITIES : List.of();
-    Agent.Machine machine = LocalMachine.of(CLUSTER, agents.size(), type, capabilities);
+    Agent.Machine machine = size.in(CLUSTER, agents.size(), type);
     ContainerRuntime runtime =
-        docker
-            ? new DockerRuntime(Optional.empty(), PATIENCE)
+        docker.isPresent()
+            ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get())
             : new ProcessRuntime(folder, PATIENCE);
     agents.add(new Agent(calls, machine, runtime, Optional.of(folder.resolve("instance"))));
     agents.getLast().start();

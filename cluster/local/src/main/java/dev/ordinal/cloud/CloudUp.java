@@ -1,16 +1,20 @@
 package dev.ordinal.cloud;
 
+import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.Supervisor;
+import dev.ordinal.manager.secrets.Keyring;
+import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,10 +43,27 @@ final class CloudUp extends Verb {
       description = "The instance types to report, in turn (default: ${DEFAULT-VALUE}).")
   private List<String> types = List.of();
 
+  @Within(min = 1)
+  @Option(
+      names = "--instance-cpu",
+      paramLabel = "UNITS",
+      description = "The CPU of each instance, 1024 a core (default: ${DEFAULT-VALUE}).")
+  private int instanceCpu = LocalMachine.USUAL.cpu();
+
+  @Within(min = 1)
+  @Option(
+      names = "--instance-memory",
+      paramLabel = "MIB",
+      description = "The memory of each instance (default: ${DEFAULT-VALUE}).")
+  private int instanceMemory = LocalMachine.USUAL.memory();
+
   @Option(
       names = "--docker",
       description = "Run tasks in Docker: the engine of DOCKER_HOST, or of this machine.")
   private boolean docker;
+
+  @Option(names = "--image-pull", paramLabel = "WHEN", description = ImagePull.HELP)
+  private ImagePull imagePull = ImagePull.ALWAYS;
 
   @Within(min = 0, max = 65_535)
   @Option(
@@ -79,6 +100,9 @@ final class CloudUp extends Verb {
     if (docker && agents > 1) {
       agents = 1; // One engine is one instance: it has each port once.
     }
+    if (!docker && imagePull != ImagePull.ALWAYS) {
+      throw new IllegalArgumentException("--image-pull needs --docker");
+    }
     if (port == bloxPort) {
       throw new IllegalArgumentException("--port and --blox-port are both " + port);
     }
@@ -88,15 +112,21 @@ final class CloudUp extends Verb {
     checkFree("--blox-port", bloxPort, layout);
     layout.requireUnused();
     Files.createDirectories(data);
+    Path secretKey = folder.resolve(SecretKeyOption.CLOUD_FILE);
+    if (!Files.exists(secretKey)) {
+      Keyring.create(secretKey);
+    }
     Launcher plain = Launcher.ofThisProgram();
     Path certificates = folder.resolve("certs");
     Launcher launcher = tls ? LocalTls.switchOn(plain, certificates) : plain;
     Supervisor supervisor = new Supervisor(System.err::println);
     LocalCluster store = LocalCluster.start(launcher, layout, false);
     store.replicas().forEach(supervisor::watch);
-    Cloud cloud = new Cloud(store, port, bloxPort);
+    Cloud cloud = new Cloud(store, port, bloxPort, Optional.of(secretKey));
+    LocalMachine size = new LocalMachine(instanceCpu, instanceMemory);
+    Optional<ImagePull> images = docker ? Optional.of(imagePull) : Optional.empty();
     for (int i = 0; i < agents; i++) {
-      cloud.add(types.get(i % types.size()), folder.resolve("tasks"), docker);
+      cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
     return serve(
         firstSteps(cloud, certificates).stripTrailing(),

@@ -1,27 +1,16 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.protocol.PayloadMessage;
-import java.util.Optional;
+import java.util.List;
 
 /** Runs containers. */
 public interface ContainerRuntime extends AutoCloseable {
-  /**
-   * Starts {@code container} of {@code task} and returns when it runs.
-   *
-   * @throws StartFailed if it cannot be started
-   */
-  RunningContainer start(PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
-      throws StartFailed, InterruptedException;
+  /** The attributes that tell managers what this runtime can do. Waits until that is known. */
+  List<Attribute> capabilities() throws InterruptedException;
 
-  /** Finds the container if an earlier agent has started it. Does not start it. */
-  default Optional<RunningContainer> known(
-      PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
-      throws InterruptedException {
-    return Optional.empty();
-  }
-
-  /** Deletes everything kept for {@code task}, which is no longer needed. */
-  default void forget(PayloadMessage.OfTask task) {}
+  /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
+  TaskSandbox sandbox(PayloadMessage.OfTask task);
 
   /** Stops all running containers, unless they can outlive the agent. */
   @Override
@@ -33,6 +22,10 @@ public interface ContainerRuntime extends AutoCloseable {
 
     public StartFailed(String message) {
       super(message);
+    }
+
+    static StartFailed because(String cause) {
+      return new StartFailed("CannotStartContainerError: " + cause);
     }
   }
 }

@@ -1,194 +1,190 @@
 package dev.ordinal.agent.runtime;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.AccessMode;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.ContainerConfig;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.InternetProtocol;
-import com.github.dockerjava.api.model.Link;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
-import com.github.dockerjava.api.model.Volume;
-import com.github.dockerjava.api.model.VolumesFrom;
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
-import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
-import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.protocol.PayloadMessage;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Translates a container of a task into the Docker API. */
+/**
+ * Translates the containers of a task into requests of "Create a container" in the Docker API.
+ *
+ * <p>Containers that share a namespace get it from a further one, the <i>pause container</i>. It
+ * does nothing, so the namespace and its published ports survive the restart of any other.
+ *
+ * @param network for the modes bridge and awsvpc; empty: the engine's default
+ * @param cgroup the parent that limits the task; empty: each container is limited alone
+ */
 record ContainerShape(
-    PayloadMessage.OfTask task, PayloadMessage.OfContainer container, Optional<String> network) {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+    PayloadMessage.OfTask task, Optional<String> network, Optional<String> cgroup) {
+  /** No container of a definition can have this name. */
+  static final String PAUSE = "ordinal.pause";
+
+  static final String TASK_LABEL = "com.amazonaws.ecs.task-arn";
+
+  private static final String NAME_LABEL = "com.amazonaws.ecs.container-name";
+  private static final String OF_TASK = "task";
+
+  /** The settings that Docker accepts only from the owner of a network namespace. */
+  private static final List<String> RESOLVER = List.of("Dns", "DnsSearch", "ExtraHosts");
+
+  private static final List<String> AMAZON_LOGS = List.of("awslogs", "awsfirelens");
 
   /** Docker refuses fewer. */
   private static final int CPU_SHARES_MIN = 2;
 
+  private static final long QUOTA_MICROS_MIN = 1_000;
   private static final int MIB_BITS = 20;
 
-  /** The labels by which the container is found. */
-  Map<String, String> labels() {
-    return Map.of(
-        "com.amazonaws.ecs.task-arn", task.arn(),
-        "com.amazonaws.ecs.container-name", container.name());
+  /** The name in Docker of a container or volume of a task. */
+  static String name(PayloadMessage.OfTask task, String of) {
+    return "ecs-%s-%s-%s-%s"
+        .formatted(task.family(), task.version(), of, ContainerSettings.id(task));
   }
 
-  /** Creates the container and returns its ID. */
-  String create(DockerClient docker) {
-    ContainerConfig config = read(container.dockerConfig().config(), ContainerConfig.class);
-    Map<String, String> labels = new TreeMap<>();
-    if (config.getLabels() != null) {
-      labels.putAll(config.getLabels());
+  static TaskCgroups.Size size(PayloadMessage.OfTask task) {
+    long quota =
+        task.cpu() == null
+            ? 0
+            : Math.max(QUOTA_MICROS_MIN, Math.round(task.cpu() * TaskCgroups.PERIOD_MICROS));
+    return new TaskCgroups.Size(
+        quota, task.memory() == null ? 0 : (long) task.memory() << MIB_BITS);
+  }
+
+  static boolean needsPause(PayloadMessage.OfTask task) {
+    return sharesNetwork(task) || OF_TASK.equals(task.pidMode()) || OF_TASK.equals(task.ipcMode());
+  }
+
+  static boolean sharesNetwork(PayloadMessage.OfTask task) {
+    return ContainerSettings.AWSVPC.equals(task.networkMode());
+  }
+
+  ObjectNode of(PayloadMessage.OfContainer container) throws StartFailed {
+    ContainerSettings settings = new ContainerSettings(task, container);
+    ObjectNode request = settings.config().put("Image", container.image());
+    request
+        .withObjectProperty("Labels")
+        .put(TASK_LABEL, task.arn())
+        .put(NAME_LABEL, container.name());
+    ArrayNode variables = request.putArray("Env");
+    settings.environment().forEach((name, value) -> variables.add(name + "=" + value));
+    // An empty list would override the image's.
+    settings.entryPoint().forEach(word -> request.withArrayProperty("Entrypoint").add(word));
+    settings.command().forEach(word -> request.withArrayProperty("Cmd").add(word));
+    ObjectNode host = settings.hostConfig();
+    request.set("HostConfig", host);
+    connect(settings, request);
+    limit(container, host);
+    new DockerVolumes(task).mount(container, host);
+    share(host, "PidMode", task.pidMode());
+    share(host, "IpcMode", task.ipcMode());
+    if (AMAZON_LOGS.contains(host.path("LogConfig").path("Type").asString(""))) {
+      ObjectNode local = host.putObject("LogConfig").put("Type", "json-file");
+      local.putObject("Config").put("max-size", "20m").put("max-file", "5");
     }
-    labels.putAll(labels());
-    CreateContainerCmd create =
-        docker
-            .createContainerCmd(container.image())
-            .withName(name(container.name()))
-            .withLabels(labels)
-            .withEnv(environment())
-            .withExposedPorts(container.portMappings().stream().map(ContainerShape::port).toList())
-            .withHostConfig(hostConfig());
-    ifGiven(container.entryPoint(), create::withEntrypoint);
-    ifGiven(command(), create::withCmd);
-    ifGiven(config.getHostName(), create::withHostName);
-    ifGiven(config.getUser(), create::withUser);
-    ifGiven(config.getWorkingDir(), create::withWorkingDir);
-    ifGiven(config.getNetworkDisabled(), create::withNetworkDisabled);
-    return create.exec().getId();
+    return request;
   }
 
-  /** Ignores empty lists, as they would override the image's settings. */
-  private static <T> void ifGiven(@Nullable T value, Consumer<T> setter) {
-    if (value != null && !List.of().equals(value)) {
-      setter.accept(value);
-    }
-  }
-
-  private String name(String of) {
-    String id = task.arn().substring(task.arn().lastIndexOf('/') + 1);
-    return "ecs-%s-%s-%s-%s".formatted(task.family(), task.version(), of, id);
-  }
-
-  private List<String> environment() {
-    return container.environment().entrySet().stream()
-        .map(each -> each.getKey() + "=" + each.getValue())
-        .toList();
-  }
-
-  private @Nullable List<String> command() {
-    Overrides overrides = read(container.overrides(), Overrides.class);
-    return overrides.command() == null ? container.command() : overrides.command();
-  }
-
-  private record Overrides(@Nullable List<String> command) {}
-
-  private HostConfig hostConfig() {
-    HostConfig config =
-        read(container.dockerConfig().hostConfig(), HostConfig.class)
-            .withCpuShares(Math.max(CPU_SHARES_MIN, container.cpu()))
-            .withPortBindings(container.portMappings().stream().map(ContainerShape::bind).toList())
-            .withBinds(container.mountPoints().stream().map(this::bind).toList())
-            .withVolumesFrom(
-                container.volumesFrom().stream()
-                    .map(from ->
-                        new VolumesFrom(name(from.sourceContainer()), mode(from.readOnly())))
-                    .toArray(VolumesFrom[]::new))
-            .withLinks(container.links().stream().map(this::link).toArray(Link[]::new));
-    if (container.memory() > 0) {
-      config.withMemory((long) container.memory() << MIB_BITS);
-    }
-    if (config.getNetworkMode() == null || config.getNetworkMode().isEmpty()) {
-      network.ifPresent(config::withNetworkMode);
-    }
-    return config;
-  }
-
-  private static ExposedPort port(PortMapping mapping) {
-    return new ExposedPort(
-        mapping.containerPort(), InternetProtocol.parse(String.valueOf(mapping.protocol())));
-  }
-
-  private static PortBinding bind(PortMapping mapping) {
-    Ports.Binding outside =
-        mapping.hostPort() == 0
-            ? Ports.Binding.empty()
-            : Ports.Binding.bindPort(mapping.hostPort());
-    return new PortBinding(outside, port(mapping));
-  }
-
-  /** Mounts a folder or volume named in the definition, or one that is deleted with the task. */
-  private Bind bind(MountPoint mount) {
-    return new Bind(
-        lasting(mount).orElseGet(() -> name(mount.sourceVolume())),
-        new Volume(mount.containerPath()),
-        mode(mount.readOnly()));
-  }
-
-  private Optional<String> lasting(MountPoint mount) {
-    return task.volumes().stream()
-        .filter(volume -> volume.name().equals(mount.sourceVolume()))
-        .flatMap(volume -> Stream.ofNullable(volume.host()))
-        .flatMap(host -> Stream.ofNullable(host.sourcePath()))
-        .filter(path -> !path.isEmpty())
-        .findFirst();
-  }
-
-  /** The volumes that are deleted with the task. */
-  List<String> ownVolumes() {
-    return container.mountPoints().stream()
-        .filter(mount -> lasting(mount).isEmpty())
-        .map(mount -> name(mount.sourceVolume()))
-        .toList();
-  }
-
-  private static AccessMode mode(@Nullable Boolean readOnly) {
-    return Boolean.TRUE.equals(readOnly) ? AccessMode.ro : AccessMode.rw;
-  }
-
-  /** {@code NAME} or {@code NAME:ALIAS}. */
-  private Link link(String text) {
-    List<String> parts = List.of(text.split(":", 2));
-    return new Link(name(parts.getFirst()), parts.getLast());
-  }
-
-  private static <T> T read(String json, Class<T> type) {
-    try {
-      return MAPPER.readValue(json, type);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "not a valid %s: %s".formatted(type.getSimpleName(), json), e);
+  private void connect(ContainerSettings settings, ObjectNode request) {
+    ObjectNode host = request.withObjectProperty("HostConfig");
+    switch (settings.networkMode()) {
+      case ContainerSettings.AWSVPC -> {
+        request.remove("Hostname");
+        host.remove(RESOLVER).put("NetworkMode", "container:" + name(task, PAUSE));
+      }
+      case ContainerSettings.BRIDGE -> {
+        network.ifPresent(name -> host.put("NetworkMode", name));
+        publish(settings.ports(), request);
+        for (String link : settings.container().links()) {
+          List<String> parts = List.of(link.split(":", 2));
+          host.withArrayProperty("Links").add(name(task, parts.getFirst()) + ":" + parts.getLast());
+        }
+      }
+      default -> host.put("NetworkMode", settings.networkMode());
     }
   }
 
-  /** The published ports of a running container. */
-  static List<NetworkBinding> bindings(DockerClient docker, String id) {
-    Ports ports = docker.inspectContainerCmd(id).exec().getNetworkSettings().getPorts();
-    List<NetworkBinding> bindings = new ArrayList<>();
-    ports
-        .getBindings()
-        .forEach((inside, outside) -> {
-          if (outside != null && outside.length > 0) {
-            bindings.add(
-                new NetworkBinding(
-                    outside[0].getHostIp(),
-                    inside.getPort(),
-                    Integer.parseInt(outside[0].getHostPortSpec()),
-                    inside.getProtocol().toString()));
-          }
-        });
-    return bindings;
+  private static void publish(List<NetworkBinding> ports, ObjectNode request) {
+    for (NetworkBinding port : ports) {
+      request.withObjectProperty("ExposedPorts").putObject(key(port));
+      request
+          .withObjectProperty("HostConfig")
+          .withObjectProperty("PortBindings")
+          .withArrayProperty(key(port))
+          .addObject()
+          .put("HostPort", port.hostPort() == 0 ? "" : Integer.toString(port.hostPort()));
+    }
+  }
+
+  /** Docker's name for a port of a container, such as {@code 80/tcp}. */
+  static String key(NetworkBinding port) {
+    return port.containerPort() + "/" + port.protocol();
+  }
+
+  private void limit(PayloadMessage.OfContainer container, ObjectNode host) {
+    host.put("CpuShares", Math.max(CPU_SHARES_MIN, container.cpu()));
+    host.put("Memory", (long) container.memory() << MIB_BITS);
+    if (cgroup.isPresent()) {
+      host.put("CgroupParent", cgroup.get());
+    } else if (size(task).quotaMicros() > 0) {
+      host.put("CpuPeriod", TaskCgroups.PERIOD_MICROS).put("CpuQuota", size(task).quotaMicros());
+    }
+    List<String> gpus = task.gpuIds(container.name());
+    if (!gpus.isEmpty()) {
+      ObjectNode devices = host.putArray("DeviceRequests").addObject();
+      gpus.forEach(devices.putArray("DeviceIDs")::add);
+      devices.putArray("Capabilities").addArray().add("gpu");
+    }
+  }
+
+  private void share(ObjectNode host, String namespace, @Nullable String mode) {
+    if (mode != null) {
+      host.put(namespace, mode.equals(OF_TASK) ? "container:" + name(task, PAUSE) : mode);
+    }
+  }
+
+  /** The request for the pause container. It has no limits, and is outside the task's cgroup. */
+  ObjectNode ofPause() {
+    ObjectNode request = JsonMapper.shared().createObjectNode().put("Image", PauseImage.NAME);
+    request.putArray("Entrypoint").add(PauseImage.PROGRAM);
+    request.putObject("Labels").put(TASK_LABEL, task.arn()).put(NAME_LABEL, PAUSE);
+    ObjectNode host = request.putObject("HostConfig").put("ReadonlyRootfs", true);
+    host.putArray("CapDrop").add("ALL");
+    host.putObject("LogConfig").put("Type", "none");
+    // As process 1 of the task it inherits orphans, which Docker's init reaps.
+    host.put("Init", OF_TASK.equals(task.pidMode()));
+    if (OF_TASK.equals(task.ipcMode())) {
+      long bytes =
+          ContainerSettings.of(task).stream()
+              .mapToLong(each -> each.hostConfig().path("ShmSize").asLong(0))
+              .max()
+              .orElse(0);
+      host.put("IpcMode", "shareable").put("ShmSize", bytes);
+    }
+    if (sharesNetwork(task)) {
+      network.ifPresent(name -> host.put("NetworkMode", name));
+      ContainerSettings.of(task).forEach(each -> addNetworkOf(each, request));
+    } else {
+      host.put("NetworkMode", "none");
+    }
+    return request;
+  }
+
+  private static void addNetworkOf(ContainerSettings container, ObjectNode pause) {
+    publish(container.ports(), pause);
+    JsonNode hostname = container.config().path("Hostname");
+    if (hostname.isString()) {
+      pause.set("Hostname", hostname);
+    }
+    for (String list : RESOLVER) {
+      for (JsonNode entry : container.hostConfig().path(list)) {
+        pause.withObjectProperty("HostConfig").withArrayProperty(list).add(entry);
+      }
+    }
   }
 }

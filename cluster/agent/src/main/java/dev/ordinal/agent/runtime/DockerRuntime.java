@@ -1,227 +1,113 @@
 package dev.ordinal.agent.runtime;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerClientException;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
-import com.github.dockerjava.core.DockerClientImpl;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs containers in the Docker engine of {@code DOCKER_HOST}, or of this machine. They outlive
- * this process; the next agent finds them by their labels.
+ * this process; the next agent finds them by their names.
  */
 public final class DockerRuntime implements ContainerRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(DockerRuntime.class);
 
-  /** The capabilities of Docker that task definitions can require. */
-  public static final List<Attribute> CAPABILITIES =
-      Stream.of(
-              "privileged-container",
-              "logging-driver.json-file",
-              "logging-driver.syslog",
-              "logging-driver.journald",
-              "logging-driver.local",
-              "logging-driver.gelf",
-              "logging-driver.fluentd",
-              "logging-driver.splunk",
-              "logging-driver.none")
-          .map(name -> Attribute.of("com.amazonaws.ecs.capability." + name, null))
-          .toList();
-
-  /** The state of a container that was never started. */
-  private static final String CREATED = "created";
-
-  /** The exit code of killed containers; also used for removed ones. */
-  private static final int KILLED = 137;
-
-  private final DockerClient docker;
+  private final Engine engine = new Engine();
   private final Optional<String> network;
   private final Duration patience;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final DockerImages images;
+
+  /** The engine's description of itself; null: not asked for yet. */
+  private volatile @Nullable JsonNode info;
 
   /**
-   * @param network of the engine, for containers without a network mode; empty: the engine's
-   *     default
-   * @param patience how long a container may take to stop
+   * @param network of the engine, for the network modes bridge and awsvpc; empty: its default
+   * @param patience how long a container without a {@code stopTimeout} may take to stop
    */
-  public DockerRuntime(Optional<String> network, Duration patience) {
-    DefaultDockerClientConfig config =
-        DefaultDockerClientConfig.createDefaultConfigBuilder().build();
-    this.docker =
-        DockerClientImpl.getInstance(
-            config,
-            new ZerodepDockerHttpClient.Builder()
-                .dockerHost(config.getDockerHost())
-                .sslConfig(config.getSSLConfig())
-                .build());
+  public DockerRuntime(Optional<String> network, Duration patience, ImagePull pull) {
     this.network = network;
     this.patience = patience;
+    this.images = new DockerImages(engine, pull);
   }
 
   @Override
-  public RunningContainer start(PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
-      throws StartFailed, InterruptedException {
-    ContainerShape shape = new ContainerShape(task, container, network);
-    Optional<Container> known = find(shape.labels());
-    if (known.isPresent() && !CREATED.equals(known.get().getState())) {
-      return follow(known.get().getId());
+  public List<Attribute> capabilities() throws InterruptedException {
+    List<Attribute> capabilities = new ArrayList<>(Capabilities.ofDocker());
+    if (cgroups().isEmpty()) {
+      LOG.atWarn()
+          .log(
+              "the size of a task limits each of its containers, but not their sum;"
+                  + " for that, run the agent as root on the machine of the engine");
+      capabilities.removeIf(each -> each.name().equals(Capabilities.TASK_LIMITS));
     }
-    String id = known.isPresent() ? known.get().getId() : create(shape, container.image());
-    try {
-      docker.startContainerCmd(id).exec();
-      return follow(id);
-    } catch (RuntimeException e) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedException("the agent ends");
-      }
-      remove(id);
-      throw new StartFailed("CannotStartContainerError: " + e.getMessage());
+    for (JsonNode plugin : info().path("Plugins").path("Volume")) {
+      capabilities.add(Attribute.of(Capabilities.volumeDriver(driver(plugin.asString())), null));
     }
+    return Platform.of(info().path("OSType").asString("linux"), architecture(), capabilities);
+  }
+
+  /** Definitions name a plugin without its tag. */
+  private static String driver(String plugin) {
+    return plugin.split(":", 2)[0];
   }
 
   @Override
-  public Optional<RunningContainer> known(
-      PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
-      throws InterruptedException {
-    return find(new ContainerShape(task, container, network).labels())
-        .filter(known -> !CREATED.equals(known.getState()))
-        .map(known -> follow(known.getId()));
+  public TaskSandbox sandbox(PayloadMessage.OfTask task) {
+    return new DockerSandbox(task, this);
   }
 
-  /** Removes the containers of a task and their shared volumes. */
-  @Override
-  public void forget(PayloadMessage.OfTask task) {
-    for (PayloadMessage.OfContainer container : task.containers()) {
-      ContainerShape shape = new ContainerShape(task, container, network);
-      try {
-        find(shape.labels()).ifPresent(known -> remove(known.getId()));
-        shape.ownVolumes().forEach(volume -> docker.removeVolumeCmd(volume).exec());
-      } catch (RuntimeException inUse) {
-        LOG.atDebug()
-            .addKeyValue("task", task.arn())
-            .setCause(inUse)
-            .log("not everything of a task could be removed");
-      } catch (InterruptedException closed) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+  Engine engine() {
+    return engine;
+  }
+
+  DockerImages images() {
+    return images;
+  }
+
+  Optional<String> network() {
+    return network;
+  }
+
+  Duration patience() {
+    return patience;
+  }
+
+  String architecture() throws InterruptedException {
+    return info().path("Architecture").asString("");
+  }
+
+  /** Empty: the agent cannot limit a task as a whole. */
+  Optional<TaskCgroups> cgroups() throws InterruptedException {
+    boolean isHere =
+        engine.isLocal()
+            && info().path("KernelVersion").asString("").equals(System.getProperty("os.version"));
+    return TaskCgroups.of(info().path("CgroupDriver").asString(""), Path.of("/sys/fs/cgroup"))
+        .filter(_ -> isHere);
+  }
+
+  private JsonNode info() throws InterruptedException {
+    JsonNode known = info;
+    if (known == null) {
+      known =
+          engine
+              .inspect("/info")
+              .orElseThrow(() -> new IllegalStateException("DOCKER_HOST is not a Docker engine"));
+      info = known;
     }
-  }
-
-  private void remove(String id) {
-    docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
-  }
-
-  /**
-   * Repeats the question until the engine answers, as an existing container must not be taken for
-   * gone.
-   */
-  private Optional<Container> find(Map<String, String> labels) throws InterruptedException {
-    while (true) {
-      try {
-        return docker.listContainersCmd().withShowAll(true).withLabelFilter(labels).exec().stream()
-            .findFirst();
-      } catch (RuntimeException unanswered) {
-        LOG.atWarn().setCause(unanswered).log("the engine does not list its containers");
-        TimeUnit.SECONDS.sleep(1);
-      }
-    }
-  }
-
-  private String create(ContainerShape shape, String image)
-      throws StartFailed, InterruptedException {
-    pullIfMissing(image);
-    try {
-      return shape.create(docker);
-    } catch (DockerException e) {
-      throw new StartFailed("CannotCreateContainerError: " + e.getMessage());
-    }
-  }
-
-  private void pullIfMissing(String image) throws StartFailed, InterruptedException {
-    try {
-      var _ = docker.inspectImageCmd(image).exec();
-    } catch (NotFoundException missing) {
-      // Without a tag, Docker would pull all of them.
-      boolean isTagged = image.substring(image.lastIndexOf('/') + 1).contains(":");
-      try {
-        docker.pullImageCmd(isTagged ? image : image + ":latest").start().awaitCompletion();
-      } catch (DockerException | DockerClientException e) {
-        throw new StartFailed("CannotPullContainerError: " + e.getMessage());
-      }
-    }
-  }
-
-  private RunningContainer follow(String id) {
-    CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> awaitExit(id), threads);
-    return new RunningContainer(
-        ContainerShape.bindings(docker, id), exit, () -> threads.execute(() -> stop(id, exit)));
-  }
-
-  /** Waits for the exit code. Retries while the engine is unavailable. */
-  private int awaitExit(String id) {
-    while (!threads.isShutdown()) {
-      try (var waiting = docker.waitContainerCmd(id).start()) {
-        return waiting.awaitStatusCode();
-      } catch (NotFoundException gone) {
-        return KILLED;
-      } catch (IOException | RuntimeException unanswered) {
-        pause(unanswered);
-      }
-    }
-    throw new CancellationException("the agent ends");
-  }
-
-  private static void pause(Exception unanswered) {
-    LOG.atDebug().setCause(unanswered).log("the engine does not answer about a container");
-    try {
-      TimeUnit.SECONDS.sleep(1);
-    } catch (InterruptedException closed) {
-      throw new CancellationException("the agent ends");
-    }
-  }
-
-  private void stop(String id, CompletableFuture<Integer> exit) {
-    boolean isTold = false;
-    while (!isTold && !exit.isDone() && !threads.isShutdown()) {
-      try {
-        docker.stopContainerCmd(id).withTimeout((int) patience.toSeconds()).exec();
-        isTold = true;
-      } catch (NotModifiedException | NotFoundException gone) {
-        isTold = true;
-      } catch (RuntimeException unanswered) {
-        pause(unanswered);
-      }
-    }
+    return known;
   }
 
   /** Leaves containers running. */
   @Override
   public void close() {
-    threads.shutdownNow();
-    try {
-      docker.close();
-    } catch (IOException e) {
-      LOG.atDebug().setCause(e).log("the connection to the engine could not be closed");
-    }
+    engine.close();
   }
 }

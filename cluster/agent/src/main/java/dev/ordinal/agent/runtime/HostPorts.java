@@ -1,9 +1,7 @@
 package dev.ordinal.agent.runtime;
 
 import dev.ordinal.manager.model.Container.NetworkBinding;
-import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The ports of one container that runs as a process. The system considers a port free until the
+ * The ports of one task that runs as processes. The system considers a port free until the
  * container listens on it, and would offer it again. Another program can still take it first.
  */
 final class HostPorts {
@@ -24,13 +22,9 @@ final class HostPorts {
 
   private final List<Integer> own = new ArrayList<>();
 
-  NetworkBinding bind(PortMapping mapping) {
-    try {
-      int port = mapping.hostPort() == 0 ? take() : mapping.hostPort();
-      return new NetworkBinding("127.0.0.1", mapping.containerPort(), port, mapping.protocol());
-    } catch (IOException e) {
-      throw new UncheckedIOException("no port is free", e);
-    }
+  NetworkBinding bind(NetworkBinding asked) throws IOException {
+    int port = asked.hostPort() == 0 ? take() : asked.hostPort();
+    return new NetworkBinding("127.0.0.1", asked.containerPort(), port, asked.protocol());
   }
 
   private int take() throws IOException {
@@ -45,7 +39,7 @@ final class HostPorts {
     throw new BindException("running tasks have %d ports already".formatted(GIVEN.size()));
   }
 
-  /** Call it once, when the container has ended or could not start. */
+  /** Call it once, when the task has ended. */
   void release() {
     own.forEach(GIVEN::remove);
   }

@@ -1,19 +1,24 @@
 package dev.ordinal.agent.runtime;
 
-import dev.ordinal.manager.model.Container.NetworkBinding;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import dev.ordinal.agent.life.ContainerExit;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.manager.model.HealthStatus;
+import java.util.function.Consumer;
 
-/**
- * A container that was started.
- *
- * @param bindings its published ports
- * @param exit completes with its exit code
- * @param stop asks it to end, and kills it if that takes too long; does not block
- */
-public record RunningContainer(
-    List<NetworkBinding> bindings, CompletableFuture<Integer> exit, Runnable stop) {
-  public RunningContainer {
-    bindings = List.copyOf(bindings);
-  }
+/** One run of a container, from a start to the next exit. */
+public interface RunningContainer {
+  ContainerStart start();
+
+  /** Whether it is known to have exited, so that {@link #awaitExit} does not wait. */
+  boolean hasExited();
+
+  /**
+   * Waits for the exit. Call it once.
+   *
+   * @param health gets the results of the health check meanwhile, on the calling thread
+   */
+  ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException;
+
+  /** Asks it to end, and kills it after its stop timeout. May block for that long. */
+  void stop() throws InterruptedException;
 }

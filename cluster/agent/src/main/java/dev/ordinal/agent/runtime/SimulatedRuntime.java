@@ -1,21 +1,34 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.life.ContainerExit;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Simulates containers, so that thousands fit into one process. An instance of this class is a
  * machine, which can have several agents one after the other. Containers end with their agent.
+ *
+ * <p>A container with a health check has its result at once: unhealthy if the command is {@code
+ * false} or {@code exit 1}, and healthy otherwise.
  */
 public final class SimulatedRuntime implements ContainerRuntime {
   private static final int PORT_MIN = 32_768;
   private static final int PORTS = 28_000;
   private static final int KILLED = 137;
+  private static final List<String> FAILING = List.of("false", "/bin/false", "exit 1");
 
   private final ContainerLifetime life;
   private final AtomicInteger ports = new AtomicInteger();
@@ -28,35 +41,83 @@ public final class SimulatedRuntime implements ContainerRuntime {
   }
 
   @Override
-  public RunningContainer start(PayloadMessage.OfTask task, PayloadMessage.OfContainer container)
-      throws StartFailed {
-    if (!begun.add(name(task, container))) {
-      throw new StartFailed("ContainerVanishedError: it ended with an earlier agent");
-    }
-    List<NetworkBinding> bindings =
-        container.portMappings().stream()
-            .map(mapping ->
-                new NetworkBinding(
-                    "127.0.0.1",
-                    mapping.containerPort(),
-                    mapping.hostPort() == 0
-                        ? PORT_MIN + ports.getAndIncrement() % PORTS
-                        : mapping.hostPort(),
-                    mapping.protocol()))
-            .toList();
-    CompletableFuture<Integer> exit = life.of(task);
-    return new RunningContainer(bindings, exit, () -> exit.complete(KILLED));
-  }
-
-  private static String name(PayloadMessage.OfTask task, PayloadMessage.OfContainer container) {
-    return task.arn() + "/" + container.name();
+  public List<Attribute> capabilities() {
+    return Platform.ofThisMachine(Capabilities.ofDocker());
   }
 
   @Override
-  public void forget(PayloadMessage.OfTask task) {
-    task.containers().forEach(container -> begun.remove(name(task, container)));
+  public TaskSandbox sandbox(PayloadMessage.OfTask task) {
+    return new Sandbox(task);
   }
 
   @Override
   public void close() {}
+
+  private final class Sandbox implements TaskSandbox {
+    private final PayloadMessage.OfTask task;
+
+    Sandbox(PayloadMessage.OfTask task) {
+      this.task = task;
+    }
+
+    @Override
+    public Optional<RunningContainer> find(PayloadMessage.OfContainer container) {
+      return begun.contains(name(container))
+          ? Optional.of(new VanishedContainer())
+          : Optional.empty();
+    }
+
+    @Override
+    public RunningContainer start(PayloadMessage.OfContainer container) {
+      begun.add(name(container));
+      ContainerSettings settings = new ContainerSettings(task, container);
+      List<NetworkBinding> bindings = settings.ports().stream().map(this::bind).toList();
+      return new Simulated(
+          new ContainerStart(System.currentTimeMillis(), bindings, Observed.NOTHING),
+          settings.probe().map(probe -> !FAILING.contains(probe.command().getLast())),
+          life.of(task));
+    }
+
+    private NetworkBinding bind(NetworkBinding asked) {
+      int port =
+          asked.hostPort() == 0 ? PORT_MIN + ports.getAndIncrement() % PORTS : asked.hostPort();
+      return new NetworkBinding("127.0.0.1", asked.containerPort(), port, asked.protocol());
+    }
+
+    private String name(PayloadMessage.OfContainer container) {
+      return task.arn() + "/" + container.name();
+    }
+
+    @Override
+    public void delete() {
+      task.containers().forEach(container -> begun.remove(name(container)));
+    }
+  }
+
+  /**
+   * @param isHealthy empty: it has no health check
+   */
+  private record Simulated(
+      ContainerStart start, Optional<Boolean> isHealthy, CompletableFuture<Integer> exit)
+      implements RunningContainer {
+    @Override
+    public boolean hasExited() {
+      return exit.isDone();
+    }
+
+    @Override
+    public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
+      isHealthy.map(is -> is ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY).ifPresent(health);
+      try {
+        return new ContainerExit(exit.get(), null, System.currentTimeMillis() - start.atMillis());
+      } catch (ExecutionException e) {
+        throw new IllegalStateException("a simulated container has no exit code", e);
+      }
+    }
+
+    @Override
+    public void stop() {
+      exit.complete(KILLED);
+    }
+  }
 }

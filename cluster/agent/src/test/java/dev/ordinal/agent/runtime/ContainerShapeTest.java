@@ -1,41 +1,98 @@
 package dev.ordinal.agent.runtime;
 
+import static dev.ordinal.agent.runtime.SamplePayloads.container;
+import static dev.ordinal.agent.runtime.SamplePayloads.json;
+import static dev.ordinal.agent.runtime.SamplePayloads.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ContainerShapeTest {
-  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+  private static JsonNode host(PayloadMessage.OfTask task, Optional<String> cgroup)
+      throws Exception {
+    return new ContainerShape(task, Optional.empty(), cgroup)
+        .of(task.containers().getFirst())
+        .path("HostConfig");
+  }
 
   @Test
   void onlyVolumesWithoutAPlaceOfTheirOwnEndWithTheTask() {
     PayloadMessage.OfTask task =
-        MAPPER.readValue(
+        task(
+            "id",
             """
-            {"arn": "task/id", "family": "site", "version": "1", "desiredStatus": "RUNNING",
-             "overrides": "{}",
-             "volumes": [
-               {"name": "data", "host": {"sourcePath": "site_data"}},
-               {"name": "pages", "host": {"sourcePath": "/srv/pages"}},
-               {"name": "empty", "host": {}},
-               {"name": "blank", "host": {"sourcePath": ""}},
-               {"name": "scratch"}],
-             "containers": [{"name": "db", "image": "any", "cpu": 1, "memory": 1,
-               "essential": true, "environment": {}, "links": [], "portMappings": [],
-               "volumesFrom": [], "overrides": "{}",
-               "mountPoints": [
-                 {"sourceVolume": "data", "containerPath": "/data"},
-                 {"sourceVolume": "pages", "containerPath": "/pages"},
-                 {"sourceVolume": "empty", "containerPath": "/empty"},
-                 {"sourceVolume": "blank", "containerPath": "/blank"},
-                 {"sourceVolume": "scratch", "containerPath": "/scratch"}]}]}
-            """,
-            PayloadMessage.OfTask.class);
-    ContainerShape shape = new ContainerShape(task, task.containers().getFirst(), Optional.empty());
-    assertThat(shape.ownVolumes())
-        .containsExactly("ecs-site-1-empty-id", "ecs-site-1-blank-id", "ecs-site-1-scratch-id");
+            {'volumes': [
+               {'name': 'data', 'host': {'sourcePath': 'site_data'}},
+               {'name': 'pages', 'host': {'sourcePath': '/srv/pages'}},
+               {'name': 'shared', 'dockerVolumeConfiguration': {'scope': 'shared'}},
+               {'name': 'files', 'efsVolumeConfiguration': {'fileSystemId': 'fs-1'}},
+               {'name': 'own', 'dockerVolumeConfiguration': {'scope': 'task'}},
+               {'name': 'empty', 'host': {}},
+               {'name': 'blank', 'host': {'sourcePath': ''}},
+               {'name': 'scratch'}]}
+            """);
+    assertThat(new DockerVolumes(task).own())
+        .containsExactly(
+            "ecs-site-1-own-id",
+            "ecs-site-1-empty-id",
+            "ecs-site-1-blank-id",
+            "ecs-site-1-scratch-id");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"awslogs", "awsfirelens"})
+  void theLogDriversOfAmazonKeepTheOutputOnTheInstance(String driver) throws Exception {
+    String log =
+        "{'hostConfig': {'LogConfig': {'Type': '%s', 'Config': {'awslogs-group': 'g'}}}}"
+            .formatted(driver);
+    assertThat(host(task("id", "{}", container(log)), Optional.empty()).path("LogConfig"))
+        .isEqualTo(json("{'Type': 'json-file', 'Config': {'max-size': '20m', 'max-file': '5'}}"));
+  }
+
+  @Test
+  void otherLogDriversReachDockerWithTheirOptions() throws Exception {
+    String log = "{'Type': 'gelf', 'Config': {'gelf-address': 'udp://127.0.0.1:1'}}";
+    var task = task("id", "{}", container("{'hostConfig': {'LogConfig': %s}}".formatted(log)));
+    assertThat(host(task, Optional.empty()).path("LogConfig")).isEqualTo(json(log));
+  }
+
+  @Test
+  void aContainerGetsOnlyTheGpusAssignedToIt() throws Exception {
+    String gpus =
+        """
+        {'associations': [{'name': 'GPU-a', 'type': 'gpu', 'containers': ['main']},
+                          {'name': 'GPU-b', 'type': 'gpu', 'containers': ['other']},
+                          {'name': 'GPU-c', 'type': 'gpu', 'containers': ['main']}]}
+        """;
+    assertThat(host(task("id", gpus, container("{}")), Optional.empty()).path("DeviceRequests"))
+        .containsExactly(json("{'DeviceIDs': ['GPU-a', 'GPU-c'], 'Capabilities': [['gpu']]}"));
+  }
+
+  @Test
+  void withoutACgroupForTheTaskEachContainerHasTheTasksQuota() throws Exception {
+    var task = task("id", "{'cpu': 0.25}", container("{}"));
+    assertThat(host(task, Optional.empty()).path("CpuQuota").asInt()).isEqualTo(25_000);
+    assertThat(host(task, Optional.of("/group")).has("CpuQuota")).isFalse();
+  }
+
+  @Test
+  void thePauseContainerTakesWhatBelongsToTheSharedNetwork() throws Exception {
+    String web =
+        """
+        {'portMappings': [{'containerPortRange': '80-81', 'hostPort': 0}],
+         'hostConfig': {'ExtraHosts': ['db:10.0.0.1']}}
+        """;
+    var task = task("id", "{'networkMode': 'awsvpc'}", container(web));
+    JsonNode pause =
+        new ContainerShape(task, Optional.empty(), Optional.empty()).ofPause().path("HostConfig");
+    assertThat(pause.path("PortBindings").propertyNames()).containsExactly("80/tcp", "81/tcp");
+    assertThat(pause.path("ExtraHosts").path(0).asString()).isEqualTo("db:10.0.0.1");
+    assertThat(host(task, Optional.empty()).propertyNames())
+        .doesNotContain("PortBindings", "ExtraHosts");
   }
 }

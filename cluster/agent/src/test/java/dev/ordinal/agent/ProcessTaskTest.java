@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tasks from the request that starts them to their end, as processes of this machine. */
-class TaskLifeTest {
+class ProcessTaskTest {
   @TempDir private Path folder;
 
   private final HttpClient http = HttpClient.newHttpClient();

@@ -1,0 +1,154 @@
+package dev.ordinal.agent.life;
+
+import dev.ordinal.agent.life.ContainerPlan.Until;
+import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The state of one container of a {@link TaskLife}. */
+final class ContainerLife {
+  enum Phase {
+    NEW,
+    PULLING,
+    /** For the other images, and for its dependencies. */
+    WAITING,
+    STARTING,
+    RUNNING,
+    /** Its restart policy applies, unless the task stops. */
+    EXITED,
+    STOPPING,
+    ENDED
+  }
+
+  private final ContainerPlan plan;
+  private Phase phase = Phase.NEW;
+  private HealthStatus health = HealthStatus.UNKNOWN;
+
+  /** The latest one; null: it has never run. */
+  private @Nullable ContainerStart start;
+
+  /** Null while it runs, and if the task stopped before its start. */
+  private @Nullable ContainerExit exit;
+
+  ContainerLife(ContainerPlan plan) {
+    this.plan = plan;
+  }
+
+  ContainerPlan plan() {
+    return plan;
+  }
+
+  String name() {
+    return plan.name();
+  }
+
+  boolean is(Phase other) {
+    return phase == other;
+  }
+
+  Phase phase() {
+    return phase;
+  }
+
+  void enter(Phase next) {
+    phase = next;
+  }
+
+  boolean hasRun() {
+    return start != null;
+  }
+
+  /** Whether it ended with an error before it ever ran. */
+  boolean hasFailedToStart() {
+    return start == null && exit != null;
+  }
+
+  void pulled() {
+    if (phase == Phase.PULLING) { // The task may have stopped meanwhile.
+      phase = Phase.WAITING;
+    }
+  }
+
+  void started(ContainerStart facts) {
+    phase = Phase.RUNNING;
+    start = facts;
+    exit = null;
+    health = Objects.requireNonNullElse(facts.observed().healthStatus(), HealthStatus.UNKNOWN);
+  }
+
+  void checked(HealthStatus result) {
+    health = result;
+  }
+
+  void exited(ContainerExit how) {
+    boolean restarts = plan.restart().filter(policy -> policy.appliesTo(how)).isPresent();
+    phase = restarts && phase == Phase.RUNNING ? Phase.EXITED : Phase.ENDED;
+    exit = how;
+    health = health == HealthStatus.HEALTHY ? HealthStatus.UNKNOWN : health;
+  }
+
+  /** Keeps the last exit code, if it was a restart that failed. */
+  void failed(String reason) {
+    if (phase != Phase.ENDED) {
+      phase = Phase.ENDED;
+      exit = new ContainerExit(exit == null ? null : exit.code(), reason, 0);
+    }
+  }
+
+  boolean meets(Until condition) {
+    Integer code = phase == Phase.ENDED && exit != null ? exit.code() : null;
+    return switch (condition) {
+      case START -> hasRun();
+      case HEALTHY -> phase == Phase.RUNNING && health == HealthStatus.HEALTHY;
+      case COMPLETE -> code != null;
+      case SUCCESS -> code != null && code == 0;
+    };
+  }
+
+  /** Why it is useless to wait for {@code condition} any longer; empty: it is not. */
+  Optional<String> obstacle(Until condition, long nowMillis) {
+    if (meets(condition)) {
+      return Optional.empty();
+    }
+    if (phase == Phase.ENDED) {
+      Integer code = exit == null ? null : exit.code();
+      String lost = hasRun() ? "has vanished" : "did not start";
+      return Optional.of(code == null ? lost : "exited with code " + code);
+    }
+    OptionalLong deadline = deadlineMillis();
+    if (deadline.isPresent()) {
+      return Optional.of("exceeded its startTimeout of " + plan.startTimeoutMillis() / 1_000 + " s")
+          .filter(_ -> nowMillis >= deadline.getAsLong());
+    }
+    boolean isLost =
+        condition == Until.HEALTHY && phase == Phase.RUNNING && health == HealthStatus.UNHEALTHY;
+    return isLost ? Optional.of("is unhealthy") : Optional.empty();
+  }
+
+  /** When others stop waiting for it. */
+  OptionalLong deadlineMillis() {
+    return start == null || plan.startTimeoutMillis() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(start.atMillis() + plan.startTimeoutMillis());
+  }
+
+  /** A container counts as running while it is restarted. */
+  TaskReport.OfContainer report() {
+    TaskStatus alive = hasRun() ? TaskStatus.RUNNING : TaskStatus.PENDING;
+    ContainerExit end = phase == Phase.ENDED ? exit : null;
+    Observed seen = start == null ? Observed.NOTHING : start.observed();
+    return new TaskReport.OfContainer(
+        name(),
+        phase == Phase.ENDED ? TaskStatus.STOPPED : alive,
+        end == null ? null : end.code(),
+        end == null ? null : end.reason(),
+        start == null ? List.of() : start.bindings(),
+        new Observed(seen.runtimeId(), seen.imageDigest(), health, seen.networkInterfaces()));
+  }
+}

@@ -1,0 +1,24 @@
+package dev.ordinal.agent.life;
+
+import dev.ordinal.manager.model.HealthStatus;
+
+/** Something that has happened to a task. */
+public sealed interface LifeEvent {
+  /** The manager wants the task stopped. */
+  record StopRequested() implements LifeEvent {}
+
+  /** The container's image is on the machine. */
+  record Pulled(String container) implements LifeEvent {}
+
+  /** The container has started, or was found as an earlier agent left it. */
+  record Started(String container, ContainerStart start) implements LifeEvent {}
+
+  /** The container's image could not be pulled, or the container could not be started. */
+  record Failed(String container, String reason) implements LifeEvent {}
+
+  /** The container's health check has a result. */
+  record Checked(String container, HealthStatus health) implements LifeEvent {}
+
+  /** The container has exited. */
+  record Exited(String container, ContainerExit exit) implements LifeEvent {}
+}

@@ -1,0 +1,226 @@
+package dev.ordinal.agent.life;
+
+import dev.ordinal.agent.life.ContainerLife.Phase;
+import dev.ordinal.agent.life.ContainerPlan.Need;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.model.TaskTimes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The life of one task on its instance, as a state machine.
+ *
+ * <p>All images are pulled first. Each container then starts when its dependencies allow it. The
+ * task stops on request, or when an essential container has ended for good. A container is stopped
+ * only after all that depend on it have ended.
+ *
+ * <p>Call {@link #decide} after each {@link #observe}, and at {@link #deadlineMillis}. To take over
+ * from an earlier agent, observe everything that it left before the first decision.
+ */
+public final class TaskLife {
+  private static final String FAILED_TO_START = "Task failed to start";
+
+  /** By name; each needs only earlier ones. */
+  private final Map<String, ContainerLife> containers = new LinkedHashMap<>();
+
+  private final List<ContainerPlan> plans;
+  private TaskStatus status = TaskStatus.PENDING;
+  private boolean isStopRequested;
+  private @Nullable Moment pullStartedAt;
+  private @Nullable Moment pullStoppedAt;
+  private @Nullable Moment stoppingAt;
+  private @Nullable Moment executionStoppedAt;
+
+  /** The containers as the manager knows them. */
+  private List<TaskReport.OfContainer> reported;
+
+  public TaskLife(List<ContainerPlan> plans) {
+    this.plans = StartOrder.of(plans);
+    this.plans.forEach(plan -> containers.put(plan.name(), new ContainerLife(plan)));
+    this.reported = all().map(ContainerLife::report).toList();
+  }
+
+  public void observe(LifeEvent event) {
+    switch (event) {
+      case LifeEvent.StopRequested _ -> isStopRequested = true;
+      case LifeEvent.Pulled(var name) -> container(name).pulled();
+      case LifeEvent.Started(var name, var start) -> container(name).started(start);
+      case LifeEvent.Failed(var name, var reason) -> container(name).failed(reason);
+      case LifeEvent.Checked(var name, var health) -> container(name).checked(health);
+      case LifeEvent.Exited(var name, var exit) -> container(name).exited(exit);
+    }
+  }
+
+  /**
+   * Returns what must be done now, and counts it as begun.
+   *
+   * @param nowMillis since 1970
+   */
+  public List<LifeAction> decide(long nowMillis) {
+    List<LifeAction> actions = new ArrayList<>();
+    all().forEach(container -> giveUpIfBlocked(container, nowMillis));
+    if (isStopping()) {
+      stop(actions);
+      noteStop(new Moment(nowMillis));
+    } else {
+      pull(actions, nowMillis);
+      start(actions);
+    }
+    if (status == TaskStatus.PENDING && hasStarted()) {
+      report(TaskStatus.RUNNING, actions);
+    }
+    report(all().allMatch(each -> each.is(Phase.ENDED)) ? TaskStatus.STOPPED : status, actions);
+    return actions;
+  }
+
+  /** When {@link #decide} must be called if no event comes first, in milliseconds since 1970. */
+  public OptionalLong deadlineMillis() {
+    return all()
+        .filter(container -> container.is(Phase.WAITING))
+        .flatMap(container -> container.plan().needs().stream())
+        .filter(need -> !isMet(need))
+        .flatMapToLong(need -> container(need.container()).deadlineMillis().stream())
+        .min();
+  }
+
+  /** Whether all containers have ended, and the last report was decided. */
+  public boolean isOver() {
+    return status == TaskStatus.STOPPED;
+  }
+
+  private boolean isStopping() {
+    return isStopRequested || hasLostAnEssential();
+  }
+
+  private boolean hasLostAnEssential() {
+    return essentials().anyMatch(container -> container.is(Phase.ENDED));
+  }
+
+  /** A task has started when no container is still to start, and no essential one has failed. */
+  private boolean hasStarted() {
+    return !isStopRequested
+        && essentials().allMatch(ContainerLife::hasRun)
+        && all().allMatch(container -> container.hasRun() || container.is(Phase.ENDED));
+  }
+
+  private void giveUpIfBlocked(ContainerLife container, long nowMillis) {
+    if (container.is(Phase.NEW) && dependants(container).anyMatch(ContainerLife::hasRun)) {
+      // It ran under an earlier agent, and must not run twice.
+      container.failed("ContainerVanishedError: it was removed while the agent was down");
+    }
+    if (!container.is(Phase.WAITING)) {
+      return;
+    }
+    for (Need need : container.plan().needs()) {
+      String waited =
+          "DependencyError: needs %s of container %s, which "
+              .formatted(need.until(), need.container());
+      container(need.container())
+          .obstacle(need.until(), nowMillis)
+          .ifPresent(obstacle -> container.failed(waited + obstacle));
+    }
+  }
+
+  private void pull(List<LifeAction> actions, long nowMillis) {
+    boolean isNew = all().allMatch(container -> container.is(Phase.NEW));
+    if (isNew) {
+      pullStartedAt = new Moment(nowMillis);
+    }
+    for (ContainerLife container : containers.values()) {
+      if (container.is(Phase.NEW)) {
+        container.enter(Phase.PULLING);
+        actions.add(new LifeAction.Pull(container.name()));
+      }
+    }
+    if (pullStartedAt != null && pullStoppedAt == null && !isPulling()) {
+      pullStoppedAt = new Moment(nowMillis);
+    }
+  }
+
+  private boolean isPulling() {
+    return all().anyMatch(container -> container.is(Phase.PULLING));
+  }
+
+  private void start(List<LifeAction> actions) {
+    for (ContainerLife container : containers.values()) {
+      boolean isReady =
+          container.is(Phase.WAITING)
+              && !isPulling()
+              && container.plan().needs().stream().allMatch(this::isMet);
+      if (isReady || container.is(Phase.EXITED)) {
+        container.enter(Phase.STARTING);
+        actions.add(new LifeAction.Start(container.name()));
+      }
+    }
+  }
+
+  private void stop(List<LifeAction> actions) {
+    for (ContainerLife container : all().toList().reversed()) {
+      switch (container.phase()) {
+        case NEW, PULLING, WAITING, EXITED -> container.enter(Phase.ENDED);
+        case RUNNING -> {
+          if (dependants(container).allMatch(other -> other.is(Phase.ENDED))) {
+            container.enter(Phase.STOPPING);
+            actions.add(new LifeAction.Stop(container.name()));
+          }
+        }
+        case STARTING, STOPPING, ENDED -> {}
+      }
+    }
+  }
+
+  private void noteStop(Moment now) {
+    if (stoppingAt == null) {
+      stoppingAt = now;
+    }
+    if (executionStoppedAt == null && hasLostAnEssential()) {
+      executionStoppedAt = now;
+    }
+  }
+
+  private void report(TaskStatus next, List<LifeAction> actions) {
+    List<TaskReport.OfContainer> parts = all().map(ContainerLife::report).toList();
+    if (next == status && parts.equals(reported)) {
+      return;
+    }
+    boolean hasFailed =
+        next == TaskStatus.STOPPED && essentials().anyMatch(ContainerLife::hasFailedToStart);
+    TaskTimes times = new TaskTimes(pullStartedAt, pullStoppedAt, stoppingAt, executionStoppedAt);
+    status = next;
+    reported = parts;
+    actions.add(
+        new LifeAction.Report(
+            new TaskReport(status, hasFailed ? FAILED_TO_START : null, parts, times)));
+  }
+
+  private boolean isMet(Need need) {
+    return container(need.container()).meets(need.until());
+  }
+
+  /** The containers that need {@code container}, directly or not. */
+  private Stream<ContainerLife> dependants(ContainerLife container) {
+    return all()
+        .filter(other -> !other.name().equals(container.name()))
+        .filter(other -> StartOrder.reach(other.plan(), plans).contains(container.plan()));
+  }
+
+  private Stream<ContainerLife> essentials() {
+    return all().filter(container -> container.plan().essential());
+  }
+
+  private Stream<ContainerLife> all() {
+    return containers.values().stream();
+  }
+
+  private ContainerLife container(String name) {
+    return Objects.requireNonNull(containers.get(name), name);
+  }
+}

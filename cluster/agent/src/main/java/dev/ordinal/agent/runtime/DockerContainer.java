@@ -1,0 +1,220 @@
+package dev.ordinal.agent.runtime;
+
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import dev.ordinal.agent.life.ContainerExit;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.Container.NetworkInterface;
+import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.HealthStatus;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * One run of a container in Docker. The engine runs its health check, so that goes on without an
+ * agent. Events of the engine only say when to look: the truth is the container's description.
+ */
+final class DockerContainer implements RunningContainer {
+  /** The exit code of a killed container; also used for a removed one. */
+  private static final int KILLED = 137;
+
+  private static final String OUT_OF_MEMORY =
+      "OutOfMemoryError: Container killed due to memory usage";
+
+  private final ContainerSettings settings;
+  private final Engine engine;
+  private final Duration patience;
+  private final String id;
+  private final JsonNode first;
+  private final ContainerStart start;
+  private volatile boolean isStopped;
+  private boolean hasLostNamespaces;
+
+  /**
+   * @param described by the engine, after the start
+   */
+  DockerContainer(ContainerSettings settings, JsonNode described, DockerRuntime runtime)
+      throws InterruptedException {
+    this.settings = settings;
+    this.engine = runtime.engine();
+    this.patience = settings.stopTimeout(runtime.patience());
+    this.id = described.path("Id").asString();
+    this.first = described.path("State");
+    boolean isShared = ContainerShape.sharesNetwork(settings.task());
+    JsonNode network = (isShared ? pause() : described).path("NetworkSettings");
+    this.start =
+        new ContainerStart(
+            time(first, "StartedAt").toEpochMilli(),
+            bindings(network.path("Ports")),
+            new Observed(
+                id,
+                runtime.images().digest(described.path("Image").asString()),
+                health(first),
+                isShared ? addresses(network) : List.of()));
+  }
+
+  private List<NetworkBinding> bindings(JsonNode published) {
+    if (settings.networkMode().equals(ContainerSettings.HOST)) {
+      return settings.ports();
+    }
+    List<NetworkBinding> bindings = new ArrayList<>();
+    for (NetworkBinding asked : settings.ports()) {
+      // Docker lists a binding for each IP version, and one container port can have several.
+      published
+          .path(ContainerShape.key(asked))
+          .valueStream()
+          .map(each ->
+              new NetworkBinding(
+                  each.path("HostIp").asString(),
+                  asked.containerPort(),
+                  each.path("HostPort").asInt(),
+                  asked.protocol()))
+          .filter(each -> asked.hostPort() == 0 || each.hostPort() == asked.hostPort())
+          .findFirst()
+          .ifPresent(bindings::add);
+    }
+    return bindings;
+  }
+
+  private static List<NetworkInterface> addresses(JsonNode network) {
+    return network
+        .path("Networks")
+        .valueStream()
+        .map(each -> each.path("IPAddress").asString(""))
+        .filter(address -> !address.isEmpty())
+        .map(NetworkInterface::new)
+        .toList();
+  }
+
+  @Override
+  public ContainerStart start() {
+    return start;
+  }
+
+  @Override
+  public boolean hasExited() {
+    return !isRunning(first);
+  }
+
+  @Override
+  public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
+    while (true) {
+      try {
+        return engine.send(events(), events -> follow(events, health));
+      } catch (Engine.Refused refused) {
+        Engine.pause(refused);
+      }
+    }
+  }
+
+  /** Asks for past events too, as the engine answers before it subscribes. */
+  private Request events() {
+    Map<String, List<String>> filters =
+        Map.of(
+            "container", List.of(id, ContainerShape.name(settings.task(), ContainerShape.PAUSE)),
+            "event", List.of("die", "destroy", "health_status"));
+    return Request.builder()
+        .method(Request.Method.GET)
+        .path(
+            "/events?since=%d&filters=%s"
+                .formatted(
+                    time(first, "StartedAt").getEpochSecond(),
+                    Engine.escape(JsonMapper.shared().writeValueAsString(filters))))
+        .build();
+  }
+
+  private ContainerExit follow(BufferedReader events, Consumer<HealthStatus> health)
+      throws IOException, InterruptedException {
+    do {
+      Optional<JsonNode> state =
+          engine.inspect("/containers/" + id + "/json").map(each -> each.path("State"));
+      if (state.isEmpty()) {
+        return new ContainerExit(KILLED, "ContainerVanishedError: it was removed from Docker", 0);
+      }
+      if (!isRunning(state.get())) {
+        return exit(state.get());
+      }
+      health.accept(health(state.get()));
+      if (ContainerShape.needsPause(settings.task()) && !isPauseIntact()) {
+        hasLostNamespaces = true;
+        stop(Duration.ZERO);
+      }
+    } while (events.readLine() != null);
+    throw new IOException("the events of Docker have ended");
+  }
+
+  /** Whether the pause container has run ever since this one joined it. */
+  private boolean isPauseIntact() throws InterruptedException {
+    JsonNode state = pause().path("State");
+    return isRunning(state) && !time(state, "StartedAt").isAfter(time(first, "StartedAt"));
+  }
+
+  private JsonNode pause() throws InterruptedException {
+    return engine
+        .inspect(DockerSandbox.path(settings.task(), ContainerShape.PAUSE) + "/json")
+        .orElse(MissingNode.getInstance());
+  }
+
+  private ContainerExit exit(JsonNode state) {
+    int code = state.path("ExitCode").asInt();
+    String reason = null;
+    if (hasLostNamespaces) {
+      reason = "ContainerVanishedError: the task's pause container has ended";
+    } else if (state.path("OOMKilled").asBoolean(false) && code != 0 && !isStopped) {
+      // Docker also sets the flag of a container that has survived a shortage in its task.
+      reason = OUT_OF_MEMORY;
+    }
+    Duration ran = Duration.between(time(state, "StartedAt"), time(state, "FinishedAt"));
+    return new ContainerExit(code, reason, ran.toMillis());
+  }
+
+  /** As in ECS, a health check that only the image has does not count. */
+  private HealthStatus health(JsonNode state) {
+    boolean counts = isRunning(state) && settings.probe().isPresent();
+    return switch (counts ? state.path("Health").path("Status").asString("") : "") {
+      case "healthy" -> HealthStatus.HEALTHY;
+      case "unhealthy" -> HealthStatus.UNHEALTHY;
+      default -> HealthStatus.UNKNOWN;
+    };
+  }
+
+  private static boolean isRunning(JsonNode state) {
+    return state.path("Running").asBoolean(false);
+  }
+
+  private static Instant time(JsonNode state, String field) {
+    return Instant.parse(state.path(field).asString());
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    isStopped = true;
+    stop(patience);
+  }
+
+  private void stop(Duration timeout) throws InterruptedException {
+    while (true) {
+      try {
+        JsonNode _ =
+            engine.call(
+                Request.Method.POST, "/containers/" + id + "/stop?t=" + timeout.toSeconds());
+        return;
+      } catch (Engine.Refused refused) {
+        if (refused.is(Engine.NOT_FOUND)) {
+          return;
+        }
+        Engine.pause(refused);
+      }
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package dev.ordinal.agent.runtime;
+
+import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One task in Docker. All its state is in the engine, so any later agent can continue it. */
+final class DockerSandbox implements TaskSandbox {
+  private static final Logger LOG = LoggerFactory.getLogger(DockerSandbox.class);
+
+  /** The first version that mounts a folder of a volume. Older ones would mount all of it. */
+  private static final String API_WITH_SUBPATHS = "/v1.45";
+
+  private final PayloadMessage.OfTask task;
+  private final DockerRuntime runtime;
+  private final Engine engine;
+  private final DockerVolumes volumes;
+
+  DockerSandbox(PayloadMessage.OfTask task, DockerRuntime runtime) {
+    this.task = task;
+    this.runtime = runtime;
+    this.engine = runtime.engine();
+    this.volumes = new DockerVolumes(task);
+  }
+
+  /** The path of a container of a task in the Docker API. */
+  static String path(PayloadMessage.OfTask task, String container) {
+    return "/containers/" + Engine.escape(ContainerShape.name(task, container));
+  }
+
+  @Override
+  public Optional<RunningContainer> find(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    Optional<JsonNode> found =
+        engine
+            .inspect(path(task, container.name()) + "/json")
+            .filter(each -> !each.path("State").path("Status").asString("").equals("created"));
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
+  }
+
+  @Override
+  public void pull(PayloadMessage.OfContainer container) throws StartFailed, InterruptedException {
+    runtime.images().provide(container);
+  }
+
+  @Override
+  public RunningContainer start(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    ContainerShape shape = prepare();
+    boolean mountsFolder = volumes.mountsFolder(container);
+    if (mountsFolder) {
+      runtime.images().providePause(runtime.architecture());
+    }
+    try {
+      volumes.provide(container, engine);
+    } catch (Engine.Refused refused) {
+      throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
+    }
+    run(container.name(), shape.of(container), mountsFolder ? API_WITH_SUBPATHS : "");
+    return find(container).orElseThrow(() -> StartFailed.because("it was removed as it started"));
+  }
+
+  /** Makes what the containers share, unless it is there. */
+  private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
+    String id = ContainerSettings.id(task);
+    Optional<TaskCgroups> cgroups = cgroups();
+    try {
+      if (cgroups.isPresent()) {
+        cgroups.get().limit(id, ContainerShape.size(task));
+      }
+    } catch (IOException e) {
+      throw StartFailed.because("the cpu and memory of the task cannot be limited: " + e);
+    }
+    ContainerShape shape =
+        new ContainerShape(task, runtime.network(), cgroups.map(each -> each.parent(id)));
+    if (ContainerShape.needsPause(task)) {
+      runtime.images().providePause(runtime.architecture());
+      run(ContainerShape.PAUSE, shape.ofPause(), "");
+    }
+    return shape;
+  }
+
+  private Optional<TaskCgroups> cgroups() throws InterruptedException {
+    return runtime.cgroups().filter(_ -> ContainerShape.size(task).isLimited());
+  }
+
+  /** Creates the container unless it exists, and starts it unless it runs. */
+  private void run(String container, ObjectNode request, String version)
+      throws StartFailed, InterruptedException {
+    String name = Engine.escape(ContainerShape.name(task, container));
+    try {
+      if (engine.inspect(path(task, container) + "/json").isEmpty()) {
+        JsonNode _ = engine.post(version + "/containers/create?name=" + name, request);
+      }
+    } catch (Engine.Refused refused) {
+      if (!refused.is(Engine.CONFLICT)) { // Else the answer to an earlier attempt was lost.
+        throw new StartFailed("CannotCreateContainerError: " + refused.getMessage());
+      }
+    }
+    try {
+      JsonNode _ = engine.call(Method.POST, path(task, container) + "/start");
+    } catch (Engine.Refused refused) {
+      throw StartFailed.because(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  @Override
+  public void release() throws InterruptedException {
+    if (ContainerShape.needsPause(task)) {
+      remove(ContainerShape.PAUSE);
+    }
+    Optional<TaskCgroups> cgroups = cgroups();
+    try {
+      if (cgroups.isPresent()) {
+        cgroups.get().remove(ContainerSettings.id(task));
+      }
+    } catch (IOException e) {
+      LOG.atWarn().addKeyValue("task", task.arn()).setCause(e).log("a cgroup cannot be removed");
+    }
+  }
+
+  @Override
+  public void delete() throws InterruptedException {
+    for (PayloadMessage.OfContainer container : task.containers()) {
+      remove(container.name());
+    }
+    for (String volume : volumes.own()) {
+      engine.delete("/volumes/" + Engine.escape(volume));
+    }
+  }
+
+  /** Also removes the anonymous volumes of its image, but no named one. */
+  private void remove(String container) throws InterruptedException {
+    engine.delete(path(task, container) + "?force=true&v=true");
+  }
+}

@@ -1,0 +1,115 @@
+package dev.ordinal.agent.runtime;
+
+import dev.ordinal.agent.life.ContainerExit;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.life.HealthTally;
+import dev.ordinal.agent.runtime.ContainerSettings.Probe;
+import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.HealthStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** One run of a container as a process, with its health checks. */
+final class ProcessContainer implements RunningContainer {
+  private final long startedNanos = System.nanoTime();
+  private final ProcessLauncher launcher;
+  private final Launched main;
+  private final CompletableFuture<Process> exit;
+  private final Optional<Probe> probe;
+  private final Duration patience;
+  private final ContainerStart start;
+
+  ProcessContainer(
+      ProcessLauncher launcher,
+      Launched main,
+      List<NetworkBinding> bindings,
+      Optional<Probe> probe,
+      Duration patience) {
+    this.launcher = launcher;
+    this.main = main;
+    this.exit = main.process().onExit();
+    this.probe = probe;
+    this.patience = patience;
+    String id = Long.toString(main.process().pid());
+    this.start =
+        new ContainerStart(
+            System.currentTimeMillis(), bindings, new Observed(id, null, null, List.of()));
+  }
+
+  @Override
+  public ContainerStart start() {
+    return start;
+  }
+
+  @Override
+  public boolean hasExited() {
+    return !main.process().isAlive();
+  }
+
+  /** Kills whatever the process leaves behind, as the end of a container does. */
+  @Override
+  public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
+    if (probe.isPresent()) {
+      check(probe.get(), health);
+    }
+    int code = main.process().waitFor();
+    long ranMillis = ranMillis();
+    main.family().kill();
+    return new ContainerExit(code, null, ranMillis);
+  }
+
+  private void check(Probe check, Consumer<HealthStatus> health) throws InterruptedException {
+    HealthTally tally =
+        new HealthTally(check.intervalMillis(), check.startPeriodMillis(), check.retries());
+    while (!main.process().waitFor(tally.pauseMillis(ranMillis()), TimeUnit.MILLISECONDS)) {
+      long begunMillis = ranMillis();
+      boolean hasPassed = passes(check);
+      if (!hasExited()) {
+        health.accept(tally.count(hasPassed, begunMillis));
+      }
+    }
+  }
+
+  private boolean passes(Probe check) throws InterruptedException {
+    Launched checking;
+    try {
+      checking = launcher.launch(check.command(), ProcessBuilder.Redirect.DISCARD);
+    } catch (IOException cannotRun) {
+      return false;
+    }
+    CompletableFuture<Object> over = CompletableFuture.anyOf(checking.process().onExit(), exit);
+    try {
+      // A hanging check must not delay the report of an exit.
+      return over.get(check.timeoutMillis(), TimeUnit.MILLISECONDS).equals(checking.process())
+          && checking.process().exitValue() == 0;
+    } catch (TimeoutException | ExecutionException hangs) {
+      return false;
+    } finally {
+      checking.family().kill();
+    }
+  }
+
+  private long ranMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
+  }
+
+  @Override
+  public void stop() throws InterruptedException {
+    List<ProcessHandle> tree = main.family().tree(); // Without marks, only now can they be found.
+    boolean _ = main.family().parent().destroy();
+    try {
+      boolean _ = main.process().waitFor(patience);
+    } finally {
+      tree.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package dev.ordinal.agent.runtime;
+
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Starts the processes of one container: its command and its health checks. They get the
+ * container's user, limits, directory and variables, and a session of their own.
+ *
+ * <p>The programs {@code setsid}, {@code prlimit} and {@code setpriv} each set one thing and then
+ * execute the next. So no shell reads a value, and the process keeps its ID and exit code.
+ */
+final class ProcessLauncher {
+  /** The group may add files, but the sticky bit protects those of the agent. */
+  private static final int SHARED_FOLDER_MODE = 0b1_111_111_000;
+
+  private final ProcessMarks marks;
+  private final Path directory;
+  private final Map<String, String> environment = new TreeMap<>();
+  private final List<String> limits;
+  private final List<String> asUser;
+
+  /**
+   * @param home the container's folder, which must exist
+   * @param added variables from the agent, such as ports
+   * @throws StartFailed naming the field that cannot be obeyed
+   */
+  ProcessLauncher(
+      ContainerSettings settings, Path home, Map<String, String> added, ProcessMarks marks)
+      throws StartFailed, IOException, InterruptedException {
+    this.marks = marks;
+    environment.put("PATH", HostPrograms.PATH);
+    environment.put("HOME", home.toAbsolutePath().toString());
+    environment.putAll(settings.environment());
+    environment.putAll(added);
+    this.directory = directory(settings.config().path("WorkingDir").asString(""), home);
+    this.limits = limits(settings.hostConfig().path("Ulimits"));
+    String name = settings.config().path("User").asString("");
+    Optional<ProcessUser> user = name.isEmpty() ? Optional.empty() : ProcessUser.of(name);
+    this.asUser = user.map(ProcessUser::prefix).orElse(List.of());
+    if (user.isPresent()) {
+      Files.setAttribute(home, "unix:gid", user.get().groupId());
+      Files.setAttribute(home, "unix:mode", SHARED_FOLDER_MODE);
+    }
+  }
+
+  private static Path directory(String asked, Path home) throws StartFailed {
+    Path directory = home.resolve(asked);
+    if (!Files.isDirectory(directory) || !Files.isExecutable(directory)) {
+      throw StartFailed.because(
+          "workingDirectory '%s' is not a directory that this instance can enter".formatted(asked));
+    }
+    return directory;
+  }
+
+  /** Options of {@code prlimit}, tried out. Linux ignores {@code locks}, which holds the mark. */
+  private static List<String> limits(JsonNode ulimits) throws StartFailed, InterruptedException {
+    List<String> options = new ArrayList<>();
+    for (JsonNode limit : ulimits) {
+      String name = limit.path("Name").asString("");
+      String option =
+          "--%s=%s:%s".formatted(name, amount(limit.path("Soft")), amount(limit.path("Hard")));
+      if (!name.equals("locks")) {
+        tryOut(option);
+        options.add(option);
+      }
+    }
+    return options;
+  }
+
+  private static void tryOut(String option) throws StartFailed, InterruptedException {
+    try {
+      String _ = HostPrograms.run(List.of("prlimit", option, "--", "true"));
+    } catch (IOException e) {
+      throw StartFailed.because(
+          "ulimits %s cannot be set: %s".formatted(option.substring(2), e.getMessage()));
+    }
+  }
+
+  private static String amount(JsonNode limit) {
+    return limit.asLong(0) < 0 ? "unlimited" : Long.toString(limit.asLong(0));
+  }
+
+  /** A process that was started, with the means to find its descendants. */
+  record Launched(Process process, ProcessFamily family) {}
+
+  Launched launch(List<String> command, ProcessBuilder.Redirect output)
+      throws IOException, InterruptedException {
+    String path = environment.getOrDefault("PATH", "");
+    String missing =
+        "'%s' is not an executable file in PATH=%s".formatted(command.getFirst(), path);
+    String program =
+        HostPrograms.find(command.getFirst(), path, directory)
+            .orElseThrow(() -> new IOException(missing));
+    Optional<String> mark = marks.next();
+    List<String> words = new ArrayList<>(HostPrograms.find("setsid").stream().toList());
+    if (mark.isPresent() || !limits.isEmpty()) {
+      words.add(HostPrograms.find("prlimit").orElseThrow());
+      mark.map(ProcessMarks::option).ifPresent(words::add);
+      words.addAll(limits);
+      words.add("--");
+    }
+    words.addAll(asUser);
+    words.add(program);
+    words.addAll(command.subList(1, command.size()));
+    ProcessBuilder builder = HostPrograms.builder(words);
+    builder.environment().putAll(environment);
+    Process process = builder.directory(directory.toFile()).redirectOutput(output).start();
+    return new Launched(process, new ProcessFamily(process.toHandle(), mark));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.ordinal.agent.runtime;
+
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The processes of one task. Each container has a folder, and keeps its ports over restarts. */
+final class ProcessSandbox implements TaskSandbox {
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessSandbox.class);
+  private static final List<String> WAIT = List.of("sleep", "2147483647");
+
+  private final PayloadMessage.OfTask task;
+  private final Path folder;
+  private final ProcessRuntime runtime;
+  private final HostPorts ports = new HostPorts();
+
+  /** By the container's name. */
+  private final Map<String, List<NetworkBinding>> bindings = new HashMap<>();
+
+  ProcessSandbox(PayloadMessage.OfTask task, Path folder, ProcessRuntime runtime) {
+    this.task = task;
+    this.folder = folder;
+    this.runtime = runtime;
+  }
+
+  /** Kills the processes of an earlier agent, if any are left: nobody could learn their exit. */
+  @Override
+  public Optional<RunningContainer> find(PayloadMessage.OfContainer container) {
+    Path home = folder.resolve(container.name());
+    if (!Files.exists(home)) {
+      return Optional.empty();
+    }
+    try {
+      ProcessFamily.killNoted(home);
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the record of an earlier agent cannot be read");
+    }
+    return Optional.of(new VanishedContainer());
+  }
+
+  @Override
+  public RunningContainer start(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    ContainerSettings settings = new ContainerSettings(task, container);
+    List<String> command =
+        Stream.concat(settings.entryPoint().stream(), settings.command().stream()).toList();
+    try {
+      Path home = Files.createDirectories(folder.resolve(container.name()));
+      // The agent's files exist before the task can take their names.
+      Files.writeString(home.resolve(ProcessFamily.FILE), "");
+      ProcessLauncher launcher =
+          new ProcessLauncher(settings, home, variables(settings), runtime.marks());
+      Launched main =
+          launcher.launch(
+              command.isEmpty() ? WAIT : command,
+              ProcessBuilder.Redirect.appendTo(home.resolve("output").toFile()));
+      runtime.started(home, main.family());
+      note(main.family(), home);
+      return new ProcessContainer(
+          launcher,
+          main,
+          bindings(settings),
+          settings.probe(),
+          settings.stopTimeout(runtime.patience()));
+    } catch (IOException e) {
+      throw StartFailed.because(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void note(ProcessFamily family, Path home) throws IOException {
+    try {
+      family.note(home);
+    } catch (IOException e) {
+      family.kill();
+      throw e;
+    }
+  }
+
+  /** In the mode awsvpc a container also learns the ports of the others, to reach them. */
+  private Map<String, String> variables(ContainerSettings own) throws IOException {
+    List<ContainerSettings> known = new ArrayList<>();
+    if (own.networkMode().equals(ContainerSettings.AWSVPC)) {
+      known.addAll(ContainerSettings.of(task));
+    }
+    known.add(own);
+    Map<String, String> variables = new HashMap<>();
+    for (ContainerSettings container : known) {
+      for (NetworkBinding port : bindings(container)) {
+        variables.put("PORT_" + port.containerPort(), Integer.toString(port.hostPort()));
+      }
+    }
+    List<String> gpus = task.gpuIds(own.container().name());
+    if (!gpus.isEmpty()) {
+      variables.put("CUDA_VISIBLE_DEVICES", String.join(",", gpus));
+    }
+    return variables;
+  }
+
+  private synchronized List<NetworkBinding> bindings(ContainerSettings settings)
+      throws IOException {
+    List<NetworkBinding> bound = bindings.get(settings.container().name());
+    if (bound == null) {
+      bound = new ArrayList<>();
+      for (NetworkBinding asked : settings.ports()) {
+        bound.add(ports.bind(asked));
+      }
+      bindings.put(settings.container().name(), bound);
+    }
+    return bound;
+  }
+
+  @Override
+  public synchronized void release() {
+    ports.release();
+    task.containers().forEach(container -> runtime.ended(folder.resolve(container.name())));
+  }
+
+  /** The folder stays for a day, so this deletes those of earlier tasks. */
+  @Override
+  public void delete() {
+    runtime.sweep();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.ordinal.agent.runtime;
+
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.util.Optional;
+
+/**
+ * The containers of one task, and what they share: ports, namespaces, volumes and limits. Calls for
+ * different containers may be concurrent.
+ */
+public interface TaskSandbox {
+  /** Finds the container if an earlier agent has started it, even if it has exited since. */
+  Optional<RunningContainer> find(PayloadMessage.OfContainer container) throws InterruptedException;
+
+  /** Fetches the container's image, if this runtime uses images. */
+  default void pull(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {}
+
+  /** Starts the container, or restarts it after an exit, and returns when it runs. */
+  RunningContainer start(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException;
+
+  /** Frees the task's ports, namespaces and limits, once all containers have ended. */
+  default void release() throws InterruptedException {}
+
+  /** Deletes what is kept of the ended task. Lasting volumes stay. */
+  void delete() throws InterruptedException;
+}

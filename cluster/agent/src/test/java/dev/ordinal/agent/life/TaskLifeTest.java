@@ -1,0 +1,141 @@
+package dev.ordinal.agent.life;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.agent.life.ContainerPlan.Need;
+import dev.ordinal.agent.life.ContainerPlan.Restart;
+import dev.ordinal.agent.life.ContainerPlan.Until;
+import dev.ordinal.agent.life.LifeAction.Start;
+import dev.ordinal.agent.life.LifeAction.Stop;
+import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Examples of the rules. {@link TaskLifePropertyTest} tries their combinations. */
+class TaskLifeTest {
+  private final List<TaskReport> reports = new ArrayList<>();
+  private TaskLife life = new TaskLife(List.of());
+  private long nowMillis;
+
+  private static ContainerPlan plan(String name, boolean essential, Need... needs) {
+    return new ContainerPlan(name, essential, List.of(needs), 0, Optional.empty());
+  }
+
+  /** Returns the actions after all pulls. */
+  private List<LifeAction> begin(ContainerPlan... plans) {
+    life = new TaskLife(List.of(plans));
+    assertThat(after()).hasSize(plans.length);
+    List.of(plans).forEach(plan -> life.observe(new LifeEvent.Pulled(plan.name())));
+    return after();
+  }
+
+  /** Returns the actions other than reports. */
+  private List<LifeAction> after(LifeEvent... events) {
+    List.of(events).forEach(life::observe);
+    List<LifeAction> actions = new ArrayList<>();
+    for (LifeAction action : life.decide(nowMillis)) {
+      if (action instanceof LifeAction.Report(var report)) {
+        reports.add(report);
+      } else {
+        actions.add(action);
+      }
+    }
+    return actions;
+  }
+
+  private LifeEvent started(String name) {
+    return new LifeEvent.Started(name, new ContainerStart(nowMillis, List.of(), Observed.NOTHING));
+  }
+
+  private static LifeEvent exited(String name, int code, long ranMillis) {
+    return new LifeEvent.Exited(name, new ContainerExit(code, null, ranMillis));
+  }
+
+  private TaskReport.OfContainer reported(String name) {
+    return reports.getLast().containers().stream()
+        .filter(container -> container.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aFailedMigrationKeepsTheApplicationFromStarting() {
+    begin(plan("app", true, new Need("migrate", Until.SUCCESS)), plan("migrate", false));
+    after(started("migrate"));
+    assertThat(after(exited("migrate", 3, 0))).isEmpty();
+    assertThat(reports.getLast().reason()).isEqualTo("Task failed to start");
+    assertThat(reported("app").reason())
+        .isEqualTo("DependencyError: needs SUCCESS of container migrate, which exited with code 3");
+  }
+
+  @Test
+  void theStartTimeoutOfADependencyCountsFromItsStart() {
+    begin(
+        plan("app", true, new Need("db", Until.HEALTHY)),
+        new ContainerPlan("db", true, List.of(), 5_000, Optional.empty()));
+    nowMillis = 1_000;
+    after(started("db"));
+    assertThat(after(new LifeEvent.Checked("db", HealthStatus.UNHEALTHY))).isEmpty();
+    assertThat(life.deadlineMillis()).hasValue(6_000);
+    nowMillis = 6_000;
+    assertThat(after()).containsExactly(new Stop("db"));
+    assertThat(reported("app").reason()).endsWith("db, which exceeded its startTimeout of 5 s");
+  }
+
+  @Test
+  void withoutAStartTimeoutAnUnhealthyDependencyEndsTheWait() {
+    begin(plan("app", true, new Need("db", Until.HEALTHY)), plan("db", true));
+    after(started("db"));
+    assertThat(after(new LifeEvent.Checked("db", HealthStatus.UNHEALTHY)))
+        .containsExactly(new Stop("db"));
+  }
+
+  @Test
+  void aContainerIsRestartedOnlyAfterItsPeriodAndNotForAnIgnoredCode() {
+    var policy = Optional.of(new Restart(List.of(0), 60_000));
+    for (LifeEvent last : List.of(exited("main", 0, 60_000), exited("main", 1, 59_999))) {
+      begin(new ContainerPlan("main", true, List.of(), 0, policy));
+      after(started("main"));
+      assertThat(after(exited("main", 1, 60_000))).containsExactly(new Start("main"));
+      assertThat(reported("main").status()).isEqualTo(TaskStatus.RUNNING);
+      after(started("main"));
+      assertThat(after(last)).isEmpty();
+      assertThat(life.isOver()).isTrue();
+    }
+  }
+
+  @Test
+  void inACycleOfLinksTheFirstListedStartsFirst() {
+    assertThat(
+            begin(
+                plan("outside", true, new Need("b", Until.START)),
+                plan("a", true, new Need("b", Until.START)),
+                plan("b", true, new Need("a", Until.START))))
+        .containsExactly(new Start("a"));
+  }
+
+  @Test
+  void aRemovedMigrationDoesNotRunAgainUnderTheNextAgent() {
+    life =
+        new TaskLife(
+            List.of(plan("migrate", false), plan("app", true, new Need("migrate", Until.SUCCESS))));
+    assertThat(after(started("app"))).isEmpty();
+    assertThat(reports.getLast().status()).isEqualTo(TaskStatus.RUNNING);
+  }
+
+  @Test
+  void failuresCountOnlyAfterTheStartPeriodOrTheFirstSuccess() {
+    HealthTally tally = new HealthTally(30_000, 60_000, 2);
+    assertThat(tally.pauseMillis(0)).isEqualTo(5_000);
+    assertThat(List.of(tally.count(false, 1), tally.count(false, 2), tally.count(true, 3)))
+        .containsExactly(HealthStatus.UNKNOWN, HealthStatus.UNKNOWN, HealthStatus.HEALTHY);
+    assertThat(tally.pauseMillis(3)).isEqualTo(30_000);
+    assertThat(List.of(tally.count(false, 4), tally.count(false, 5), tally.count(true, 6)))
+        .containsExactly(HealthStatus.HEALTHY, HealthStatus.UNHEALTHY, HealthStatus.HEALTHY);
+  }
+}
