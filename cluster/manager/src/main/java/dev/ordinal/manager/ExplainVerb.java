@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.program.ClusterOptions;
 import dev.ordinal.terminal.Verb;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +35,11 @@ final class ExplainVerb extends Verb {
           expressions.stream().map(each -> new PlacementConstraint("memberOf", each)).toList();
       PlacementExplanation found =
           PlacementExplanation.of(clusters.current(), store.cluster(), definition, constraints);
-      found.reasons().forEach((instance, reason) -> out().printf("%s  %s%n", instance, reason));
+      for (Map.Entry<String, String> each : found.reasons().entrySet()) {
+        String detail = found.details().get(each.getKey());
+        String more = detail == null ? "" : " (" + detail + ")";
+        out().printf("%s  %s%s%n", each.getKey(), each.getValue(), more);
+      }
       out().printf("%d instances:%n", found.reasons().size());
       found.counts().forEach((reason, count) -> out().printf("%6d  %s%n", count, reason));
       return 0;

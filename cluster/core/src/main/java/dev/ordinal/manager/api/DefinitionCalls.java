@@ -1,20 +1,32 @@
 package dev.ordinal.manager.api;
 
+import com.google.common.base.Strings;
+import dev.ordinal.manager.api.DescribedDefinition.Status;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskDefinition.RuntimePlatform;
 import dev.ordinal.manager.placement.DefinitionRules;
+import dev.ordinal.manager.placement.RequiredAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The operations on task definitions. */
 record DefinitionCalls(ApiContext site) {
-  private static final int LENGTH_MAX = 32 << 10;
+  private static final int LENGTH_MAX = 64 << 10;
+  private static final int DELETED_MAX = 10;
 
   record Register(
       @Nullable String family,
@@ -26,33 +38,54 @@ record DefinitionCalls(ApiContext site) {
       @Nullable String cpu,
       @Nullable String memory,
       @Nullable String executionRoleArn,
-      @Nullable List<String> requiresCompatibilities) {}
+      @Nullable List<String> requiresCompatibilities,
+      @Nullable String pidMode,
+      @Nullable String ipcMode,
+      @Nullable RuntimePlatform runtimePlatform,
+      @Nullable Kept ephemeralStorage,
+      @Nullable Boolean enableFaultInjection,
+      @Nullable List<Tag> tags) {}
 
-  record One(TaskDefinition taskDefinition) {}
+  record One(JsonNode taskDefinition, @Nullable List<Tag> tags) {
+    One(TaskDefinition definition, @Nullable List<Tag> tags) {
+      this(DescribedDefinition.of(definition), tags);
+    }
+  }
 
   /** Registers the next revision. Numbers of deregistered revisions are not used again. */
   One register(Register asked, ApiRequest request) {
-    TaskDefinition first = definition(asked, 1);
+    List<ContainerDefinition> sent =
+        ApiRequest.given(asked.containerDefinitions(), "containerDefinitions");
+    TaskDefinition first = definition(asked, 1, sent, List.of());
     DefinitionRules.check(first);
     int length = ApiRequest.JSON.write(first).length();
     if (length > LENGTH_MAX) {
       throw EcsException.client(
           "A task definition has at most %d characters, this one %d.", LENGTH_MAX, length);
     }
-    return new One(
+    List<Tag> tags = Tags.checked(asked.tags());
+    // Stored without host ports, so that no scheduler of any release reserves one.
+    List<ContainerDefinition> containers =
+        first.isAwsvpc() ? sent.stream().map(ContainerDefinition::onFreeHostPorts).toList() : sent;
+    List<Attribute> required = RequiredAttributes.of(first);
+    TaskDefinition registered =
         site.change(draft -> {
           int revision = draft.lastRevision(first.family()) + 1;
-          TaskDefinition registered = definition(asked, revision);
+          TaskDefinition next = definition(asked, revision, containers, required);
           draft.setLastRevision(first.family(), revision);
-          draft.put(registered);
-          return registered;
-        }));
+          draft.put(next);
+          draft.setTags(ResourceName.of(next), tags);
+          return next;
+        });
+    return new One(registered, tags.isEmpty() ? null : tags);
   }
 
-  private TaskDefinition definition(Register asked, int revision) {
+  private TaskDefinition definition(
+      Register asked,
+      int revision,
+      List<ContainerDefinition> containers,
+      List<Attribute> required) {
     String family = ApiRequest.given(asked.family(), "family");
-    List<ContainerDefinition> containers =
-        ApiRequest.given(asked.containerDefinitions(), "containerDefinitions");
     return new TaskDefinition(
         site.realm().arn(Realm.Kind.TASK_DEFINITION, family + ":" + revision),
         family,
@@ -63,35 +96,86 @@ record DefinitionCalls(ApiContext site) {
         containers,
         ApiRequest.orEmpty(asked.volumes()),
         ApiRequest.orEmpty(asked.placementConstraints()),
-        DefinitionRules.requiredAttributes(containers),
+        required,
         asked.cpu(),
         asked.memory(),
         asked.executionRoleArn(),
-        asked.requiresCompatibilities());
+        asked.requiresCompatibilities(),
+        Strings.emptyToNull(asked.pidMode()),
+        Strings.emptyToNull(asked.ipcMode()),
+        asked.runtimePlatform(),
+        asked.ephemeralStorage(),
+        asked.enableFaultInjection(),
+        site.now(),
+        null,
+        null);
   }
 
-  record Named(@Nullable String taskDefinition) {}
+  record Named(@Nullable String taskDefinition, @Nullable List<String> include) {}
+
+  private enum Included {
+    TAGS
+  }
 
   One describe(Named asked, ApiRequest request) {
     String name = ApiRequest.given(asked.taskDefinition(), "taskDefinition");
-    return new One(site.read(request).definition(name).orElseThrow(DefinitionCalls::notFound));
+    List<Included> included =
+        ApiRequest.orEmpty(asked.include()).stream()
+            .map(each -> ApiRequest.constant(Included.class, each, Included.TAGS))
+            .toList();
+    Catalog catalog = site.read(request);
+    TaskDefinition found = catalog.definition(name).orElseThrow(DefinitionCalls::notFound);
+    return new One(found, included.isEmpty() ? List.of() : catalog.tags(ResourceName.of(found)));
   }
 
   One deregister(Named asked, ApiRequest request) {
     String name = ApiRequest.given(asked.taskDefinition(), "taskDefinition");
-    if (!Realm.name(Realm.Kind.TASK_DEFINITION, name).contains(":")) {
+    if (!hasRevision(name)) {
       throw EcsException.client("Revision is missing.");
     }
-    return new One(
+    TaskDefinition deregistered =
         site.change(draft -> {
           TaskDefinition unused =
               draft
                   .definition(name)
                   .orElseThrow(DefinitionCalls::notFound)
-                  .with(TaskDefinition.Status.INACTIVE);
+                  .deregistered(site.now());
           draft.put(unused);
           return unused;
-        }));
+        });
+    return new One(deregistered, null);
+  }
+
+  private static boolean hasRevision(String name) {
+    return Realm.name(Realm.Kind.TASK_DEFINITION, name).contains(":");
+  }
+
+  record Delete(@Nullable List<String> taskDefinitions) {}
+
+  record Deleted(List<JsonNode> taskDefinitions, List<Failure> failures) {}
+
+  /** Marks inactive revisions. A manager removes each one later, when nothing uses it. */
+  Deleted delete(Delete asked, ApiRequest request) {
+    List<String> names = ApiRequest.given(asked.taskDefinitions(), "taskDefinitions", DELETED_MAX);
+    return site.change(draft -> {
+      Deleted deleted = new Deleted(new ArrayList<>(), new ArrayList<>());
+      for (String name : names) {
+        TaskDefinition found = draft.definition(name).orElse(null);
+        if (!hasRevision(name)) {
+          deleted.failures().add(new Failure(name, "Revision is missing."));
+        } else if (found == null) {
+          deleted.failures().add(new Failure(name, Failure.MISSING));
+        } else if (found.isActive()) {
+          String reason = "The task definition is ACTIVE. Deregister it first.";
+          deleted.failures().add(new Failure(found.taskDefinitionArn(), reason));
+        } else {
+          TaskDefinition marked = found.toDelete(site.now());
+          draft.put(marked);
+          deleted.taskDefinitions().add(DescribedDefinition.of(marked));
+        }
+      }
+      return deleted;
+    });
   }
 
   private static EcsException notFound() {
@@ -112,9 +196,7 @@ record DefinitionCalls(ApiContext site) {
    * Here {@code familyPrefix} is a whole name, as in ECS; where families are listed it is a prefix.
    */
   Arns list(Listing asked, ApiRequest request) {
-    TaskDefinition.Status status =
-        ApiRequest.constant(
-            TaskDefinition.Status.class, asked.status(), TaskDefinition.Status.ACTIVE);
+    Status status = ApiRequest.constant(Status.class, asked.status(), Status.ACTIVE);
     boolean descending = ApiRequest.constant(Sort.class, asked.sort(), Sort.ASC) == Sort.DESC;
     Catalog catalog = site.read(request);
     Stream<TaskDefinition> all =
@@ -123,7 +205,7 @@ record DefinitionCalls(ApiContext site) {
             : catalog.definitions(asked.familyPrefix()).stream();
     Comparator<TaskDefinition> order = Comparator.comparing(DefinitionCalls::sortKey);
     Stream<TaskDefinition> listed =
-        all.filter(each -> each.status() == status).sorted(descending ? order.reversed() : order);
+        all.filter(each -> Status.of(each) == status).sorted(descending ? order.reversed() : order);
     Page<TaskDefinition> page = Page.of(listed, DefinitionCalls::sortKey, descending, asked);
     return new Arns(
         page.items().stream().map(TaskDefinition::taskDefinitionArn).toList(), page.nextToken());
@@ -161,11 +243,12 @@ record DefinitionCalls(ApiContext site) {
   }
 
   private static boolean isWanted(Catalog catalog, String family, FamilyStatus status) {
-    boolean active = catalog.definitions(family).stream().anyMatch(TaskDefinition::isActive);
+    List<TaskDefinition> revisions = catalog.definitions(family);
+    boolean active = revisions.stream().anyMatch(TaskDefinition::isActive);
     return switch (status) {
-      case ALL -> true;
+      case ALL -> !revisions.isEmpty();
       case ACTIVE -> active;
-      case INACTIVE -> !active;
+      case INACTIVE -> !active && !revisions.isEmpty();
     };
   }
 }

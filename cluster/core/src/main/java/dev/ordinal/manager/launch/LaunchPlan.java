@@ -7,6 +7,7 @@ import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Decision;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,19 +22,43 @@ import java.util.TreeMap;
  */
 public final class LaunchPlan {
   private final TaskLauncher launcher;
+  private final Catalog seen;
+  private final String cluster;
   private final List<Instance> instances;
   private final Planner planner;
   private final SortedMap<String, String> reasons = new TreeMap<>();
+  private final SortedMap<String, Blocked> blocked = new TreeMap<>();
 
   LaunchPlan(TaskLauncher launcher, Catalog seen, String cluster) {
     this.launcher = launcher;
+    this.seen = seen;
+    this.cluster = cluster;
     this.instances = seen.forPlacement(cluster);
     this.planner = new Planner(instances, launcher.chance());
   }
 
+  private record Blocked(Obstacle obstacle, Need need) {}
+
   /** Why the last task that has no place has none, by instance ID. */
   public SortedMap<String, String> reasons() {
     return Collections.unmodifiableSortedMap(reasons);
+  }
+
+  /** What there is to add to {@link #reasons}, such as the missing attribute, by instance ID. */
+  public SortedMap<String, String> details() {
+    SortedMap<String, String> details = new TreeMap<>();
+    blocked.forEach((id, why) ->
+        seen.instanceState(cluster, id)
+            .flatMap(state -> ObstacleDetail.of(why.obstacle(), why.need(), state))
+            .ifPresent(text -> details.put(id, text)));
+    return details;
+  }
+
+  private void note(SortedMap<String, Obstacle> obstacles, Need need) {
+    obstacles.forEach((id, obstacle) -> {
+      reasons.put(id, PlacementExplanation.reason(obstacle));
+      blocked.put(id, new Blocked(obstacle, need));
+    });
   }
 
   /** Places a task by the strategies of its rules; empty: no instance has room. */
@@ -54,8 +79,11 @@ public final class LaunchPlan {
         }
         yield Optional.of(launcher.launch(tasks, id, places));
       }
-      case Decision.Nowhere nowhere -> {
-        reasons.putAll(PlacementExplanation.of(instances, nowhere).reasons());
+      case Decision.Nowhere(var obstacles) -> {
+        // Where there is no obstacle, the scheduler has rejected the instance.
+        instances.forEach(instance -> reasons.put(instance.id(), PlacementExplanation.FITS));
+        blocked.clear();
+        note(obstacles, need);
         yield Optional.empty();
       }
     };
@@ -67,11 +95,11 @@ public final class LaunchPlan {
       reasons.put(instance, PlacementExplanation.MISSING);
       return Optional.empty();
     }
-    return switch (planner.placeOn(instance, Needs.of(tasks.definition()), tasks.rules())) {
+    Need need = Needs.of(tasks.definition());
+    return switch (planner.placeOn(instance, need, tasks.rules())) {
       case Decision.Placed _ -> Optional.of(launcher.launch(tasks, id, List.of(instance)));
       case Decision.Nowhere(var obstacles) -> {
-        obstacles.forEach(
-            (_, obstacle) -> reasons.put(instance, PlacementExplanation.reason(obstacle)));
+        note(obstacles, need);
         yield Optional.empty();
       }
     };

@@ -5,14 +5,14 @@ import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.scheduler.chain.Decision;
-import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,10 +20,17 @@ import java.util.TreeMap;
  * For each instance of a cluster, the first check that a task fails there.
  *
  * @param reasons by instance ID; {@link #FITS} if the task fits
+ * @param details by instance ID, where there is more to say, such as which attribute is missing
  */
-public record PlacementExplanation(SortedMap<String, String> reasons) {
+public record PlacementExplanation(
+    SortedMap<String, String> reasons, SortedMap<String, String> details) {
   public static final String FITS = "fits";
   static final String MISSING = "MISSING";
+
+  /** Without details. */
+  public PlacementExplanation(SortedMap<String, String> reasons) {
+    this(reasons, new TreeMap<>());
+  }
 
   /**
    * Explains the placement of a new task in the given state.
@@ -38,29 +45,24 @@ public record PlacementExplanation(SortedMap<String, String> reasons) {
     Rules rules = PlacementRules.of("family:" + known.family(), known, constraints, List.of());
     Need need = Needs.of(known);
     SortedMap<String, String> reasons = new TreeMap<>();
+    SortedMap<String, String> details = new TreeMap<>();
     for (InstanceState state : seen.instanceStates(name)) {
       Obstacle obstacle = Planner.obstacle(state.forPlacement(), need, rules);
       reasons.put(state.id(), obstacle == null ? FITS : reason(obstacle));
+      Optional<String> detail =
+          obstacle == null
+              ? NoEffect.on(state.instance(), known).map(fields -> "no effect there: " + fields)
+              : ObstacleDetail.of(obstacle, need, state);
+      detail.ifPresent(text -> details.put(state.id(), text));
     }
-    return new PlacementExplanation(reasons);
-  }
-
-  /**
-   * Explains why no instance was chosen. Where the task {@link #FITS}, the scheduler rejected the
-   * instance.
-   */
-  static PlacementExplanation of(List<Instance> instances, Decision.Nowhere nowhere) {
-    SortedMap<String, String> reasons = new TreeMap<>();
-    instances.forEach(instance -> reasons.put(instance.id(), FITS));
-    nowhere.obstacles().forEach((id, obstacle) -> reasons.put(id, reason(obstacle)));
-    return new PlacementExplanation(reasons);
+    return new PlacementExplanation(reasons, details);
   }
 
   /** The reason as ECS words it. */
   static String reason(Obstacle obstacle) {
     return switch (obstacle) {
       case INACTIVE, AGENT, ATTRIBUTE -> obstacle.name();
-      case CPU, MEMORY, PORTS -> "RESOURCE:" + obstacle.name();
+      case CPU, MEMORY, PORTS, GPU -> "RESOURCE:" + obstacle.name();
       case MEMBER_OF -> "MemberOf placement constraint unsatisfied.";
       case DISTINCT_INSTANCE -> "DistinctInstance placement constraint unsatisfied.";
     };

@@ -69,11 +69,19 @@ public record TaskLauncher(
    *
    * @param tasks the IDs of those that run, in the requested order
    * @param reasons why others do not, by instance ID
+   * @param details what there is to add to a reason, such as the missing attribute
    */
-  public record Started(List<String> tasks, SortedMap<String, String> reasons) {
+  public record Started(
+      List<String> tasks, SortedMap<String, String> reasons, SortedMap<String, String> details) {
     public Started {
       tasks = List.copyOf(tasks);
       reasons = Collections.unmodifiableSortedMap(new TreeMap<>(reasons));
+      details = Collections.unmodifiableSortedMap(new TreeMap<>(details));
+    }
+
+    /** Without details. */
+    public Started(List<String> tasks, SortedMap<String, String> reasons) {
+      this(tasks, reasons, new TreeMap<>());
     }
   }
 
@@ -114,7 +122,7 @@ public record TaskLauncher(
       if (launches.isEmpty() || isInVain) {
         List<String> present = new ArrayList<>(ids);
         present.removeAll(missing);
-        return new Started(present, plan.reasons());
+        return new Started(present, plan.reasons(), plan.details());
       } else if (store.launch(now, launches, together)) {
         seen = store.latest();
       } else {

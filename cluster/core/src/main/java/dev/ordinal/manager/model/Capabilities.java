@@ -34,13 +34,19 @@ public final class Capabilities {
    */
   public static final String TASK_NETWORK = NEW + "ordinal.task-network";
 
+  /** {@code repositoryCredentials} in the payload. Amazon's agent would ask Amazon for them. */
+  public static final String REGISTRY_CREDENTIALS = NEW + "ordinal.registry-credentials";
+
+  /** Marks the instances of {@code cloud up}. */
+  public static final String CLOUD_UP = "ecs.ordinal.cloud-up";
+
   /** The attribute whose value is {@code linux} or {@code windows}. */
   public static final String OS_TYPE = "ecs.os-type";
 
   /** The attribute whose value is {@code x86_64} or {@code arm64}. */
   public static final String CPU_ARCHITECTURE = "ecs.cpu-architecture";
 
-  /** The log drivers that a definition may name. */
+  /** The log drivers that Ordinal's agent accepts. */
   public static final List<String> LOG_DRIVERS =
       List.of(
           "awsfirelens",
@@ -84,6 +90,7 @@ public final class Capabilities {
             EFS,
             NAMESPACES,
             TASK_NETWORK,
+            REGISTRY_CREDENTIALS,
             volumeDriver("local")),
         LOG_DRIVERS.stream().map(Capabilities::logDriver));
   }

@@ -181,7 +181,7 @@ public record ContainerDefinition(
           : IntStream.empty();
     }
 
-    public PortMapping withHostPort(int other) {
+    private PortMapping withHostPort(int other) {
       return new PortMapping(containerPort, other, protocol, name, appProtocol, containerPortRange);
     }
   }
@@ -320,6 +320,10 @@ public record ContainerDefinition(
 
   /** The same with the resources of {@code other}; command and environment stay. */
   ContainerDefinition with(Task.Overrides.OfContainer other) {
+    return with(other, portMappings);
+  }
+
+  private ContainerDefinition with(Task.Overrides.OfContainer other, List<PortMapping> ports) {
     return new ContainerDefinition(
         name,
         image,
@@ -327,7 +331,7 @@ public record ContainerDefinition(
         other.memory() == null ? memory : other.memory(),
         other.memoryReservation() == null ? memoryReservation : other.memoryReservation(),
         links,
-        portMappings,
+        ports,
         essential,
         entryPoint,
         command,
@@ -363,6 +367,13 @@ public record ContainerDefinition(
         resourceRequirements,
         firelensConfiguration,
         credentialSpecs);
+  }
+
+  /** The same with every port published on any free host port. */
+  public ContainerDefinition onFreeHostPorts() {
+    return with(
+        new Task.Overrides.OfContainer(name, null, null),
+        portMappings.stream().map(port -> port.withHostPort(0)).toList());
   }
 
   public boolean isEssential() {

@@ -227,14 +227,32 @@ public record TaskDefinition(
     return family + ":" + revision;
   }
 
+  /** The part that changes. */
+  private record Life(
+      Status status, @Nullable Moment deregisteredAt, @Nullable Moment deleteRequestedAt) {}
+
+  /** The same, inactive since {@code now} unless it was before. */
+  public TaskDefinition deregistered(Moment now) {
+    return isActive() ? with(new Life(Status.INACTIVE, now, null)) : this;
+  }
+
+  /** The same, to be deleted since {@code now} unless it was before. */
+  public TaskDefinition toDelete(Moment now) {
+    return deleteRequestedAt == null ? with(new Life(status, deregisteredAt, now)) : this;
+  }
+
   public TaskDefinition with(Status other) {
-    return with(other, containerDefinitions, cpu, memory);
+    return with(new Life(other, deregisteredAt, deleteRequestedAt));
+  }
+
+  private TaskDefinition with(Life life) {
+    return with(life, containerDefinitions, cpu, memory);
   }
 
   /** The same with the resources that {@code overrides} give its containers. */
   public TaskDefinition with(Task.Overrides overrides) {
     return with(
-        status,
+        new Life(status, deregisteredAt, deleteRequestedAt),
         containerDefinitions.stream()
             .map(container ->
                 overrides.containerOverrides().stream()
@@ -246,7 +264,7 @@ public record TaskDefinition(
   }
 
   private TaskDefinition with(
-      Status status,
+      Life life,
       List<ContainerDefinition> containers,
       @Nullable String cpu,
       @Nullable String memory) {
@@ -254,7 +272,7 @@ public record TaskDefinition(
         taskDefinitionArn,
         family,
         revision,
-        status,
+        life.status(),
         taskRoleArn,
         networkMode,
         containers,
@@ -271,7 +289,7 @@ public record TaskDefinition(
         ephemeralStorage,
         enableFaultInjection,
         registeredAt,
-        deregisteredAt,
-        deleteRequestedAt);
+        life.deregisteredAt(),
+        life.deleteRequestedAt());
   }
 }

@@ -1,26 +1,22 @@
 package dev.ordinal.manager.placement;
 
 import com.google.errorprone.annotations.FormatMethod;
-import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerDefinition;
-import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.TaskDefinition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for task definitions. */
 public final class DefinitionRules {
   private static final int CONTAINERS_MAX = 10;
   private static final int MEMORY_MIN = 4;
-  private static final int PORT_MAX = 65_535;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,255}");
   private static final Pattern VARIABLE = Pattern.compile("[^=\\x00]+");
-  private static final List<String> NETWORK_MODES = List.of("bridge", "host", "none");
 
   private final TaskDefinition definition;
   private final SortedSet<String> names = new TreeSet<>();
@@ -32,22 +28,6 @@ public final class DefinitionRules {
   /** Throws {@link EcsException} for the first rule that {@code definition} breaks. */
   public static void check(TaskDefinition definition) {
     new DefinitionRules(definition).check();
-  }
-
-  /** The attributes that an instance needs to run these containers. */
-  public static List<Attribute> requiredAttributes(List<ContainerDefinition> containers) {
-    SortedSet<String> names = new TreeSet<>();
-    for (ContainerDefinition container : containers) {
-      if (Boolean.TRUE.equals(container.privileged())) {
-        names.add("com.amazonaws.ecs.capability.privileged-container");
-      }
-      if (container.logConfiguration() != null) {
-        names.add(
-            "com.amazonaws.ecs.capability.logging-driver."
-                + container.logConfiguration().logDriver());
-      }
-    }
-    return names.stream().map(name -> Attribute.of(name, null)).toList();
   }
 
   private void check() {
@@ -62,18 +42,30 @@ public final class DefinitionRules {
         "A task definition has at most %d containers, this one %d.",
         CONTAINERS_MAX,
         containers.size());
-    String mode = definition.networkMode();
-    require(
-        mode == null || NETWORK_MODES.contains(mode),
-        "The network mode is one of bridge, host and none, not %s.",
-        String.valueOf(mode));
     containers.forEach(this::checkAlone);
-    containers.forEach(this::checkReferences);
+    NetworkRules.check(definition);
+    DependencyRules.check(definition);
+    VolumeRules.check(definition);
+    checkMachine();
     require(
         containers.stream().anyMatch(ContainerDefinition::isEssential),
         "At least one container of a task definition is essential.");
     definition.placementConstraints().forEach(DefinitionRules::check);
     var _ = PlacementRules.of("", definition);
+  }
+
+  private void checkMachine() {
+    requireOneOf("pidMode", definition.pidMode(), List.of("host", "task"));
+    requireOneOf("ipcMode", definition.ipcMode(), List.of("host", "task", "none"));
+    TaskDefinition.RuntimePlatform platform = definition.runtimePlatform();
+    if (platform != null) {
+      requireOneOf("cpuArchitecture", platform.cpuArchitecture(), List.of("X86_64", "ARM64"));
+      String system = platform.operatingSystemFamily();
+      require(
+          system == null || system.equals("LINUX") || system.startsWith("WINDOWS_SERVER_"),
+          "operatingSystemFamily is LINUX or a WINDOWS_SERVER_ family, not '%s'.",
+          String.valueOf(system));
+    }
   }
 
   private void checkAlone(ContainerDefinition container) {
@@ -88,7 +80,7 @@ public final class DefinitionRules {
         container.image() != null && !container.image().isBlank(),
         "Container.image should not be null or empty.");
     checkResources(definition, container);
-    container.portMappings().forEach(mapping -> check(mapping, name));
+    ContainerRules.check(container);
     checkVariables(container.environment());
   }
 
@@ -119,6 +111,7 @@ public final class DefinitionRules {
         "Invalid setting for container '%s'. 'memory' must not be less than 'memoryReservation'.",
         name);
     require(container.cpu() >= 0, "The cpu units of container '%s' must not be negative.", name);
+    ContainerRules.checkGpus(container);
   }
 
   /**
@@ -134,48 +127,6 @@ public final class DefinitionRules {
     }
   }
 
-  private void check(PortMapping mapping, String name) {
-    int inside = mapping.containerPort();
-    int outside = mapping.hostPort();
-    require(
-        inside >= 1 && inside <= PORT_MAX && outside >= 0 && outside <= PORT_MAX,
-        "Container '%s' maps port %d to %d: ports are numbers from 1 to 65535.",
-        name,
-        inside,
-        outside);
-    require(
-        "tcp".equals(mapping.protocol()) || "udp".equals(mapping.protocol()),
-        "The protocol of port %d is tcp or udp, not %s.",
-        inside,
-        String.valueOf(mapping.protocol()));
-    require(
-        !"host".equals(definition.networkMode()) || outside == 0 || outside == inside,
-        "With the network mode host, port %d of container '%s' must have the same number on the"
-            + " host.",
-        inside,
-        name);
-  }
-
-  private void checkReferences(ContainerDefinition container) {
-    List<String> others = new ArrayList<>();
-    container.links().forEach(link -> others.add(link.split(":", 2)[0]));
-    container.volumesFrom().forEach(from -> others.add(from.sourceContainer()));
-    for (String other : others) {
-      require(
-          names.contains(other) && !other.equals(container.name()),
-          "Container '%s' refers to container '%s', which is not another one of this definition.",
-          container.name(),
-          other);
-    }
-    for (ContainerDefinition.MountPoint mount : container.mountPoints()) {
-      require(
-          definition.volumes().stream()
-              .anyMatch(volume -> volume.name().equals(mount.sourceVolume())),
-          "Unknown volume '%s'.",
-          String.valueOf(mount.sourceVolume()));
-    }
-  }
-
   private static void check(PlacementConstraint constraint) {
     require(
         "memberOf".equals(constraint.type()),
@@ -184,8 +135,28 @@ public final class DefinitionRules {
     var _ = PlacementRules.query(String.valueOf(constraint.expression()));
   }
 
+  /** Passes if there is no value. */
+  static void requireOneOf(String field, @Nullable String value, List<String> allowed) {
+    require(
+        value == null || allowed.contains(value),
+        "%s is one of %s, not '%s'.",
+        field,
+        String.join(", ", allowed),
+        String.valueOf(value));
+  }
+
+  /** Passes if there is no value. */
+  static void requireWithin(String field, @Nullable Integer value, int least, int most) {
+    require(
+        value == null || (value >= least && value <= most),
+        "%s is %s, not %s.",
+        field,
+        most == Integer.MAX_VALUE ? "at least " + least : least + " to " + most,
+        String.valueOf(value));
+  }
+
   @FormatMethod
-  private static void require(boolean holds, String message, Object... words) {
+  static void require(boolean holds, String message, Object... words) {
     if (!holds) {
       throw EcsException.client(message, words);
     }

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes what a task uses on its instance. */
@@ -17,7 +18,7 @@ public final class Needs {
   /** What {@code task} uses, whose definition this is. */
   public static Need of(Task task, TaskDefinition definition) {
     return of(
-        definition,
+        definition.with(task.overrides()),
         task.cpu() == null ? cpu(definition) : Long.parseLong(task.cpu()),
         task.memory() == null ? memory(definition) : Long.parseLong(task.memory()));
   }
@@ -56,7 +57,11 @@ public final class Needs {
             .map(mapping -> port(mapping, onHost))
             .distinct()
             .toList(),
-        definition.requiresAttributes().stream().map(Attribute::name).toList());
+        Stream.concat(
+                definition.requiresAttributes().stream().map(Attribute::name),
+                RequiredAttributes.ofPlatform(definition))
+            .toList(),
+        containers.stream().mapToInt(ContainerDefinition::gpus).sum());
   }
 
   private static Port port(PortMapping mapping, boolean onHost) {

@@ -3,7 +3,6 @@ package dev.ordinal.manager.protocol;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.RestartPolicy;
 import dev.ordinal.manager.model.Kept;
-import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
@@ -26,12 +25,13 @@ public record PayloadMessage(
   public static final String TYPE = "PayloadMessage";
 
   /**
-   * One task. Only {@code desiredStatus} ever changes.
+   * One task. Only its two statuses ever change.
    *
    * @param cpu cores for all containers together; null: no limit
    * @param memory MiB for all containers together; null: no limit
    * @param networkMode null: {@code bridge}
    * @param associations the GPUs of its containers
+   * @param lastStatus as the manager knows it; only Ordinal's agent reads it
    */
   public record OfTask(
       String arn,
@@ -46,34 +46,10 @@ public record PayloadMessage(
       @Nullable String networkMode,
       @Nullable String pidMode,
       @Nullable String ipcMode,
-      List<Association> associations) {
+      List<Association> associations,
+      @Nullable TaskStatus lastStatus) {
     public OfTask {
       associations = associations == null ? List.of() : List.copyOf(associations);
-    }
-
-    @Released
-    public OfTask(
-        String arn,
-        String family,
-        String version,
-        TaskStatus desiredStatus,
-        String overrides,
-        List<OfVolume> volumes,
-        List<OfContainer> containers) {
-      this(
-          arn,
-          family,
-          version,
-          desiredStatus,
-          overrides,
-          volumes,
-          containers,
-          null,
-          null,
-          null,
-          null,
-          null,
-          List.of());
     }
 
     /** The IDs of the GPUs that the container of this name has for itself. */
@@ -137,47 +113,6 @@ public record PayloadMessage(
       @Nullable RegistryAuthentication registryAuthentication) {
     public OfContainer {
       dependsOn = dependsOn == null ? List.of() : List.copyOf(dependsOn);
-    }
-
-    @Released
-    public OfContainer(
-        String name,
-        String image,
-        int cpu,
-        int memory,
-        boolean essential,
-        @Nullable List<String> entryPoint,
-        @Nullable List<String> command,
-        SortedMap<String, String> environment,
-        List<String> links,
-        List<ContainerDefinition.PortMapping> portMappings,
-        List<ContainerDefinition.MountPoint> mountPoints,
-        List<ContainerDefinition.VolumeFrom> volumesFrom,
-        String overrides,
-        DockerConfig dockerConfig) {
-      this(
-          name,
-          image,
-          cpu,
-          memory,
-          essential,
-          entryPoint,
-          command,
-          environment,
-          links,
-          portMappings,
-          mountPoints,
-          volumesFrom,
-          overrides,
-          dockerConfig,
-          null,
-          List.of(),
-          null,
-          null,
-          null,
-          null,
-          null,
-          null);
     }
 
     /** Leaves out the environment and the log options, which may hold secrets. */

@@ -10,16 +10,22 @@ import java.util.TreeSet;
  * @param cpu units, 1,024 a core
  * @param memory MiB
  * @param takenPorts all others are free
+ * @param gpus how many no task has
  */
-public record Free(long cpu, long memory, SortedSet<Port> takenPorts) {
+public record Free(long cpu, long memory, SortedSet<Port> takenPorts, int gpus) {
   public Free {
     takenPorts = Collections.unmodifiableSortedSet(new TreeSet<>(takenPorts));
+  }
+
+  /** Without GPUs. */
+  public Free(long cpu, long memory, SortedSet<Port> takenPorts) {
+    this(cpu, memory, takenPorts, 0);
   }
 
   /** What is left once a task has taken {@code need}. */
   Free without(Need need) {
     SortedSet<Port> taken = new TreeSet<>(takenPorts);
     taken.addAll(need.ports());
-    return new Free(cpu - need.cpu(), memory - need.memory(), taken);
+    return new Free(cpu - need.cpu(), memory - need.memory(), taken, gpus - need.gpus());
   }
 }

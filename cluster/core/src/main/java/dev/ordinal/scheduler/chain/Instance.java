@@ -39,7 +39,7 @@ public record Instance(
 
   /** The same with so much more room, in units of 1,024 a core and in MiB. */
   public Instance withRoom(long cpu, long memory) {
-    Free more = new Free(free.cpu() + cpu, free.memory() + memory, free.takenPorts());
+    Free more = new Free(free.cpu() + cpu, free.memory() + memory, free.takenPorts(), free.gpus());
     return new Instance(id, takesTasks, agent, more, attributes, groups);
   }
 
@@ -56,8 +56,23 @@ public record Instance(
     fewer.computeIfPresent(group, (_, tasks) -> tasks > 1 ? tasks - 1 : null);
     SortedSet<Port> taken = new TreeSet<>(free.takenPorts());
     taken.removeAll(need.ports());
-    Free more = new Free(free.cpu() + need.cpu(), free.memory() + need.memory(), taken);
+    Free more =
+        new Free(
+            free.cpu() + need.cpu(),
+            free.memory() + need.memory(),
+            taken,
+            free.gpus() + need.gpus());
     return new Instance(id, takesTasks, agent, more, attributes, fewer);
+  }
+
+  /** Whether it has {@code attribute}, one of {@link Need#attributes}. */
+  public boolean meets(String attribute) {
+    int sign = attribute.indexOf('=');
+    if (sign < 0) {
+      return attributes.containsKey(attribute);
+    }
+    String value = attributes.get(attribute.substring(0, sign));
+    return value == null || value.equals(attribute.substring(sign + 1));
   }
 
   int tasksOf(String group) {

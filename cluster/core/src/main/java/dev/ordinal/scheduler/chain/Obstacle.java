@@ -15,5 +15,7 @@ public enum Obstacle {
   /** A query does not hold. */
   MEMBER_OF,
   /** Another task of the group is there. */
-  DISTINCT_INSTANCE
+  DISTINCT_INSTANCE,
+  /** Too few of its GPUs are free. */
+  GPU
 }

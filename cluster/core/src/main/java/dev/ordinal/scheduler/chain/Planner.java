@@ -167,7 +167,7 @@ public final class Planner {
       return Obstacle.INACTIVE;
     } else if (!instance.isAgentConnected()) {
       return Obstacle.AGENT;
-    } else if (!instance.attributes().keySet().containsAll(need.attributes())) {
+    } else if (!need.attributes().stream().allMatch(instance::meets)) {
       return Obstacle.ATTRIBUTE;
     } else if (free.cpu() < need.cpu()) {
       return Obstacle.CPU;
@@ -179,6 +179,8 @@ public final class Planner {
       return Obstacle.MEMBER_OF;
     } else if (rules.distinctInstance() && instance.tasksOf(rules.group()) > 0) {
       return Obstacle.DISTINCT_INSTANCE;
+    } else if (free.gpus() < need.gpus()) {
+      return Obstacle.GPU;
     }
     return null;
   }

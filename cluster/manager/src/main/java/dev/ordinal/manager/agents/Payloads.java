@@ -9,10 +9,12 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.protocol.PayloadMessage.Association;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Translates tasks into the messages of the agent protocol. */
@@ -55,7 +57,13 @@ final class Payloads {
         definition.networkMode(),
         definition.pidMode(),
         definition.ipcMode(),
-        List.of());
+        task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
+        task.progress().lastStatus());
+  }
+
+  private static Stream<Association> gpus(Container container) {
+    return Objects.requireNonNullElse(container.spec().gpuIds(), List.<String>of()).stream()
+        .map(id -> new Association(id, Association.GPU, List.of(container.name())));
   }
 
   private static PayloadMessage.OfVolume of(Volume volume) {
@@ -105,7 +113,7 @@ final class Payloads {
         container.command(),
         values.environment(),
         container.links(),
-        container.portMappings().stream().map(port -> of(port, definition)).toList(),
+        container.portMappings().stream().map(Payloads::of).toList(),
         container.mountPoints(),
         container.volumesFrom(),
         command == null ? "{}" : MAPPER.writeValueAsString(Map.of("command", command)),
@@ -139,10 +147,10 @@ final class Payloads {
     return isPlain ? DOCKER_API : DOCKER_API_WITH_ALL;
   }
 
-  private static PortMapping of(PortMapping port, TaskDefinition definition) {
+  private static PortMapping of(PortMapping port) {
     return new PortMapping(
         port.containerPort(),
-        definition.isAwsvpc() ? 0 : port.hostPort(),
+        port.hostPort(),
         port.protocol(),
         null,
         null,
