@@ -57,7 +57,9 @@ class EcsApiTest {
             """
             {"clusterArn":"arn:aws:ecs:us-east-1:012345678910:cluster/test",\
             "clusterName":"test","status":"ACTIVE","registeredContainerInstancesCount":0,\
-            "runningTasksCount":0,"pendingTasksCount":0,"activeServicesCount":0}\
+            "runningTasksCount":0,"pendingTasksCount":0,"activeServicesCount":0,\
+            "statistics":[],"tags":[],"settings":[{"name":"containerInsights","value":"disabled"}],\
+            "capacityProviders":[],"defaultCapacityProviderStrategy":[]}\
             """);
     assertThat(ecs.call("CreateCluster", "{'clusterName': 'test'}").path("cluster"))
         .isEqualTo(created);
@@ -185,7 +187,7 @@ class EcsApiTest {
   void aRequestHasAtMostFiftyTags() {
     String tags = String.join(",", Collections.nCopies(51, "{'key': 'a'}"));
     assertThat(ecs.error("RunTask", "{'taskDefinition': 'web', 'tags': [%s]}".formatted(tags)))
-        .endsWith("tags has at most 50 entries, these are 51.");
+        .endsWith("A resource has at most 50 tags, not 51.");
   }
 
   @Test

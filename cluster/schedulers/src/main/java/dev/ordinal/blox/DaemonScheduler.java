@@ -11,7 +11,6 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.services.plan.Health;
@@ -92,7 +91,8 @@ final class DaemonScheduler implements AutoCloseable {
   private void settle(Environment seen, DaemonPlan plan) {
     List<String> failed =
         plan.failed().stream()
-            .map(instance -> site.realm().arn(Realm.Kind.CONTAINER_INSTANCE, instance))
+            .map(instance ->
+                site.store().latest().instanceArn(site.realm(), seen.clusterName(), instance))
             .toList();
     Environment found = seen.found(plan.isUnderway(), failed);
     if (plan.stops().isEmpty() && found.equals(seen)) {

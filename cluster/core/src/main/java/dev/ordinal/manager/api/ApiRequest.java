@@ -93,6 +93,16 @@ public record ApiRequest(String token, String manager, long atLeast) {
     return orEmpty(include).contains("TAGS") ? catalog.tags(resource) : null;
   }
 
+  /** Returns the field {@code include} of a request, if it has only {@code known} values. */
+  static List<String> include(@Nullable List<String> asked, String... known) {
+    for (String each : orEmpty(asked)) {
+      if (!List.of(known).contains(each)) {
+        throw EcsException.invalid("include takes %s, not %s.", List.of(known), each);
+      }
+    }
+    return orEmpty(asked);
+  }
+
   /** An optional list; empty if it is missing. */
   static <T> List<T> orEmpty(@Nullable List<T> list) {
     return list == null ? List.of() : list;

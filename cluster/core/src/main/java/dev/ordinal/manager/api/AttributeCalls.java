@@ -6,7 +6,6 @@ import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Realm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -41,7 +40,9 @@ record AttributeCalls(ApiContext site) {
     List<Attribute> attributes = ApiRequest.given(asked.attributes(), "attributes", CHANGED_MAX);
     SortedMap<String, List<Attribute>> byTarget = new TreeMap<>();
     for (Attribute attribute : attributes) {
-      byTarget.computeIfAbsent(target(attribute), _ -> new ArrayList<>()).add(attribute.checked());
+      byTarget
+          .computeIfAbsent(target(asked.cluster(), attribute), _ -> new ArrayList<>())
+          .add(attribute.checked());
     }
     return new Several(
         site.change(draft -> {
@@ -62,14 +63,13 @@ record AttributeCalls(ApiContext site) {
                 id));
   }
 
-  private static String target(Attribute attribute) {
+  private static String target(@Nullable String cluster, Attribute attribute) {
     String type = attribute.targetType();
     if (type != null && !type.equals(TARGET_TYPE)) {
       throw EcsException.invalid(
           "The target of an attribute is a %s, not a %s.", TARGET_TYPE, type);
     }
-    return Realm.name(
-        Realm.Kind.CONTAINER_INSTANCE, ApiRequest.given(attribute.targetId(), "targetId"));
+    return InstanceCalls.id(cluster, ApiRequest.given(attribute.targetId(), "targetId"));
   }
 
   record Listing(
@@ -101,7 +101,11 @@ record AttributeCalls(ApiContext site) {
             .filter(each -> isEqual(asked.attributeName(), each.name()))
             .filter(each -> isEqual(asked.attributeValue(), each.value()));
     Page<Attribute> page =
-        Page.of(listed, each -> each.targetId() + " " + each.name(), false, asked);
+        Page.of(
+            listed,
+            each -> InstanceCalls.id(cluster, String.valueOf(each.targetId())) + " " + each.name(),
+            false,
+            asked);
     return new Listed(page.items(), page.nextToken());
   }
 

@@ -16,7 +16,13 @@ public final class EcsApi {
     addDefinitions(new DefinitionCalls(site));
     ServiceOperations.addTo(this, site);
     addTasks(
-        new TaskCalls(site, new TaskLauncher(site.store(), site.realm())), new ReportCalls(site));
+        new LaunchCalls(site, new TaskLauncher(site.store(), site.realm())),
+        new TaskCalls(site),
+        new ProtectionCalls(site));
+    addReports(new ReportCalls(site));
+    addTags(new TagCalls(site));
+    addAccount(new AccountCalls(site));
+    addCapacityProviders(new CapacityProviderCalls(site));
   }
 
   /** An operation and the type of its request. */
@@ -50,6 +56,9 @@ public final class EcsApi {
 
   private void addClusters(ClusterCalls calls) {
     add("CreateCluster", ClusterCalls.Create.class, calls::create);
+    add("UpdateCluster", ClusterCalls.Update.class, calls::update);
+    add("UpdateClusterSettings", ClusterCalls.Update.class, calls::update);
+    add("PutClusterCapacityProviders", ClusterCalls.PutProviders.class, calls::putProviders);
     add("DeleteCluster", ClusterCalls.Delete.class, calls::delete);
     add("DescribeClusters", ClusterCalls.Describe.class, calls::describe);
     add("ListClusters", ClusterCalls.Listing.class, calls::list);
@@ -76,12 +85,37 @@ public final class EcsApi {
     add("ListTaskDefinitionFamilies", DefinitionCalls.Listing.class, calls::listFamilies);
   }
 
-  private void addTasks(TaskCalls calls, ReportCalls reports) {
-    add("RunTask", TaskCalls.Run.class, calls::run);
-    add("StartTask", TaskCalls.Run.class, calls::startOn);
+  private void addTags(TagCalls calls) {
+    add("TagResource", TagCalls.Asked.class, calls::tag);
+    add("UntagResource", TagCalls.Asked.class, calls::untag);
+    add("ListTagsForResource", TagCalls.Asked.class, calls::list);
+  }
+
+  private void addAccount(AccountCalls calls) {
+    add("PutAccountSetting", AccountCalls.Change.class, calls::put);
+    add("PutAccountSettingDefault", AccountCalls.Change.class, calls::putDefault);
+    add("DeleteAccountSetting", AccountCalls.Change.class, calls::delete);
+    add("ListAccountSettings", AccountCalls.Listing.class, calls::list);
+  }
+
+  private void addCapacityProviders(CapacityProviderCalls calls) {
+    add("CreateCapacityProvider", CapacityProviderCalls.Change.class, calls::create);
+    add("UpdateCapacityProvider", CapacityProviderCalls.Change.class, calls::update);
+    add("DeleteCapacityProvider", CapacityProviderCalls.Delete.class, calls::delete);
+    add("DescribeCapacityProviders", CapacityProviderCalls.Describe.class, calls::describe);
+  }
+
+  private void addTasks(LaunchCalls launches, TaskCalls calls, ProtectionCalls protection) {
+    add("RunTask", LaunchCalls.Run.class, launches::run);
+    add("StartTask", LaunchCalls.Run.class, launches::startOn);
     add("StopTask", TaskCalls.Stop.class, calls::stop);
     add("DescribeTasks", TaskCalls.Describe.class, calls::describe);
     add("ListTasks", TaskCalls.Listing.class, calls::list);
+    add("GetTaskProtection", ProtectionCalls.Asked.class, protection::get);
+    add("UpdateTaskProtection", ProtectionCalls.Asked.class, protection::update);
+  }
+
+  private void addReports(ReportCalls reports) {
     add("DiscoverPollEndpoint", ReportCalls.Discover.class, reports::discoverPollEndpoint);
     add("SubmitTaskStateChange", ReportCalls.OfTask.class, reports::submitTask);
     add("SubmitContainerStateChange", ReportCalls.OfOneContainer.class, reports::submitContainer);

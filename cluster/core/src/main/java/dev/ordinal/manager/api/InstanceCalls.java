@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.EcsException;
@@ -27,11 +28,15 @@ record InstanceCalls(ApiContext site) {
   /** In one transaction. */
   private static final int GIVEN_UP_MAX = 200;
 
+  /** Statuses of Amazon ECS that no instance has here, as registration is one transaction. */
+  private static final List<String> TRANSIENT =
+      List.of("REGISTERING", "DEREGISTERING", "REGISTRATION_FAILED");
+
   private static final String FORCED = "Container instance deregistration forced by user";
 
-  /** The ID in {@code text}, an ARN or the ID itself. */
-  static String id(String text) {
-    return Realm.name(Realm.Kind.CONTAINER_INSTANCE, text);
+  /** The ID in {@code text}, an ARN or the ID itself, for a request about {@code cluster}. */
+  static String id(@Nullable String cluster, String text) {
+    return Realm.nameIn(Cluster.nameIn(cluster), Realm.Kind.CONTAINER_INSTANCE, text);
   }
 
   record Deregister(
@@ -41,7 +46,8 @@ record InstanceCalls(ApiContext site) {
 
   /** Deregisters an instance. With {@code force}, its tasks count as stopped. */
   One deregister(Deregister asked, ApiRequest request) {
-    String id = id(ApiRequest.given(asked.containerInstance(), "containerInstance"));
+    String id =
+        id(asked.cluster(), ApiRequest.given(asked.containerInstance(), "containerInstance"));
     if (Boolean.TRUE.equals(asked.force())) {
       giveUpTasks(asked.cluster(), id);
     }
@@ -93,7 +99,10 @@ record InstanceCalls(ApiContext site) {
     return EcsException.invalid("The referenced container instance was not found.");
   }
 
-  record Describe(@Nullable String cluster, @Nullable List<String> containerInstances) {}
+  record Describe(
+      @Nullable String cluster,
+      @Nullable List<String> containerInstances,
+      @Nullable List<String> include) {}
 
   record Several(List<DescribedInstance> containerInstances, List<Failure> failures) {}
 
@@ -101,13 +110,22 @@ record InstanceCalls(ApiContext site) {
     List<String> wanted =
         ApiRequest.given(asked.containerInstances(), "containerInstances", DESCRIBED_MAX);
     Catalog catalog = site.read(request);
-    return described(catalog, catalog.activeCluster(asked.cluster()), wanted);
+    List<String> include = ApiRequest.include(asked.include(), "TAGS", "CONTAINER_INSTANCE_HEALTH");
+    return described(catalog, catalog.activeCluster(asked.cluster()), wanted, include);
   }
 
-  private Several described(Catalog catalog, String cluster, List<String> wanted) {
+  private Several described(
+      Catalog catalog, String cluster, List<String> wanted, List<String> include) {
     Function<String, Optional<InstanceState>> lookup = id -> catalog.instanceState(cluster, id);
-    var found = Found.of(site.realm(), Realm.Kind.CONTAINER_INSTANCE, wanted, lookup);
-    return new Several(found.map(DescribedInstance::of), found.failures());
+    var found =
+        Found.in(
+            catalog.arnFormat(site.realm()),
+            cluster,
+            Realm.Kind.CONTAINER_INSTANCE,
+            wanted,
+            lookup);
+    return new Several(
+        found.map(state -> DescribedInstance.of(state, catalog, include)), found.failures());
   }
 
   record Listing(
@@ -123,6 +141,10 @@ record InstanceCalls(ApiContext site) {
   /** Lists active and draining instances, unless the request names a status. */
   Arns list(Listing asked, ApiRequest request) {
     Optional<InstanceQuery> filter = Optional.ofNullable(asked.filter()).map(PlacementRules::query);
+    if (asked.status() != null && TRANSIENT.contains(asked.status())) {
+      String _ = site.read(request).activeCluster(asked.cluster());
+      return new Arns(List.of(), null);
+    }
     Status status =
         asked.status() == null
             ? null
@@ -162,14 +184,14 @@ record InstanceCalls(ApiContext site) {
         site.change(draft -> {
           String name = draft.activeCluster(asked.cluster());
           for (String text : wanted) {
-            String id = id(text);
+            String id = id(name, text);
             draft
                 .registered(name, id)
                 .ifPresent(instance -> draft.put(name, id, instance.with(status)));
           }
           return name;
         });
-    Several all = described(site.store().latest(), cluster, wanted);
+    Several all = described(site.store().latest(), cluster, wanted, List.of());
     List<Failure> failures = new ArrayList<>(all.failures());
     List<DescribedInstance> updated = new ArrayList<>();
     for (DescribedInstance each : all.containerInstances()) {
@@ -187,7 +209,8 @@ record InstanceCalls(ApiContext site) {
 
   /** Always refused: managers do not update agents. */
   One updateAgent(UpdateAgent asked, ApiRequest request) {
-    String id = id(ApiRequest.given(asked.containerInstance(), "containerInstance"));
+    String id =
+        id(asked.cluster(), ApiRequest.given(asked.containerInstance(), "containerInstance"));
     Catalog catalog = site.read(request);
     if (catalog.instance(catalog.activeCluster(asked.cluster()), id).isEmpty()) {
       throw notFound();

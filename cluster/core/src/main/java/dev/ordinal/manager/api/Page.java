@@ -23,9 +23,14 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
 
     @Nullable String nextToken();
 
+    /** Whether SDKs send 0 for this operation when the caller sets no size. */
+    default boolean takesZeroForDefault() {
+      return false;
+    }
+
     private int size() {
       Integer maxResults = maxResults();
-      if (maxResults == null) {
+      if (maxResults == null || (maxResults == 0 && takesZeroForDefault())) {
         return SIZE_MAX;
       } else if (maxResults < 1 || maxResults > SIZE_MAX) {
         throw EcsException.invalid("maxResults is 1 to %d, not %d.", SIZE_MAX, maxResults);

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Attribute;
@@ -10,22 +11,52 @@ import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Registers container instances, also those whose agent has restarted. */
 record Registration(ApiContext site) {
+  private static final String GPU = "GPU";
+
   record Register(
       @Nullable String cluster,
       @Nullable String containerInstanceArn,
       @Nullable String instanceIdentityDocument,
       @Nullable List<Resource> totalResources,
       ContainerInstance.@Nullable VersionInfo versionInfo,
-      @Nullable List<Attribute> attributes) {}
+      @Nullable List<Attribute> attributes,
+      @Nullable List<Device> platformDevices,
+      @Nullable List<Tag> tags,
+      @Nullable String clientToken) {
+    /** The amounts and ports, and the IDs of GPUs as the resource {@code GPU}. */
+    private List<Resource> resources() {
+      List<Resource> all = new ArrayList<>(ApiRequest.given(totalResources, "totalResources"));
+      List<String> gpus =
+          ApiRequest.orEmpty(platformDevices).stream().map(Device::gpuId).distinct().toList();
+      if (!gpus.isEmpty()) {
+        all.removeIf(each -> each.name().equals(GPU));
+        all.add(Resource.taken(GPU, gpus));
+      }
+      return all;
+    }
+  }
+
+  record Device(@Nullable String id, @Nullable String type) {
+    private String gpuId() {
+      if (!GPU.equals(type)) {
+        throw EcsException.invalid("The type of a platform device is %s, not %s.", GPU, type);
+      }
+      return ApiRequest.given(id, "The id of a platform device");
+    }
+  }
 
   /** The instance identity document of EC2. */
   record Identity(
@@ -49,17 +80,18 @@ record Registration(ApiContext site) {
    */
   InstanceCalls.One register(Register asked, ApiRequest request) {
     String newId = request.newId(0);
+    String cluster = Cluster.nameIn(asked.cluster());
     Identity identity = identity(asked.instanceIdentityDocument());
     List<Attribute> attributes = new ArrayList<>(identity.attributes());
     ApiRequest.orEmpty(asked.attributes())
         .forEach(attribute -> attributes.add(attribute.checked()));
     ContainerInstance fresh =
         new ContainerInstance(
-                site.realm().arn(Realm.Kind.CONTAINER_INSTANCE, newId),
+                site.store().current().arnFormat(site.realm()).instance(cluster, newId),
                 identity.instanceId(),
                 Status.ACTIVE,
                 asked.versionInfo(),
-                ApiRequest.given(asked.totalResources(), "totalResources"),
+                asked.resources(),
                 List.of(),
                 site.now(),
                 null)
@@ -71,16 +103,17 @@ record Registration(ApiContext site) {
       }
     }
     String id = site.change(draft -> store(draft, asked, newId, fresh));
-    String cluster = Cluster.nameIn(asked.cluster());
+    Catalog now = site.store().latest();
     return new InstanceCalls.One(
-        DescribedInstance.of(site.store().latest().instanceState(cluster, id).orElseThrow()));
+        DescribedInstance.of(now.instanceState(cluster, id).orElseThrow(), now, List.of("TAGS")));
   }
 
   /** Returns the ID of the instance. */
   private static String store(Draft draft, Register asked, String newId, ContainerInstance fresh) {
     String cluster = draft.activeCluster(asked.cluster());
-    String known = InstanceCalls.id(Strings.nullToEmpty(asked.containerInstanceArn()));
-    String id = draft.registered(cluster, known).isPresent() ? known : newId;
+    String id = known(draft, cluster, asked).orElse(newId);
+    ResourceName name = ResourceName.ofInstance(cluster, id);
+    draft.setTags(name, Tags.with(draft.tags(name), ApiRequest.orEmpty(asked.tags())));
     // If this request is a retry, the first one has created the instance.
     if (draft.registered(cluster, id).isPresent()) {
       ContainerInstance back =
@@ -92,6 +125,23 @@ record Registration(ApiContext site) {
       draft.count(cluster, ClusterCounter.INSTANCES, 1);
     }
     return id;
+  }
+
+  /**
+   * The registered instance that the request names. If there is none, Ordinal's agent takes a new
+   * one. Amazon's agent, the only one that sends a token, keeps its ARN and would never connect.
+   */
+  private static Optional<String> known(Draft draft, String cluster, Register asked) {
+    String arn = Strings.nullToEmpty(asked.containerInstanceArn());
+    Optional<String> known =
+        Optional.of(Realm.name(Realm.Kind.CONTAINER_INSTANCE, arn))
+            .filter(_ -> Realm.mayBeIn(cluster, Realm.Kind.CONTAINER_INSTANCE, arn))
+            .filter(id -> draft.registered(cluster, id).isPresent());
+    if (known.isEmpty() && !arn.isEmpty() && asked.clientToken() != null) {
+      throw EcsException.client(
+          "Container instance %s is inactive. Delete the agent's data to register it anew.", arn);
+    }
+    return known;
   }
 
   /**

@@ -1,11 +1,10 @@
 package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.model.TaskTimes;
 import dev.ordinal.manager.protocol.AgentPaths;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,16 @@ record ReportCalls(ApiContext site) {
       @Nullable String status,
       @Nullable Integer exitCode,
       @Nullable String reason,
-      @Nullable List<Container.NetworkBinding> networkBindings) {
+      @Nullable List<Container.NetworkBinding> networkBindings,
+      @JsonUnwrapped Container.Observed runtime) {
     private TaskReport.OfContainer report() {
       return new TaskReport.OfContainer(
           String.valueOf(containerName),
           known(status),
           exitCode,
           reason,
-          ApiRequest.orEmpty(networkBindings));
+          ApiRequest.orEmpty(networkBindings),
+          runtime);
     }
   }
 
@@ -36,7 +37,8 @@ record ReportCalls(ApiContext site) {
       @Nullable String task,
       @Nullable String status,
       @Nullable String reason,
-      @Nullable List<OfContainer> containers) {}
+      @Nullable List<OfContainer> containers,
+      @JsonUnwrapped TaskTimes times) {}
 
   record Acknowledgment(String acknowledgment) {}
 
@@ -48,7 +50,8 @@ record ReportCalls(ApiContext site) {
         new TaskReport(
             known(asked.status()),
             asked.reason(),
-            containers.stream().map(OfContainer::report).toList()));
+            containers.stream().map(OfContainer::report).toList(),
+            asked.times()));
   }
 
   record OfOneContainer(
@@ -72,15 +75,7 @@ record ReportCalls(ApiContext site) {
   }
 
   private Acknowledgment submit(@Nullable String cluster, String task, TaskReport report) {
-    String name = Cluster.nameIn(cluster);
-    String id = TaskCalls.id(task);
-    site.store()
-        .update(draft ->
-            draft
-                .task(name, id)
-                .map(Versioned::value)
-                .ifPresent(
-                    known -> draft.update(known, known.progress().after(report, site.now()))));
+    new AgentReports(site).submit(cluster, task, report);
     return new Acknowledgment("ACCEPT");
   }
 

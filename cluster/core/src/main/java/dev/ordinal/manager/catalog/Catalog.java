@@ -7,7 +7,9 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ClusterSettings;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -89,6 +91,22 @@ public class Catalog {
   /** All clusters by name, including deleted ones. */
   public List<Cluster> clusters() {
     return all(Keys.CLUSTERS.under(), Cluster.class).map(Versioned::value).toList();
+  }
+
+  public ClusterSettings settings(String cluster) {
+    return find(Keys.CLUSTER_SETTINGS.key(cluster), ClusterSettings.class)
+        .map(Versioned::value)
+        .orElseGet(() -> ClusterSettings.initial(AccountSetting.CONTAINER_INSIGHTS.initial()));
+  }
+
+  /** A capacity provider that was created; the built-in ones are not stored. */
+  public Optional<CapacityProvider> capacityProvider(String name) {
+    return find(Keys.CAPACITY_PROVIDERS.key(name), CapacityProvider.class).map(Versioned::value);
+  }
+
+  /** All of them, by name. */
+  public Stream<CapacityProvider> capacityProviders() {
+    return all(Keys.CAPACITY_PROVIDERS.under(), CapacityProvider.class).map(Versioned::value);
   }
 
   public long count(String cluster, ClusterCounter tally) {
@@ -202,31 +220,6 @@ public class Catalog {
     return tasks(cluster).map(Versioned::value).collect(Collectors.groupingBy(Task::group));
   }
 
-  /**
-   * The keys of tasks that stopped before {@code moment}, and of instances that were deregistered
-   * before it.
-   */
-  Stream<Key> endedBefore(String cluster, Moment moment) {
-    Stream<Row> tasks =
-        view.scan(Keys.TASKS.under(cluster))
-            .filter(row -> {
-              Task task = documents.read(row, Task.class);
-              return task.progress().isStopped() && task.stoppedMillis() < moment.millis();
-            });
-    Stream<Row> instances =
-        view.scan(Keys.INSTANCES.under(cluster))
-            .filter(row -> documents.read(row, ContainerInstance.class).isGoneSince(moment));
-    return Stream.concat(tasks, instances).map(Row::key);
-  }
-
-  /** The records of last starts whose tasks are no longer known. */
-  List<Key> forgottenStarts() {
-    return view.scan(Keys.ALONE.under())
-        .filter(row -> task(Keys.parts(row.key()).get(2), row.value().text()).isEmpty())
-        .map(Row::key)
-        .toList();
-  }
-
   /** The tasks that are on an instance and have not stopped, by ID. */
   public List<Versioned<Task>> tasksOn(String cluster, String instance) {
     return view.scan(Keys.PLACED.under(cluster, instance))
@@ -308,6 +301,22 @@ public class Catalog {
     return view.scan(Keys.FAMILIES.under()).map(row -> Keys.last(row.key()));
   }
 
+  /** The ARN of a resource that is stored, even if it has ended. */
+  public Optional<String> arn(ResourceName resource) {
+    String cluster = resource.cluster();
+    String name = resource.name();
+    return switch (resource.kind()) {
+      case CLUSTER -> cluster(name).map(Cluster::clusterArn);
+      case CAPACITY_PROVIDER -> capacityProvider(name).map(CapacityProvider::capacityProviderArn);
+      case TASK_DEFINITION -> definition(name).map(TaskDefinition::taskDefinitionArn);
+      case SERVICE -> service(cluster, name).map(Service::serviceArn);
+      case TASK -> task(cluster, name).map(task -> task.value().taskArn());
+      case CONTAINER_INSTANCE ->
+          instance(cluster, name).map(ContainerInstance::containerInstanceArn);
+      case CONTAINER -> Optional.empty();
+    };
+  }
+
   /** The tags of a resource, by key. */
   public List<Tag> tags(ResourceName resource) {
     return find(Keys.tags(resource), StoredTags.class)
@@ -365,7 +374,7 @@ public class Catalog {
   }
 
   /** Whether a cluster was ever created. */
-  private boolean hasClusters() {
+  public boolean hasClusters() {
     return view.scan(Keys.CLUSTERS.under()).findAny().isPresent();
   }
 

@@ -210,7 +210,7 @@ public final class ClusterStore implements AutoCloseable {
     }
     all += forgetEnded(current(), moment);
     Catalog left = current();
-    delete(left, left.forgottenStarts());
+    delete(left, new Leftovers(left).orphans());
     return all;
   }
 
@@ -235,10 +235,7 @@ public final class ClusterStore implements AutoCloseable {
   }
 
   private int forgetEnded(Catalog seen, Moment moment) {
-    List<Key> old =
-        seen.clusters().stream()
-            .flatMap(cluster -> seen.endedBefore(cluster.clusterName(), moment))
-            .toList();
+    List<Key> old = new Leftovers(seen).endedBefore(moment);
     delete(seen, old);
     return old.size();
   }

@@ -7,7 +7,9 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.AccountSetting;
+import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ClusterSettings;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
@@ -42,6 +44,20 @@ public final class Draft extends Catalog {
 
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));
+  }
+
+  public void put(String cluster, ClusterSettings settings) {
+    view.put(Keys.CLUSTER_SETTINGS.key(cluster), Documents.write(settings));
+  }
+
+  public void put(CapacityProvider provider) {
+    view.put(Keys.CAPACITY_PROVIDERS.key(provider.name()), Documents.write(provider));
+  }
+
+  /** Deletes a capacity provider and its tags. */
+  public void delete(CapacityProvider provider) {
+    view.delete(Keys.CAPACITY_PROVIDERS.key(provider.name()));
+    setTags(ResourceName.ofCapacityProvider(provider.name()), List.of());
   }
 
   /**

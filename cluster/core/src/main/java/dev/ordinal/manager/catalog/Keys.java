@@ -3,11 +3,14 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.scheduler.chain.Port;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -17,6 +20,8 @@ import java.util.stream.Stream;
 /** The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/keys.md has the table. */
 enum Keys {
   CLUSTERS,
+  CLUSTER_SETTINGS,
+  CAPACITY_PROVIDERS,
   /** Counters of clusters. */
   COUNTS,
   INSTANCES,
@@ -61,7 +66,7 @@ enum Keys {
 
   private static final int PART_LENGTH_MAX = 300;
 
-  private final String word = name().toLowerCase(Locale.ROOT);
+  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   /** The record with these names. */
   Key key(String... names) {
@@ -117,6 +122,16 @@ enum Keys {
     return resource.cluster().isEmpty()
         ? TAGS.key(resource.kind().word(), resource.name())
         : TAGS.key(resource.kind().word(), resource.cluster(), resource.name());
+  }
+
+  /** The resource that a key of {@link #tags} is about; empty: a kind of a later version. */
+  static Optional<ResourceName> tagged(Key key) {
+    List<String> parts = parts(key);
+    String cluster = parts.size() > 4 ? parts.get(3) : "";
+    return Arrays.stream(Realm.Kind.values())
+        .filter(kind -> kind.word().equals(parts.get(2)))
+        .findFirst()
+        .map(kind -> new ResourceName(kind, cluster, parts.getLast()));
   }
 
   /** The names that identify a container instance. */

@@ -1,10 +1,14 @@
 package dev.ordinal.manager.launch;
 
 import dev.ordinal.manager.model.Attachment;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskSetup;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param subnets recorded in the attachment of a task in network mode {@code awsvpc}
  * @param securityGroups likewise
  * @param tags all tags of each task, including propagated and managed ones
- * @param requestDigest of the request, if it has a client token
+ * @param request null: a scheduler starts the tasks
  */
 public record TaskOptions(
     @Nullable String launchType,
@@ -24,7 +28,7 @@ public record TaskOptions(
     List<String> subnets,
     List<String> securityGroups,
     List<Tag> tags,
-    @Nullable String requestDigest) {
+    @Nullable TaskRequest request) {
   public static final TaskOptions NONE =
       new TaskOptions(null, null, null, false, List.of(), List.of(), List.of(), null);
 
@@ -38,19 +42,25 @@ public record TaskOptions(
    * The setup of one task.
    *
    * @param attachmentId null: the task has no network of its own
+   * @param host the attributes of its instance
    */
-  TaskSetup setup(@Nullable String attachmentId, @Nullable String availabilityZone) {
+  TaskSetup setup(@Nullable String attachmentId, List<Attribute> host) {
     boolean onFargate =
-        "FARGATE".equals(capacityProviderName) || "FARGATE_SPOT".equals(capacityProviderName);
+        capacityProviderName != null && CapacityProvider.BUILT_IN.contains(capacityProviderName);
     return new TaskSetup(
         Objects.requireNonNullElse(launchType, onFargate ? "FARGATE" : "EC2"),
         platformVersion,
         capacityProviderName,
-        availabilityZone,
+        named(host, "ecs.availability-zone").findFirst().map(Attribute::value).orElse(null),
         enableExecuteCommand,
         attachmentId == null
             ? List.of()
             : List.of(Attachment.pending(attachmentId, subnets, securityGroups)),
-        requestDigest);
+        named(host, "ecs.cpu-architecture").toList(),
+        Objects.requireNonNullElse(request, TaskRequest.NONE));
+  }
+
+  private static Stream<Attribute> named(List<Attribute> attributes, String name) {
+    return attributes.stream().filter(each -> name.equals(each.name()));
   }
 }

@@ -113,7 +113,7 @@ public record TaskTemplate(
         all.add(new Task.Overrides.OfContainer(name, null, null));
       }
     }
-    return new Task.Overrides(all, asked.taskRoleArn(), asked.cpu(), asked.memory());
+    return asked.with(all);
   }
 
   /**
@@ -150,7 +150,7 @@ public record TaskTemplate(
         Task.Progress.begun(containers),
         options.setup(
             "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
-            host.flatMap(ContainerInstance::availabilityZone).orElse(null)));
+            host.map(ContainerInstance::attributes).orElse(List.of())));
   }
 
   private static Container pending(ContainerDefinition container, String arn, String taskArn) {

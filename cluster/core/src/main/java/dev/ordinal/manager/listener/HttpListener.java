@@ -35,6 +35,10 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  * handler, which gets one request at a time.
  */
 public final class HttpListener implements AutoCloseable {
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
+
   /** The process needs the other files for the store and for its own use. */
   private static final int FILES_A_CONNECTION = 2;
 
@@ -170,6 +177,10 @@ public final class HttpListener implements AutoCloseable {
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1, status, Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
     response.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
+    // SDKs correct the time in their signatures by it.
+    response
+        .headers()
+        .set(HttpHeaderNames.DATE, HTTP_DATE.format(ZonedDateTime.now(ZoneOffset.UTC)));
     return response;
   }
 

@@ -17,8 +17,8 @@ public enum AccountSetting {
   FARGATE_EVENT_WINDOWS("fargateEventWindows", "disabled", "enabled"),
   FARGATE_TASK_RETIREMENT_WAIT_PERIOD("fargateTaskRetirementWaitPeriod", "7", "0|14"),
   TAG_RESOURCE_AUTHORIZATION("tagResourceAuthorization", "on", "off|enabled|disabled"),
-  GUARD_DUTY_ACTIVATE("guardDutyActivate", "off", "on"),
-  DEFAULT_LOG_DRIVER_MODE("defaultLogDriverMode", "non-blocking", "blocking");
+  GUARD_DUTY_ACTIVATE("guardDutyActivate", "off", "on|disabled"),
+  DEFAULT_LOG_DRIVER_MODE("defaultLogDriverMode", "blocking", "non-blocking");
 
   /** The settings that choose the form of ARNs. A new store enables them. */
   public static final List<AccountSetting> ARN_FORMATS =

@@ -33,6 +33,16 @@ public record ArnFormat(Realm realm, Set<AccountSetting> longForms) {
         id);
   }
 
+  /** The ARN of a service, task or container instance. */
+  public String of(Realm.Kind kind, String cluster, String name) {
+    return switch (kind) {
+      case SERVICE -> service(cluster, name);
+      case TASK -> task(cluster, name);
+      case CONTAINER_INSTANCE -> instance(cluster, name);
+      case CLUSTER, CONTAINER, TASK_DEFINITION, CAPACITY_PROVIDER -> realm.arn(kind, name);
+    };
+  }
+
   private String arn(Realm.Kind kind, AccountSetting form, String parent, String name) {
     return realm.arn(kind, longForms.contains(form) ? parent + "/" + name : name);
   }

@@ -23,7 +23,7 @@ public record Attachment(
         TYPE,
         "PRECREATED",
         Stream.concat(
-                subnets.stream().limit(1).map(each -> detail("subnetId", each)),
+                subnets.stream().map(each -> detail("subnetId", each)),
                 securityGroups.stream().map(each -> detail("securityGroupId", each)))
             .toList());
   }

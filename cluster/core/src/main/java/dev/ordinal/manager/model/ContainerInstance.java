@@ -2,7 +2,6 @@ package dev.ordinal.manager.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +44,6 @@ public record ContainerInstance(
   /** Whether it is active or draining. */
   public boolean isRegistered() {
     return status != Status.INACTIVE;
-  }
-
-  public Optional<String> availabilityZone() {
-    return attributes.stream()
-        .filter(each -> "ecs.availability-zone".equals(each.name()))
-        .findFirst()
-        .map(Attribute::value);
   }
 
   public ContainerInstance with(Status other) {

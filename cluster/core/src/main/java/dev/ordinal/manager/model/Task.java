@@ -86,14 +86,30 @@ public record Task(
       List<OfContainer> containerOverrides,
       @Nullable String taskRoleArn,
       @Nullable String cpu,
-      @Nullable String memory) {
+      @Nullable String memory,
+      @Nullable String executionRoleArn,
+      @Nullable Kept ephemeralStorage) {
     public Overrides {
       containerOverrides = Lists.copyOrEmpty(containerOverrides);
+    }
+
+    /** With the execution role and the storage as defined. */
+    public Overrides(
+        List<OfContainer> containerOverrides,
+        @Nullable String taskRoleArn,
+        @Nullable String cpu,
+        @Nullable String memory) {
+      this(containerOverrides, taskRoleArn, cpu, memory, null, null);
     }
 
     /** With the size as defined. */
     public Overrides(List<OfContainer> containerOverrides, @Nullable String taskRoleArn) {
       this(containerOverrides, taskRoleArn, null, null);
+    }
+
+    public Overrides with(List<OfContainer> containers) {
+      return new Overrides(
+          containers, taskRoleArn, cpu, memory, executionRoleArn, ephemeralStorage);
     }
 
     /** The overrides of one container; null: as defined. */
@@ -103,7 +119,20 @@ public record Task(
         @Nullable List<ContainerDefinition.KeyValuePair> environment,
         @Nullable Integer cpu,
         @Nullable Integer memory,
-        @Nullable Integer memoryReservation) {
+        @Nullable Integer memoryReservation,
+        @Nullable List<ContainerDefinition.EnvironmentFile> environmentFiles,
+        @Nullable List<ContainerDefinition.ResourceRequirement> resourceRequirements) {
+      /** With the environment files and GPUs as defined. */
+      public OfContainer(
+          @Nullable String name,
+          @Nullable List<String> command,
+          @Nullable List<ContainerDefinition.KeyValuePair> environment,
+          @Nullable Integer cpu,
+          @Nullable Integer memory,
+          @Nullable Integer memoryReservation) {
+        this(name, command, environment, cpu, memory, memoryReservation, null, null);
+      }
+
       /** With the resources as defined. */
       public OfContainer(
           @Nullable String name,
@@ -168,6 +197,20 @@ public record Task(
           stoppedAt,
           stoppedReason,
           stopCode,
+          healthStatus,
+          times);
+    }
+
+    /** Returns the progress with another account of why the task stopped. */
+    Progress stoppedFor(StopCode code, String reason) {
+      return new Progress(
+          lastStatus,
+          desiredStatus,
+          containers,
+          startedAt,
+          stoppedAt,
+          reason,
+          code,
           healthStatus,
           times);
     }
@@ -260,7 +303,7 @@ public record Task(
      * more.
      */
     public Progress ended(String reason, Moment now) {
-      return toStop(reason).after(new TaskReport(TaskStatus.STOPPED, null, List.of()), now);
+      return toStop(reason, now).after(new TaskReport(TaskStatus.STOPPED, null, List.of()), now);
     }
 
     /** Returns the progress after {@code report}. Reports after the end change nothing. */

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param launchType as requested; every task runs on a container instance
  * @param availabilityZone that of its instance
- * @param requestDigest of the request that started it, if that had a client token
+ * @param attributes the CPU architecture of its instance, if known
  */
 public record TaskSetup(
     String launchType,
@@ -18,26 +19,29 @@ public record TaskSetup(
     @Nullable String availabilityZone,
     boolean enableExecuteCommand,
     List<Attachment> attachments,
-    @Nullable String requestDigest) {
+    List<Attribute> attributes,
+    @JsonUnwrapped TaskRequest request) {
   /** Of a task whose request said nothing about it. */
   public static final TaskSetup DEFAULT =
-      new TaskSetup("EC2", null, null, null, false, List.of(), null);
+      new TaskSetup("EC2", null, null, null, false, List.of(), List.of(), TaskRequest.NONE);
 
   public TaskSetup {
     launchType = Objects.requireNonNullElse(launchType, "EC2");
     attachments = Lists.copyOrEmpty(attachments);
+    attributes = Lists.copyOrEmpty(attributes);
   }
 
   TaskSetup after(Task.Progress progress) {
-    return with(attachments.stream().map(each -> each.after(progress)).toList(), requestDigest);
+    return with(attachments.stream().map(each -> each.after(progress)).toList(), request);
   }
 
   /** Without what only the manager needs. */
   TaskSetup described() {
-    return with(attachments, null);
+    return with(
+        attachments, new TaskRequest(null, request.referenceId(), request.networkConfiguration()));
   }
 
-  private TaskSetup with(List<Attachment> newAttachments, @Nullable String newDigest) {
+  private TaskSetup with(List<Attachment> newAttachments, TaskRequest newRequest) {
     return new TaskSetup(
         launchType,
         platformVersion,
@@ -45,6 +49,7 @@ public record TaskSetup(
         availabilityZone,
         enableExecuteCommand,
         newAttachments,
-        newDigest);
+        attributes,
+        newRequest);
   }
 }

@@ -1,8 +1,10 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.manager.agents.AgentSessions;
+import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.listener.ErrorText;
 import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.AgentPaths;
 import io.netty.channel.ChannelFutureListener;
@@ -11,7 +13,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
@@ -21,10 +22,8 @@ import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Accepts agents and upgrades their connections to websockets. */
-record AgentHandler(AgentSessions sessions, Authorizer authorizer) {
+record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer authorizer) {
   private static final int FRAME_BYTES_MAX = 4 << 20;
-  private static final String ACKNOWLEDGMENT =
-      "{\"type\":\"AckPublishMetric\",\"message\":{\"message\":\"\"}}";
 
   /**
    * An agent that reads nothing for this long is disconnected; its messages would fill the memory.
@@ -54,19 +53,23 @@ record AgentHandler(AgentSessions sessions, Authorizer authorizer) {
   private ChannelHandler admit(SignedRequest request) {
     authorizer.admit(request, true);
     if (request.uri().startsWith(AgentPaths.TELEMETRY)) {
-      return new TextSocket() {
-        // Metrics are only acknowledged, as agents would reconnect otherwise.
-        @Override
-        void received(ChannelHandlerContext context, String text) {
-          var _ = context.writeAndFlush(new TextWebSocketFrame(ACKNOWLEDGMENT));
-        }
-      };
+      return new TelemetrySocket(reports);
     }
     String cluster = parameter(request, "clusterArn");
     String instance = parameter(request, "containerInstanceArn");
     if (!sessions.isKnown(cluster, instance)) {
       throw EcsException.invalid("There is no active container instance %s.", instance);
     }
+    request
+        .parameter("agentVersion")
+        .ifPresent(version ->
+            reports.versions(
+                cluster,
+                instance,
+                new ContainerInstance.VersionInfo(
+                    version,
+                    request.parameter("agentHash").orElse(null),
+                    request.parameter("dockerVersion").orElse(null))));
     return new AgentSocket(link -> sessions.open(cluster, instance, link));
   }
 

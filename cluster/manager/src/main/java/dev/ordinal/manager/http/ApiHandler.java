@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,7 +86,7 @@ final class ApiHandler {
       return !request.method().equals("GET");
     }
     String operation = request.header("x-amz-target").replaceFirst(".*\\.", "");
-    boolean looks = operation.startsWith("Describe") || operation.startsWith("List");
+    boolean looks = Stream.of("Describe", "List", "Get").anyMatch(operation::startsWith);
     return !looks && !request.method().equals("GET");
   }
 

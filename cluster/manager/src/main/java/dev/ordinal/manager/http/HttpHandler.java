@@ -5,6 +5,7 @@ import static dev.ordinal.manager.listener.HttpListener.text;
 
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.manager.agents.AgentSessions;
+import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.listener.LineStream;
@@ -59,7 +60,7 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
       Map<String, String> secrets) {
     Authorizer authorizer = new Authorizer(secrets, new Permits(access));
     ApiHandler api = new ApiHandler(site, authorizer);
-    AgentHandler agents = new AgentHandler(sessions, authorizer);
+    AgentHandler agents = new AgentHandler(sessions, new AgentReports(site), authorizer);
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");
     EventHandler events = new EventHandler(site, lines, authorizer);
     return HttpListener.start(

@@ -72,6 +72,16 @@ final class Signatures {
     }
     String time = request.header("x-amz-date");
     checkTime(time);
+    if (!time.startsWith(parts.group(3))) {
+      throw new EcsException(
+          EcsException.Kind.INVALID_SIGNATURE,
+          "The date %s of the credential scope is not that of X-Amz-Date, %s.",
+          parts.group(3),
+          time);
+    } else if (!List.of(parts.group(6).split(";")).contains("host")) {
+      throw new EcsException(
+          EcsException.Kind.INCOMPLETE_SIGNATURE, "The header Host must be signed.");
+    }
     String toSign =
         String.join(
             "\n", ALGORITHM, time, parts.group(2), sha256(canonical(request, parts.group(6))));

@@ -68,6 +68,15 @@ class SignaturesTest {
         EcsException.Kind.INVALID_SIGNATURE);
   }
 
+  @Test
+  void aSignatureCoversTheHostAndItsOwnDay() {
+    String uri = "/?Action=ListUsers&Version=2010-05-08";
+    assertThatThrownBy(() -> at(SIGNED).check(request(uri, AUTHORIZATION.replace("host;", ""))))
+        .hasMessage("The header Host must be signed.");
+    assertThatThrownBy(() -> at(SIGNED).check(request(uri, AUTHORIZATION.replace("0830", "0829"))))
+        .hasMessageContaining("20150829 of the credential scope");
+  }
+
   private static void assertRefused(
       Signatures signatures, SignedRequest request, EcsException.Kind kind) {
     assertThatThrownBy(() -> signatures.check(request))

@@ -1,0 +1,103 @@
+package dev.ordinal.manager.api;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.ReportReading;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Stores what agents report, by the API or on their websockets. */
+public record AgentReports(ApiContext site) {
+  /** The type of the message by which Amazon's agent reports the health of containers. */
+  public static final String HEALTH = "PublishHealthRequest";
+
+  private record HealthFrame(@Nullable String type, @Nullable HealthMessage message) {}
+
+  private record HealthMessage(@Nullable Metadata metadata, @Nullable List<TaskHealth> tasks) {}
+
+  private record Metadata(@Nullable String cluster) {}
+
+  private record TaskHealth(@Nullable String taskArn, @Nullable List<ContainerHealth> containers) {}
+
+  private record ContainerHealth(
+      @Nullable String containerName, @Nullable HealthStatus healthStatus) {
+    /** A status never goes back, so {@code PENDING} leaves it as it is. */
+    private TaskReport.OfContainer report() {
+      return new TaskReport.OfContainer(
+          String.valueOf(containerName),
+          TaskStatus.PENDING,
+          null,
+          null,
+          List.of(),
+          Container.Observed.of(Objects.requireNonNullElse(healthStatus, HealthStatus.UNKNOWN)));
+    }
+  }
+
+  /** Applies a report. One about an unknown task, or a task of another cluster, changes nothing. */
+  void submit(@Nullable String cluster, String task, TaskReport report) {
+    String name = Cluster.nameIn(cluster);
+    if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
+      String id = Realm.name(Realm.Kind.TASK, task);
+      site.store()
+          .update(draft ->
+              draft
+                  .task(name, id)
+                  .map(Versioned::value)
+                  .ifPresent(known -> draft.update(known, after(known, report, draft))));
+    }
+  }
+
+  private Task.Progress after(Task task, TaskReport report, Catalog catalog) {
+    // The definition of a stopped task may have been deleted.
+    return task.progress().isStopped()
+        ? task.progress()
+        : new ReportReading(catalog.definition(task.taskDefinitionArn()).orElseThrow())
+            .after(task.progress(), report, site.now());
+  }
+
+  /**
+   * Applies a message of the type {@link #HEALTH}. The agent repeats it every few seconds, so only
+   * changes reach the store.
+   */
+  public void health(String frame) {
+    HealthMessage message = ApiRequest.JSON.read(frame, HealthFrame.class).message();
+    if (message == null || message.metadata() == null) {
+      return;
+    }
+    String cluster = Cluster.nameIn(message.metadata().cluster());
+    Catalog seen = site.store().latest();
+    for (TaskHealth each : ApiRequest.orEmpty(message.tasks())) {
+      String arn = String.valueOf(each.taskArn());
+      TaskReport report =
+          new TaskReport(
+              null,
+              null,
+              ApiRequest.orEmpty(each.containers()).stream().map(ContainerHealth::report).toList());
+      seen.task(cluster, Realm.name(Realm.Kind.TASK, arn))
+          .map(Versioned::value)
+          .filter(task -> !after(task, report, seen).equals(task.progress()))
+          .ifPresent(_ -> submit(cluster, arn, report));
+    }
+  }
+
+  /** Records the versions that Amazon's agent names when it connects, and not when it registers. */
+  public void versions(String cluster, String instance, ContainerInstance.VersionInfo versions) {
+    String name = Cluster.nameIn(cluster);
+    String id = InstanceCalls.id(name, instance);
+    site.store()
+        .update(draft ->
+            draft
+                .registered(name, id)
+                .filter(present -> !versions.equals(present.versionInfo()))
+                .ifPresent(present -> draft.put(name, id, present.with(versions))));
+  }
+}

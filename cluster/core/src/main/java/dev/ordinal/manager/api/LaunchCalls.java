@@ -1,0 +1,209 @@
+package dev.ordinal.manager.api;
+
+import com.google.common.base.Strings;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.CapacityProviderStrategy;
+import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.PlacementConstraint;
+import dev.ordinal.manager.model.PlacementStrategy;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.scheduler.chain.Rules;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that start tasks. */
+record LaunchCalls(ApiContext site, TaskLauncher launcher) {
+  private static final int STARTED_MAX = 10;
+  private static final int TEXT_MAX = 255;
+  private static final int NETWORK_LENGTH_MAX = 4_096;
+  private static final Pattern STARTED_BY = Pattern.compile("\\P{Cc}{0,128}");
+
+  /** With this tag, a request starts all of its tasks or none. */
+  private static final Tag TOGETHER = new Tag("ordinal:together", "true");
+
+  /** A request to start tasks, on any instances or on the given ones. */
+  record Run(
+      @Nullable String cluster,
+      @Nullable String taskDefinition,
+      Task.@Nullable Overrides overrides,
+      @Nullable Integer count,
+      @Nullable String startedBy,
+      @Nullable String group,
+      @Nullable List<PlacementConstraint> placementConstraints,
+      @Nullable List<PlacementStrategy> placementStrategy,
+      @Nullable List<String> containerInstances,
+      @Nullable List<Tag> tags,
+      @Nullable String propagateTags,
+      boolean enableECSManagedTags,
+      boolean enableExecuteCommand,
+      @Nullable String launchType,
+      @Nullable List<CapacityProviderStrategy> capacityProviderStrategy,
+      @Nullable String platformVersion,
+      @Nullable Kept networkConfiguration,
+      @Nullable String referenceId,
+      @Nullable String clientToken) {}
+
+  TaskCalls.Tasks run(Run asked, ApiRequest request) {
+    int count = asked.count() == null ? 1 : asked.count();
+    if (count < 1 || count > STARTED_MAX) {
+      throw EcsException.invalid("count is 1 to %d, not %d.", STARTED_MAX, count);
+    }
+    Catalog seen = site.store().current();
+    TaskTemplate tasks = template(asked, seen);
+    List<String> ids = ids(asked, count, request, seen);
+    boolean together = ApiRequest.orEmpty(asked.tags()).contains(TOGETHER);
+    TaskLauncher.Started started = launcher.start(tasks, ids, together);
+    if (started.tasks().isEmpty() && started.reasons().isEmpty()) {
+      throw EcsException.invalid("No Container Instances were found in your cluster.");
+    }
+    return answer(asked, started);
+  }
+
+  TaskCalls.Tasks startOn(Run asked, ApiRequest request) {
+    List<String> instances =
+        ApiRequest.given(asked.containerInstances(), "containerInstances", STARTED_MAX);
+    Catalog seen = site.store().current();
+    TaskTemplate tasks = template(asked, seen);
+    SequencedMap<String, String> places = new LinkedHashMap<>();
+    for (String id : ids(asked, instances.size(), request, seen)) {
+      places.put(id, InstanceCalls.id(asked.cluster(), instances.get(places.size())));
+    }
+    return answer(asked, launcher.startOn(tasks, places));
+  }
+
+  /** The IDs of the tasks. Requests with the same token start the same tasks. */
+  private static List<String> ids(Run asked, int count, ApiRequest request, Catalog seen) {
+    if (Strings.isNullOrEmpty(asked.clientToken())) {
+      return IntStream.range(0, count).mapToObj(request::newId).toList();
+    }
+    String cluster = Cluster.nameIn(asked.cluster());
+    // Release 0.2.0 derived the IDs from the definition too, and its tasks must not start again.
+    String former = "run/%s/%s/%s".formatted(cluster, asked.taskDefinition(), asked.clientToken());
+    String origin =
+        seen.task(cluster, TaskTemplate.id(former, 0)).isPresent()
+            ? former
+            : "token/%s/%s".formatted(cluster, asked.clientToken());
+    List<String> possible =
+        IntStream.range(0, STARTED_MAX).mapToObj(index -> TaskTemplate.id(origin, index)).toList();
+    possible.forEach(
+        id -> seen.task(cluster, id).ifPresent(task -> requireSameRequest(asked, task.value())));
+    return possible.subList(0, count);
+  }
+
+  private static void requireSameRequest(Run asked, Task task) {
+    ClientToken first = task.setup().request().clientToken();
+    if (first != null) {
+      boolean _ =
+          first.isRepeatedBy(ApiRequest.clientToken(asked.clientToken(), asked), task.taskArn());
+    }
+  }
+
+  private TaskCalls.Tasks answer(Run asked, TaskLauncher.Started started) {
+    String cluster = Cluster.nameIn(asked.cluster());
+    Catalog now = site.store().latest();
+    List<Versioned<Task>> tasks =
+        started.tasks().stream().flatMap(id -> now.task(cluster, id).stream()).toList();
+    // Another request with this token may have been faster.
+    tasks.forEach(task -> requireSameRequest(asked, task.value()));
+    return new TaskCalls.Tasks(
+        tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
+        started.reasons().entrySet().stream()
+            .map(each ->
+                new Failure(now.instanceArn(site.realm(), cluster, each.getKey()), each.getValue()))
+            .toList());
+  }
+
+  private static TaskTemplate template(Run asked, Catalog seen) {
+    String startedBy = asked.startedBy();
+    if (startedBy != null && !STARTED_BY.matcher(startedBy).matches()) {
+      throw EcsException.invalid(
+          "startedBy has at most 128 characters, and no control characters.");
+    }
+    String cluster = seen.activeCluster(asked.cluster());
+    TaskDefinition definition =
+        seen.usableDefinition(ApiRequest.given(asked.taskDefinition(), "taskDefinition"));
+    TaskTemplate tasks =
+        TaskTemplate.of(cluster, definition, rules(asked, definition), startedBy)
+            .with(options(asked, cluster, definition, seen));
+    return asked.overrides() == null ? tasks : tasks.with(asked.overrides());
+  }
+
+  private static TaskOptions options(
+      Run asked, String cluster, TaskDefinition definition, Catalog seen) {
+    Tags.Propagation from =
+        ApiRequest.constant(Tags.Propagation.class, asked.propagateTags(), Tags.Propagation.NONE);
+    if (from == Tags.Propagation.SERVICE) {
+      throw EcsException.invalid(
+          "propagateTags is TASK_DEFINITION or NONE here: the task has no service.");
+    }
+    List<Tag> inherited =
+        seen.inheritedTags(cluster, null, definition, from, asked.enableECSManagedTags());
+    String launchType = TaskCalls.launchType(asked.launchType());
+    List<CapacityProviderStrategy> strategy =
+        seen.settings(cluster).strategyFor(launchType, asked.capacityProviderStrategy());
+    return new TaskOptions(
+        launchType,
+        text(asked.platformVersion(), "platformVersion"),
+        CapacityProviderStrategy.chosen(strategy).orElse(null),
+        asked.enableExecuteCommand(),
+        network(asked, "subnets"),
+        network(asked, "securityGroups"),
+        Tags.with(inherited, ApiRequest.orEmpty(asked.tags())),
+        new TaskRequest(
+            ApiRequest.clientToken(asked.clientToken(), asked),
+            text(asked.referenceId(), "referenceId"),
+            asked.networkConfiguration()));
+  }
+
+  private static List<String> network(Run asked, String field) {
+    Kept network = asked.networkConfiguration();
+    if (network == null) {
+      return List.of();
+    } else if (network.toString().length() > NETWORK_LENGTH_MAX) {
+      throw EcsException.invalid(
+          "networkConfiguration has at most %d characters.", NETWORK_LENGTH_MAX);
+    }
+    return network
+        .json()
+        .path("awsvpcConfiguration")
+        .path(field)
+        .valueStream()
+        .map(each -> each.asString(""))
+        .toList();
+  }
+
+  private static @Nullable String text(@Nullable String value, String field) {
+    if (value != null && value.length() > TEXT_MAX) {
+      throw EcsException.invalid("%s has at most %d characters.", field, TEXT_MAX);
+    }
+    return value;
+  }
+
+  private static Rules rules(Run asked, TaskDefinition definition) {
+    String group = asked.group() == null ? "family:" + definition.family() : asked.group();
+    if (group.startsWith("service:")) {
+      throw EcsException.invalid("Invalid namespace for group.");
+    } else if (group.length() > TEXT_MAX) {
+      throw EcsException.invalid("A group has at most %d characters.", TEXT_MAX);
+    }
+    List<PlacementConstraint> constraints = ApiRequest.orEmpty(asked.placementConstraints());
+    List<PlacementStrategy> strategies = ApiRequest.orEmpty(asked.placementStrategy());
+    return PlacementRules.of(group, definition, constraints, strategies);
+  }
+}

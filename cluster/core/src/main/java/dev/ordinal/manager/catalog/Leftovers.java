@@ -1,0 +1,56 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Moment;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the rows that are no longer needed. */
+record Leftovers(Catalog seen) {
+  /** Tasks that stopped before {@code moment}, and instances that were deregistered before it. */
+  List<Key> endedBefore(Moment moment) {
+    return seen.clusters().stream()
+        .map(Cluster::clusterName)
+        .flatMap(cluster -> Stream.concat(tasks(cluster, moment), instances(cluster, moment)))
+        .toList();
+  }
+
+  private Stream<Key> tasks(String cluster, Moment moment) {
+    return seen.tasks(cluster)
+        .map(Versioned::value)
+        .filter(task -> task.progress().isStopped() && task.stoppedMillis() < moment.millis())
+        .map(task -> Keys.TASKS.key(cluster, task.id()));
+  }
+
+  private Stream<Key> instances(String cluster, Moment moment) {
+    return rows(Keys.INSTANCES, cluster)
+        .map(Row::key)
+        .filter(key -> seen.instance(cluster, Keys.last(key)).orElseThrow().isGoneSince(moment));
+  }
+
+  /** Last starts, protections and tags whose task or resource is no longer stored. */
+  List<Key> orphans() {
+    return Stream.of(
+            rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
+            rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
+            rows(Keys.TAGS).filter(this::lacksResource))
+        .flatMap(Function.identity())
+        .map(Row::key)
+        .toList();
+  }
+
+  private boolean lacksTask(Row row, String task) {
+    return seen.task(Keys.parts(row.key()).get(2), task).isEmpty();
+  }
+
+  private boolean lacksResource(Row tags) {
+    return Keys.tagged(tags.key()).filter(resource -> seen.arn(resource).isEmpty()).isPresent();
+  }
+
+  private Stream<Row> rows(Keys kind, String... names) {
+    return seen.view().scan(kind.under(names));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.ordinal.manager.model;
+
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A name that strategies refer to. Every provider stands for all instances of a cluster, and none
+ * starts or stops machines.
+ *
+ * @param autoScalingGroupProvider null for a built-in provider
+ * @param updateStatus null: it was never updated
+ */
+public record CapacityProvider(
+    String capacityProviderArn,
+    String name,
+    String status,
+    @Nullable Kept autoScalingGroupProvider,
+    @Nullable String updateStatus) {
+  /** The providers that exist without being created. */
+  public static final List<String> BUILT_IN = List.of("FARGATE", "FARGATE_SPOT");
+
+  public static CapacityProvider of(Realm realm, String name, @Nullable Kept group) {
+    return new CapacityProvider(
+        realm.arn(Realm.Kind.CAPACITY_PROVIDER, name), name, "ACTIVE", group, null);
+  }
+
+  /** Returns the provider with the fields of {@code update} replaced. */
+  public CapacityProvider updated(Kept update) {
+    ObjectNode group = Objects.requireNonNull(autoScalingGroupProvider).json().asObject();
+    group.setAll(update.json().asObject());
+    return new CapacityProvider(
+        capacityProviderArn, name, status, new Kept(group), "UPDATE_COMPLETE");
+  }
+
+  public CapacityProvider deleted() {
+    return new CapacityProvider(
+        capacityProviderArn, name, "INACTIVE", autoScalingGroupProvider, "DELETE_COMPLETE");
+  }
+}

@@ -1,0 +1,76 @@
+package dev.ordinal.manager.model;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Interprets an agent's reports with the help of the task's definition, which says which containers
+ * are essential and which have a health check.
+ */
+public record ReportReading(TaskDefinition definition) {
+  private static final String FAILED_TO_START = "Task failed to start";
+  private static final String LOST = "Task was lost by its agent";
+
+  /** Returns the progress of a task after {@code report}. */
+  public Task.Progress after(Task.Progress before, TaskReport report, Moment now) {
+    if (before.isStopped()) {
+      return before;
+    }
+    Task.Progress after = before.after(report, now);
+    after = after.with(health(after));
+    return after.isStopped() && !before.isToStop() ? explained(before, after, report) : after;
+  }
+
+  private HealthStatus health(Task.Progress progress) {
+    Set<HealthStatus> results =
+        containers(progress, each -> each.isEssential() && each.healthCheck() != null)
+            .map(Container::health)
+            .collect(Collectors.toSet());
+    if (results.contains(HealthStatus.UNHEALTHY)) {
+      return HealthStatus.UNHEALTHY;
+    }
+    return results.equals(Set.of(HealthStatus.HEALTHY))
+        ? HealthStatus.HEALTHY
+        : HealthStatus.UNKNOWN;
+  }
+
+  /**
+   * A short task can end before it is reported as running, and an agent that has restarted does not
+   * know that a task ran. Neither has failed to start.
+   */
+  private Task.Progress explained(Task.Progress before, Task.Progress after, TaskReport report) {
+    List<Container> essential = containers(after, ContainerDefinition::isEssential).toList();
+    boolean ran =
+        before.startedAt() != null || essential.stream().allMatch(ReportReading::hasExited);
+    String reason = report.reason() == null || report.reason().isBlank() ? null : report.reason();
+    if (!ran) {
+      return after.stoppedFor(
+          Task.StopCode.TASK_FAILED_TO_START, Objects.requireNonNullElse(reason, FAILED_TO_START));
+    }
+    if (reason == null || reason.equals(FAILED_TO_START)) {
+      boolean isLost = reason != null && essential.stream().noneMatch(ReportReading::hasExited);
+      reason = isLost ? LOST : Task.CONTAINER_EXITED;
+    }
+    return after.stoppedFor(Task.StopCode.ESSENTIAL_CONTAINER_EXITED, reason);
+  }
+
+  /** Docker also gives an exit code to a container that it could not start. */
+  private static boolean hasExited(Container container) {
+    return container.exitCode() != null
+        && !String.valueOf(container.reason()).startsWith("CannotStartContainerError");
+  }
+
+  private Stream<Container> containers(
+      Task.Progress progress, Predicate<ContainerDefinition> which) {
+    List<String> names =
+        definition.containerDefinitions().stream()
+            .filter(which)
+            .map(ContainerDefinition::name)
+            .toList();
+    return progress.containers().stream().filter(each -> names.contains(each.name()));
+  }
+}
