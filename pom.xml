@@ -36,6 +36,7 @@
     <module>tools/cli</module>
     <module>lab/bench</module>
     <module>lab/bench-systems</module>
+    <module>lab/microbench</module>
     <module>lab/experiment</module>
     <module>chaos-tests</module>
     <module>packaging/distribution</module>
@@ -80,6 +81,7 @@
     <bouncycastle.version>1.84</bouncycastle.version>
     <re2j.version>1.8</re2j.version>
     <japicmp.version>0.27.0</japicmp.version>
+    <jmh.version>1.37</jmh.version>
     <uplot.version>1.6.30</uplot.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.50.0</errorprone.version>
@@ -120,6 +122,12 @@
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-journal</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-journal</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
@@ -468,6 +476,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.openjdk.jmh</groupId>
+        <artifactId>jmh-core</artifactId>
+        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

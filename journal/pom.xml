@@ -51,4 +51,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The microbenchmarks compare the decoder with the plain one of the tests. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Also built when tests are skipped, because the microbenchmarks depend on it. -->
+              <skip>false</skip>
+              <includes>
+                <include>**/codec/MessageDecoder*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
