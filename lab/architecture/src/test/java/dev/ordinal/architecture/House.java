@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 final class House {
   /** Same input, same output: the packages that decide. They do nothing else. */
   static final String[] PURE = {
+    "dev.ordinal.agent.life..",
     "dev.ordinal.batch.model..",
     "dev.ordinal.batch.plan..",
     "dev.ordinal.blox.model..",
