@@ -3,11 +3,12 @@ package dev.ordinal.journal;
 import java.time.Duration;
 
 /**
- * When the state is made durable: whichever comes first, or sooner if applying was slow. Until then
- * the log must keep the slots.
+ * The configurable limits on unflushed state, see {@link
+ * dev.ordinal.journal.saving.SavePolicy#isFlushDue}. The consensus log must keep a slot until it is
+ * flushed.
  *
- * @param bytesMax of applied commands
- * @param ageMax of the oldest slot that is not durable
+ * @param bytesMax the most bytes of applied commands
+ * @param ageMax the longest time that a slot stays unflushed
  */
 public record FlushPolicy(long bytesMax, Duration ageMax) {
   public static final FlushPolicy STANDARD = new FlushPolicy(64L << 20, Duration.ofSeconds(30));

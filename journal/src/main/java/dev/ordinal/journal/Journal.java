@@ -32,11 +32,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of one replica. Slots are applied by one thread; everything else may be asked by any.
+ * The replicated state machine of one replica, with its storage. One thread applies slots. Any
+ * thread may call the other methods.
  *
- * <p>What a slot does is visible to readers and subscribers when {@link #apply} returns, and
- * durable some time later: through {@link #durableSlot} at least. After a crash the journal stands
- * at some slot from there on, and the slots after it must be applied again; they come to the same.
+ * <p>The changes of a slot are visible to readers and subscribers when {@link #apply} returns. They
+ * are durable in the state once {@link #durableSlot} has reached the slot, and until then only in
+ * the consensus log. After a crash the caller replays the log from the slot after {@link #head}.
+ * Applying is deterministic, so the results are the same.
  */
 public final class Journal implements AutoCloseable {
   private final StateStore store;
@@ -45,11 +47,11 @@ public final class Journal implements AutoCloseable {
   private final Feed feed;
   private final Upkeep upkeep;
 
-  /** By owner ID: a copy of the machine's, for other threads. */
+  /** The usage of each owner ID. A copy of the state machine's, for other threads. */
   private final Map<Long, Holding> holdings = new ConcurrentHashMap<>();
 
-  /** Held while the machine is used. */
-  private final ReentrantLock turn = new ReentrantLock();
+  /** Guards the state machine. */
+  private final ReentrantLock applyLock = new ReentrantLock();
 
   private volatile Dues dues;
   private volatile HeapUse heapUse;
@@ -67,10 +69,10 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Goes on from what {@code store} holds, which from now on belongs to the journal.
+   * Opens the journal at the state in {@code store}, and takes ownership of the store.
    *
-   * @param failed told on another thread that a flush or collecting failed; the process must end
-   *     then
+   * @param failed called on a background thread if a save, a flush or a garbage collection fails.
+   *     The process must then exit
    */
   public static Journal open(
       StateStore store, FlushPolicy policy, Consumer<RuntimeException> failed) {
@@ -80,8 +82,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * The same without threads: it is made durable by {@link #flush} alone, and whoever owns {@code
-   * store} collects. For runs in which one thread does everything.
+   * Opens a journal without background threads, for deterministic simulation. The caller must call
+   * {@link #flush} and collect the store's garbage.
    */
   public static Journal openStill(StateStore store) {
     Journal journal = new Journal(store, FlushPolicy.STANDARD, failure -> {});
@@ -89,7 +91,7 @@ public final class Journal implements AutoCloseable {
     return journal;
   }
 
-  /** As {@link #apply}, for commands as the log has them. */
+  /** Decodes the commands of a log entry, and calls {@link #apply}. */
   public List<Outcome> applyEncoded(long slot, Digest entryHash, List<byte[]> commands) {
     List<Command> decoded = new ArrayList<>(commands.size());
     long bytes = 0;
@@ -101,29 +103,28 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Applies the commands of {@code slot}, which must be the one after the last, and answers what
-   * became of each.
+   * Applies the commands of {@code slot}, which must be the next one. Returns the outcome of each.
    *
    * @param entryHash the hash of the log through the slot
-   * @param bytes of the encoded commands, see {@link FlushPolicy}
+   * @param bytes the size of the encoded commands, see {@link FlushPolicy}
    */
   public List<Outcome> apply(long slot, Digest entryHash, List<Command> commands, long bytes) {
     long began = System.nanoTime();
     Applied applied;
-    boolean ruled;
-    turn.lock();
+    boolean rulesChanged;
+    applyLock.lock();
     try {
       long before = machine.head().order().order();
       applied = machine.apply(slot, entryHash, commands);
       store.write(applied.changes());
       dues = machine.dues();
       heapUse = machine.heapUse();
-      ruled = machine.hasChanged(Reserved.RULES, before);
+      rulesChanged = machine.hasChanged(Reserved.RULES, before);
       publishHoldings();
     } finally {
-      turn.unlock();
+      applyLock.unlock();
     }
-    if (ruled) {
+    if (rulesChanged) {
       reload.run();
     }
     upkeep.applied(bytes, System.nanoTime() - began);
@@ -132,49 +133,49 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * What is certain about {@code transaction} before it enters the log, see {@link
-   * StateMachine#foregone}. Null: it has to be decided, or the journal is busy applying.
+   * Returns the outcome of {@code transaction} if it is certain before the transaction enters the
+   * log, see {@link StateMachine#precheck}. Returns null if it is not, or if a slot is being
+   * applied.
    */
   public @Nullable Outcome foregone(Transaction transaction) {
-    if (!turn.tryLock()) {
+    if (!applyLock.tryLock()) {
       return null;
     }
     try {
-      return machine.foregone(transaction);
+      return machine.precheck(transaction);
     } finally {
-      turn.unlock();
+      applyLock.unlock();
     }
   }
 
   /**
-   * Has {@code reload} run when {@link Reserved#RULES} may have changed: on the thread that
-   * applies, when the new rules can be read at the last order ID, and before a subscriber hears of
-   * them.
+   * Sets the listener for possible changes of {@link Reserved#RULES}. It runs on the apply thread,
+   * after the new rules become readable and before subscribers see them.
    */
   public void onRules(Runnable reload) {
     this.reload = reload;
   }
 
   /**
-   * What became of a transaction; null: its session is open, and it was not judged so far. Waits
-   * for the slot that is being applied, so it is not for network threads.
+   * Returns the outcome of a transaction, or null if its session is open and it has not been
+   * applied. Blocks while a slot is applied, so network threads must not call it.
    */
   public @Nullable Outcome outcome(long session, long sequence) {
-    turn.lock();
+    applyLock.lock();
     try {
       return machine.outcome(session, sequence);
     } finally {
-      turn.unlock();
+      applyLock.unlock();
     }
   }
 
-  /** What the open session is called; null: there is none. Never waits for a write. */
+  /** Returns the name of a session, or null if it is not open. Never waits for a write. */
   public @Nullable String sessionName(long session) {
     SessionHeader header = store.session(session);
     return header == null ? null : header.name();
   }
 
-  /** What the {@linkplain Ownership owner} with this ID has after the last slot. Never waits. */
+  /** Returns the sessions and leases that an {@linkplain Ownership owner} uses. Never blocks. */
   public Holding holdingOf(long owner) {
     return holdings.getOrDefault(owner, Holding.NONE);
   }
@@ -191,7 +192,7 @@ public final class Journal implements AutoCloseable {
         });
   }
 
-  /** What waits for a tick after the last slot that was applied. Never waits for the next one. */
+  /** Returns the expiries and renewals that wait for a tick. Never blocks. */
   public Dues dues() {
     return dues;
   }
@@ -201,19 +202,19 @@ public final class Journal implements AutoCloseable {
     return heapUse;
   }
 
-  /** Where readers stand: the last slot and the last order ID that they can see. */
+  /** Returns the last slot and the last order ID that readers can see. */
   public Head head() {
     return store.head();
   }
 
-  /** What is kept of a transaction of a session; null: nothing is. */
+  /** Returns the stored outcome of a session's transaction, or null if there is none. */
   public @Nullable Outcome recordedOutcome(long session, long sequence) {
     return store.recordedOutcome(session, sequence);
   }
 
   /**
-   * The journal's digest through {@code order}; null if that is not an order ID. Throws {@link
-   * NotRetained} if its record is not after the floor.
+   * Returns the journal's digest through {@code order}, or null if there is no such order ID.
+   * Throws {@link NotRetained} if it is at or below the floor.
    */
   public @Nullable Digest digestAt(long order) {
     Head head = store.head();
@@ -230,7 +231,7 @@ public final class Journal implements AutoCloseable {
     return store.recordsAfter(order - 1, 1).getFirst().digest();
   }
 
-  /** A lease that is alive, with its keys; null: there is none. Never waits for a write. */
+  /** Returns a live lease with its keys, or null. Never waits for a write. */
   public @Nullable LeaseImage lease(long lease) {
     return store.lease(lease);
   }
@@ -248,7 +249,7 @@ public final class Journal implements AutoCloseable {
     return feed;
   }
 
-  /** The slot through which the state survives a crash, at least: the log before it can go. */
+  /** Returns the last slot that is known to be flushed. The log may be truncated up to it. */
   public long durableSlot() {
     return upkeep.durableSlot();
   }
@@ -258,7 +259,7 @@ public final class Journal implements AutoCloseable {
     return store.nativeBytes();
   }
 
-  /** Makes durable what was applied before the call; answers the slot through which it is. */
+  /** Flushes all slots applied before the call. Returns the last durable slot. */
   public long flush() {
     return upkeep.flush();
   }
@@ -293,12 +294,12 @@ public final class Journal implements AutoCloseable {
     return new Mark(found.bytesBefore(), found.origin().clockMillis());
   }
 
-  /** What was collected below the floor. */
+  /** Returns statistics of the garbage collection below the floor. */
   public CollectionFigures collection() {
     return store.collection();
   }
 
-  /** To be called when nothing is applied any more; makes everything durable. */
+  /** Flushes and closes the state. Call it after the last slot has been applied. */
   @Override
   public void close() {
     upkeep.close();

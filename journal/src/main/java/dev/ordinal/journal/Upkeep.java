@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What has to be done about the state now and then, on threads of its own, so that applying does
- * not wait: it is saved, made durable, and loses what is below the floor.
+ * Runs saves, flushes and garbage collection on background threads, so that the apply thread does
+ * not wait for them. {@link SavePolicy} decides when they are due.
  */
 final class Upkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
 
-  /** How long at least what is below the floor is kept for subscribers that still need it. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  /** The least time that history below the floor is kept for slow subscribers. */
+  private static final Duration SUBSCRIBER_GRACE = Duration.ofMinutes(1);
 
   private final StateStore store;
   private final Feed feed;
@@ -36,7 +36,7 @@ final class Upkeep implements AutoCloseable {
           task -> Thread.ofPlatform().name("journal-upkeep").daemon().unstarted(task),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /** Used by the thread that applies. */
+  /** Command bytes since this class last started a save. Apply thread only. */
   private long unsavedBytes;
 
   /** Applied since the last flush began. Guarded by this. */
@@ -48,7 +48,7 @@ final class Upkeep implements AutoCloseable {
 
   private volatile long durableSlot;
 
-  /** Of the commands in the flush that is under way. Guarded by this. */
+  /** Command bytes of the flush in progress. Guarded by this. */
   private long flushingBytes;
 
   private final AtomicBoolean flushWanted = new AtomicBoolean();
@@ -57,7 +57,7 @@ final class Upkeep implements AutoCloseable {
   /** The feature level when the last flush began. */
   private volatile FeatureLevel flushedLevel;
 
-  /** The floor when the present span of {@link #PATIENCE} began, and one before. */
+  /** The floor at the start of this {@link #SUBSCRIBER_GRACE}; below, that of the previous one. */
   private long spanFloor;
 
   private long overdueFloor;
@@ -74,10 +74,10 @@ final class Upkeep implements AutoCloseable {
 
   void start() {
     long nanos = SavePolicy.PERIOD.toNanos();
-    var _ = threads.scheduleWithFixedDelay(guarded(this::look), nanos, nanos, TimeUnit.NANOSECONDS);
+    var _ = threads.scheduleWithFixedDelay(guarded(this::tick), nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** One that fails is the last one. */
+  /** Reports a failure of {@code task}, and then stops all background work. */
   private Runnable guarded(Runnable task) {
     return () -> {
       try {
@@ -86,18 +86,18 @@ final class Upkeep implements AutoCloseable {
         failed.accept(e);
         threads.shutdownNow();
       } catch (Error e) {
-        failed.accept(new IllegalStateException("the state cannot be kept up", e));
+        failed.accept(new IllegalStateException("background maintenance of the state failed", e));
         throw e;
       }
     };
   }
 
-  /** The slot through which the state survives a crash, at least. */
+  /** The last slot that is known to be flushed. */
   long durableSlot() {
     return durableSlot;
   }
 
-  /** One more slot was written, for commands of so many bytes, and that took so long. */
+  /** Counts an applied slot: the size of its commands, and the time that it took. */
   void applied(long bytes, long nanos) {
     synchronized (this) {
       changed();
@@ -136,14 +136,14 @@ final class Upkeep implements AutoCloseable {
     return compactionWanted;
   }
 
-  private void look() {
+  private void tick() {
     if (flushWanted.getAndSet(false)
         || SavePolicy.isFlushDue(unflushed(), policy.bytesMax(), policy.ageMax())) {
       long slot = flush();
-      LOG.atDebug().addKeyValue("slot", slot).log("state is durable");
+      LOG.atDebug().addKeyValue("slot", slot).log("state flushed");
     }
-    if (store.collect(dispensable(System.nanoTime()))) {
-      changed(); // the files go after a flush, also if nothing more is committed
+    if (store.collect(collectableThrough(System.nanoTime()))) {
+      changed(); // so that even an idle store flushes, which deletes the files
     }
     if (compactionWanted) {
       store.compact();
@@ -159,7 +159,7 @@ final class Upkeep implements AutoCloseable {
     }
   }
 
-  /** Makes durable what was written before the call; answers the slot through which it is. */
+  /** Flushes all slots written before the call. Returns the last durable slot. */
   long flush() {
     synchronized (this) {
       pendingChanges = 0;
@@ -176,23 +176,25 @@ final class Upkeep implements AutoCloseable {
     return slot;
   }
 
-  /** Through which order ID may be collected. */
-  private long dispensable(long nowNanos) {
+  /** Returns the last order ID whose history may be garbage collected. */
+  private long collectableThrough(long nowNanos) {
     Head head = store.head();
     long floor = head.retention().floor();
-    if (nowNanos - spanBeganNanos >= PATIENCE.toNanos()) {
+    if (nowNanos - spanBeganNanos >= SUBSCRIBER_GRACE.toNanos()) {
       overdueFloor = spanFloor;
       spanFloor = floor;
       spanBeganNanos = nowNanos;
     }
     long pin = feed.lowestPin();
     if (pin < overdueFloor) {
-      LOG.atDebug().addKeyValue("order", pin).log("a subscriber is too slow to be waited for");
+      LOG.atDebug()
+          .addKeyValue("order", pin)
+          .log("collecting history that a slow subscriber still needs");
     }
     return head.retention().dispensable(head.horizon().order(), pin, overdueFloor);
   }
 
-  /** Waits for what is under way; starts nothing. */
+  /** Waits for running tasks, and starts no new ones. */
   @Override
   public void close() {
     threads.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);

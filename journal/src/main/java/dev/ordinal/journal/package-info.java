@@ -1,7 +1,7 @@
 /**
- * The door of the journal for the server: a {@link dev.ordinal.journal.Journal} applies decided
- * slots, keeps what they come to, and lets readers and subscribers see it. Who decides slots is not
- * its business.
+ * The journal's API for the server. A {@link dev.ordinal.journal.Journal} applies the slots that
+ * consensus has decided, stores the result, and serves reads and subscriptions. It does not depend
+ * on consensus.
  */
 @NullMarked
 package dev.ordinal.journal;

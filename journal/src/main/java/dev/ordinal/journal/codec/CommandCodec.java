@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Commands as a log entry holds them. */
+/** Encodes and decodes the commands of log entries. */
 public final class CommandCodec {
   private static final ElementLimits ELEMENTS =
       new ElementLimits(
           dev.ordinal.proto.store.v1.Command.getDescriptor(), elements(Limits.STANDARD));
 
   /**
-   * An element takes two bytes or more, so a command of so few has none too many, but for labels:
-   * those are counted again when they are built. Most commands are as small.
+   * Commands up to this size skip {@link ElementLimits}. An element takes at least two bytes, so
+   * they can only exceed the limit on labels, which is checked again after decoding.
    */
   private static final int UNCOUNTED_BYTES_MAX = 2 * Limits.STANDARD.groupsMax();
 
@@ -73,18 +73,18 @@ public final class CommandCodec {
   }
 
   /**
-   * The command that {@code bytes} encode. Total: bytes that are none, or break a limit, are {@link
-   * Command.Malformed}, with the same reason on every replica. How much it is comes first: nothing
-   * is built of what is too much.
+   * Decodes a command, and never throws. Invalid or oversized input gives {@link
+   * Command.Malformed}, with the same reason on every replica. Sizes are checked before any object
+   * is built.
    */
   public static Command decode(byte[] bytes) {
     return decode(bytes, false);
   }
 
   /**
-   * As {@link #decode}, for a transaction that a client has just sent: one with a field that this
-   * version does not know is malformed, since a condition that nobody judges would count as
-   * fulfilled. In the log such a field has no effect, on any replica.
+   * Like {@link #decode}, but also rejects unknown fields. Use it for a transaction that a client
+   * has just sent, because an unknown condition would silently count as true. In the log, all
+   * replicas ignore unknown fields.
    */
   public static Command decodeSent(byte[] bytes) {
     return decode(bytes, true);
@@ -110,7 +110,7 @@ public final class CommandCodec {
     }
   }
 
-  /** A valid transaction with its fields in order, as nearly all commands are; null: it is not. */
+  /** The fast path, for a valid transaction with its fields in order. Null for anything else. */
   private static @Nullable Command ordered(byte[] bytes) {
     try {
       return TransactionDecoder.decode(bytes);
@@ -119,7 +119,7 @@ public final class CommandCodec {
     }
   }
 
-  /** Protobuf says what fields mean that are repeated, unknown or in another order. */
+  /** The slow path: protobuf's parser handles duplicate, unknown and reordered fields. */
   private static Command parsed(byte[] bytes, boolean wasSent) throws IOException {
     var message = KNOWN_FIELDS.parseFrom(bytes);
     if (wasSent && !message.equals(dev.ordinal.proto.store.v1.Command.parseFrom(bytes))) {
@@ -133,14 +133,14 @@ public final class CommandCodec {
         : new Command.Judged(plain, message.getJudgedAt());
   }
 
-  /** The command that submits the transaction with this encoding, which is taken as it is. */
+  /** Wraps an encoded transaction in a command, without decoding it. */
   public static byte[] submit(ByteString transaction) {
     int field = dev.ordinal.proto.store.v1.Command.TRANSACTION_FIELD_NUMBER;
     byte[] bytes = new byte[CodedOutputStream.computeBytesSize(field, transaction)];
     try {
       CodedOutputStream.newInstance(bytes).writeBytes(field, transaction);
     } catch (IOException e) {
-      throw new IllegalStateException("an array of the right size is never full", e);
+      throw new IllegalStateException("a command exceeded its computed size", e);
     }
     return bytes;
   }

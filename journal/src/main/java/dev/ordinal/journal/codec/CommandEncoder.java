@@ -60,7 +60,7 @@ public final class CommandEncoder {
     return message.build().toByteArray();
   }
 
-  /** Two messages that follow each other are one with the fields of both. */
+  /** Protobuf merges the fields of concatenated messages. */
   private static byte[] withJudgedAt(byte[] command, long order) {
     return dev.ordinal.proto.store.v1.Command.newBuilder()
         .setJudgedAt(order)

@@ -12,19 +12,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many elements a message may repeat, counted on its bytes before anything is built of them:
- * two bytes on the wire can become a hundred in memory.
+ * Limits the elements of repeated fields. They are counted in the encoded message before it is
+ * parsed, because two bytes on the wire can become a hundred in memory.
  */
 public final class ElementLimits {
   private final List<Rule> rules;
   private final List<@Nullable Field> root;
 
   /**
-   * At most {@code allowed} elements in all {@code fields} of a message together, wherever in it
-   * they are.
+   * Allows {@code allowed} elements in all {@code fields} together, at any depth of the message.
    *
-   * @param what names them for people
-   * @param fields messages, bytes, texts or variable-length numbers, each repeated
+   * @param what names the elements in error messages
+   * @param fields repeated fields of messages, bytes, strings or varints
    */
   public record Rule(String what, long allowed, List<FieldDescriptor> fields) {
     public Rule {
@@ -37,26 +36,26 @@ public final class ElementLimits {
   }
 
   /**
-   * What is to be done where a field begins.
+   * How to count one field.
    *
    * @param rule the index of the rule that it counts for; negative: none
-   * @param packed its elements are numbers, one behind the other
-   * @param inside what its message holds, as {@link #root}; empty: nothing to count
+   * @param packed whether it is a packed list of varints
+   * @param inside the fields of its message, indexed like {@link #root}; empty if none is counted
    */
   private record Field(int rule, boolean packed, List<@Nullable Field> inside) {}
 
-  /** Those of {@code rules} that concern {@code message}, which must not contain itself. */
+  /** Applies {@code rules} to {@code message}, which must not be recursive. */
   public ElementLimits(Descriptor message, List<Rule> rules) {
     this.rules = List.copyOf(rules);
     this.root = fields(message);
   }
 
-  /** Whether the message can repeat nothing that counts. */
+  /** Whether no rule applies to the message. */
   public boolean isEmpty() {
     return root.isEmpty();
   }
 
-  /** By the tag that is before the field on the wire; null where nothing is to be counted. */
+  /** Indexed by wire tag; null for fields that are not counted. */
   private List<@Nullable Field> fields(Descriptor message) {
     List<@Nullable Field> fields = new ArrayList<>();
     for (FieldDescriptor field : message.getFields()) {
@@ -121,7 +120,7 @@ public final class ElementLimits {
       Field field = tag > 0 && tag < fields.size() ? fields.get(tag) : null;
       if (field == null) {
         if (!in.skipField(tag)) {
-          throw new InvalidProtocolBufferException("a group ends that never began");
+          throw new InvalidProtocolBufferException("end-group tag without a start-group tag");
         }
       } else if (field.packed) {
         counts[field.rule] += numbers(in);

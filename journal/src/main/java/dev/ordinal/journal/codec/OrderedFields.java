@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a protobuf message whose fields stand in the order of their numbers, as protobuf itself
- * writes them. The caller asks for each field in that order, and gets the default of an absent one.
- * A field that nobody asked for in its turn is an {@link IOException} at the end of its message.
+ * Reads a protobuf message whose fields are in ascending order, as protobuf's own encoders write
+ * them. The caller requests the fields in that order, and gets the default for an absent one. An
+ * unknown or misplaced field causes an {@link IOException} at the end of its message.
  */
 final class OrderedFields {
   private static final byte[] EMPTY = {};
 
   private final CodedInputStream in;
 
-  /** Of the next field; 0: the message ends. */
+  /** The tag of the next field; 0 at the end of the message. */
   private int tag;
 
   /** Reads the fields of an embedded message. */

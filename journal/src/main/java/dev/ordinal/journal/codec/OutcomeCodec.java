@@ -14,7 +14,7 @@ import dev.ordinal.proto.store.v1.SessionClosed;
 import dev.ordinal.proto.store.v1.SlotFull;
 import java.util.List;
 
-/** Outcomes as clients receive them, and as sessions keep them. */
+/** Encodes and decodes outcomes, for replies and for the stored sessions. */
 public final class OutcomeCodec {
   private OutcomeCodec() {}
 

@@ -19,7 +19,7 @@ import dev.ordinal.proto.store.v1.Record;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Records as the journal keeps them and as subscribers receive them. */
+/** Encodes and decodes records, for storage and for subscribers. */
 public final class RecordCodec {
   private RecordCodec() {}
 
@@ -27,7 +27,7 @@ public final class RecordCodec {
     return toMessage(journalRecord).toByteArray();
   }
 
-  /** A record that is about to be written behind others. */
+  /** A record whose encoded size is known, so that several can be written into one row. */
   public static final class Measured {
     private final Record message;
 
@@ -35,18 +35,18 @@ public final class RecordCodec {
       message = toMessage(journalRecord);
     }
 
-    /** How many bytes {@link #encode} makes of it. */
+    /** The encoded size in bytes. */
     public int length() {
       return message.getSerializedSize();
     }
 
-    /** Puts those bytes into {@code row}, which has an array. */
+    /** Appends the encoding to {@code row}, which must be backed by an array. */
     public void putInto(ByteBuffer row) {
       int from = row.arrayOffset() + row.position();
       try {
         message.writeTo(CodedOutputStream.newInstance(row.array(), from, length()));
       } catch (IOException e) {
-        throw new IllegalStateException("a record fits the room that it asked for", e);
+        throw new IllegalStateException("a record exceeded its computed size", e);
       }
       row.position(row.position() + length());
     }

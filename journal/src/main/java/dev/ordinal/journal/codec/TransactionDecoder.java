@@ -1,5 +1,42 @@
 package dev.ordinal.journal.codec;
 
+import static dev.ordinal.proto.store.v1.Alternative.OPERATIONS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Command.JUDGED_AT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Command.OWNER_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Command.TRANSACTION_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Group.ALTERNATIVES_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Group.READ_KEYS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Group.READ_RANGES_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Guard.COUNTER_AT_LEAST_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Guard.COUNTER_AT_MOST_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Guard.EXISTS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Guard.LEASE_ALIVE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Guard.VALUE_EQUALS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Mode.AFTER_PREVIOUS_VALUE;
+import static dev.ordinal.proto.store.v1.Mode.JOURNAL_VALUE;
+import static dev.ordinal.proto.store.v1.Mode.KEYS_VALUE;
+import static dev.ordinal.proto.store.v1.Operation.ADD_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.BLIND_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.CLAIM_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.CREATE_COUNTER_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.DELETE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.DELETE_RANGE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.SET_BOUNDS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Policy.ALL_VALUE;
+import static dev.ordinal.proto.store.v1.Policy.AT_LEAST_VALUE;
+import static dev.ordinal.proto.store.v1.Policy.INCREMENTAL_VALUE;
+import static dev.ordinal.proto.store.v1.Transaction.ACKNOWLEDGED_THROUGH_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.AT_LEAST_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.GROUPS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.HISTORY_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.LABELS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.MODE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.POLICY_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.READ_ORDER_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.SEQUENCE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.SESSION_FIELD_NUMBER;
+
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Command;
@@ -18,13 +55,22 @@ import dev.ordinal.journal.transaction.Snapshot;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.proto.store.v1.Add;
+import dev.ordinal.proto.store.v1.Claim;
+import dev.ordinal.proto.store.v1.CreateCounter;
+import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.Put;
+import dev.ordinal.proto.store.v1.SetBounds;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a transaction from its bytes, without message objects in between. The numbers are those of
- * the fields in transaction.proto. Methods throw {@link IllegalArgumentException} with a reason
- * that depends on the message alone; digests cover it, so the order of the checks must stay.
+ * Decodes a transaction in one pass, without generated message objects. That takes less than half
+ * of the time and allocation of protobuf's parser, and detects unknown fields without a second
+ * pass. It saves about 3 % of a commit's processor time ({@code TransactionDecoderBenchmark}).
+ *
+ * <p>An invalid transaction causes an {@link IllegalArgumentException}. Its message enters the
+ * state's digest, so the texts and the order of the checks must not change.
  */
 final class TransactionDecoder {
   private final OrderedFields in;
@@ -35,64 +81,86 @@ final class TransactionDecoder {
   }
 
   /**
-   * The encoded {@code command}; null: it does not begin with a transaction.
+   * Decodes {@code command}. Returns null if it does not begin with a transaction.
    *
-   * @throws IOException if it is not as {@link OrderedFields} wants it
+   * @throws IOException if it is malformed, or has unknown or reordered fields
    */
   static Command.@Nullable Submit decode(byte[] command) throws IOException {
     OrderedFields in = new OrderedFields(command);
-    if (in.next() != 1) {
+    if (in.next() != TRANSACTION_FIELD_NUMBER) {
       return null;
     }
     Transaction transaction = in.message(new TransactionDecoder(in)::transaction);
-    long judgedAt = in.uint64(11);
-    long owner = in.fixed64(20);
+    long judgedAt = in.uint64(JUDGED_AT_FIELD_NUMBER);
+    long owner = in.fixed64(OWNER_FIELD_NUMBER);
     in.end();
     return new Command.Submit(transaction, judgedAt, owner);
   }
 
   private Transaction transaction() throws IOException {
-    long session = in.uint64(1);
-    long sequence = in.uint64(2);
-    long acknowledgedThrough = in.uint64(3);
-    long history = in.fixed64(4);
-    snapshot = in.next() == 5 ? new Snapshot(history, in.uint64(5)) : null;
+    long session = in.uint64(SESSION_FIELD_NUMBER);
+    long sequence = in.uint64(SEQUENCE_FIELD_NUMBER);
+    long acknowledgedThrough = in.uint64(ACKNOWLEDGED_THROUGH_FIELD_NUMBER);
+    long history = in.fixed64(HISTORY_FIELD_NUMBER);
+    snapshot =
+        in.next() == READ_ORDER_FIELD_NUMBER
+            ? new Snapshot(history, in.uint64(READ_ORDER_FIELD_NUMBER))
+            : null;
     return new Transaction(
         session == 0 ? Origin.NONE : new Origin(session, sequence, acknowledgedThrough),
         snapshot,
-        mode((int) in.uint64(6)),
-        policy((int) in.uint64(7), (int) in.uint64(8)),
-        in.messages(9, this::group),
-        in.messages(10, () -> new Label(in.text(1), in.text(2))));
+        mode((int) in.uint64(MODE_FIELD_NUMBER)),
+        policy((int) in.uint64(POLICY_FIELD_NUMBER), (int) in.uint64(AT_LEAST_FIELD_NUMBER)),
+        in.messages(GROUPS_FIELD_NUMBER, this::group),
+        in.messages(LABELS_FIELD_NUMBER, this::label));
   }
 
   private static Mode mode(int number) {
     return switch (number) {
-      case 0 -> Mode.KEYS;
-      case 1 -> Mode.JOURNAL;
-      case 2 -> Mode.AFTER_PREVIOUS;
+      case KEYS_VALUE -> Mode.KEYS;
+      case JOURNAL_VALUE -> Mode.JOURNAL;
+      case AFTER_PREVIOUS_VALUE -> Mode.AFTER_PREVIOUS;
       default -> throw new IllegalArgumentException("the mode is not known here");
     };
   }
 
   private static Policy policy(int number, int atLeast) {
     return switch (number) {
-      case 0 -> Policy.ALL;
-      case 1 -> Policy.INCREMENTAL;
-      case 2 -> new Policy.AtLeast(atLeast);
+      case ALL_VALUE -> Policy.ALL;
+      case INCREMENTAL_VALUE -> Policy.INCREMENTAL;
+      case AT_LEAST_VALUE -> new Policy.AtLeast(atLeast);
       default -> throw new IllegalArgumentException("the policy is not known here");
     };
   }
 
   private Group group() throws IOException {
     return new Group(
-        in.messages(1, () -> new ReadKey(key(in.bytes(1)), at(2))),
-        in.messages(2, () -> new ReadRange(range(in.bytes(1), in.bytes(2)), at(3))),
-        in.messages(3, this::guard),
-        in.messages(4, this::alternative));
+        in.messages(READ_KEYS_FIELD_NUMBER, this::readKey),
+        in.messages(READ_RANGES_FIELD_NUMBER, this::readRange),
+        in.messages(dev.ordinal.proto.store.v1.Group.GUARDS_FIELD_NUMBER, this::guard),
+        in.messages(ALTERNATIVES_FIELD_NUMBER, this::alternative));
   }
 
-  /** A read says at which order ID it was made; otherwise it was made at the snapshot. */
+  private Label label() throws IOException {
+    return new Label(
+        in.text(dev.ordinal.proto.store.v1.Label.NAME_FIELD_NUMBER),
+        in.text(dev.ordinal.proto.store.v1.Label.VALUE_FIELD_NUMBER));
+  }
+
+  private ReadKey readKey() throws IOException {
+    return new ReadKey(
+        key(in.bytes(dev.ordinal.proto.store.v1.ReadKey.KEY_FIELD_NUMBER)),
+        at(dev.ordinal.proto.store.v1.ReadKey.AT_FIELD_NUMBER));
+  }
+
+  private ReadRange readRange() throws IOException {
+    byte[] start = in.bytes(dev.ordinal.proto.store.v1.ReadRange.START_FIELD_NUMBER);
+    byte[] end = in.bytes(dev.ordinal.proto.store.v1.ReadRange.END_FIELD_NUMBER);
+    return new ReadRange(
+        range(start, end), at(dev.ordinal.proto.store.v1.ReadRange.AT_FIELD_NUMBER));
+  }
+
+  /** The order ID of a read. The default is that of the transaction's snapshot. */
   private long at(int field) throws IOException {
     if (snapshot == null) {
       throw new IllegalArgumentException("a transaction with reads needs a read_order, was none");
@@ -101,45 +169,56 @@ final class TransactionDecoder {
   }
 
   private Alternative alternative() throws IOException {
-    return new Alternative(in.messages(1, this::guard), in.messages(2, this::operation));
+    return new Alternative(
+        in.messages(dev.ordinal.proto.store.v1.Alternative.GUARDS_FIELD_NUMBER, this::guard),
+        in.messages(OPERATIONS_FIELD_NUMBER, this::operation));
   }
 
   private Guard guard() throws IOException {
-    byte[] bytes = in.bytes(1);
-    if (in.next() == 6) {
-      return new Guard.LeaseAlive(in.uint64(6));
+    byte[] bytes = in.bytes(dev.ordinal.proto.store.v1.Guard.KEY_FIELD_NUMBER);
+    if (in.next() == LEASE_ALIVE_FIELD_NUMBER) {
+      return new Guard.LeaseAlive(in.uint64(LEASE_ALIVE_FIELD_NUMBER));
     }
     Key key = key(bytes);
     return switch (in.next()) {
-      case 2 -> in.uint64(2) != 0 ? new Guard.Exists(key) : new Guard.Absent(key);
-      case 3 -> new Guard.ValueEquals(key, Value.wrap(in.bytes(3)));
-      case 4 -> new Guard.CounterAtLeast(key, in.sint64(4));
-      case 5 -> new Guard.CounterAtMost(key, in.sint64(5));
+      case EXISTS_FIELD_NUMBER ->
+          in.uint64(EXISTS_FIELD_NUMBER) != 0 ? new Guard.Exists(key) : new Guard.Absent(key);
+      case VALUE_EQUALS_FIELD_NUMBER ->
+          new Guard.ValueEquals(key, Value.wrap(in.bytes(VALUE_EQUALS_FIELD_NUMBER)));
+      case COUNTER_AT_LEAST_FIELD_NUMBER ->
+          new Guard.CounterAtLeast(key, in.sint64(COUNTER_AT_LEAST_FIELD_NUMBER));
+      case COUNTER_AT_MOST_FIELD_NUMBER ->
+          new Guard.CounterAtMost(key, in.sint64(COUNTER_AT_MOST_FIELD_NUMBER));
       default -> throw new IllegalArgumentException("a guard needs a condition that is known here");
     };
   }
 
-  /** An operation but for its last field. */
+  /** An operation that still lacks its last field, {@code blind}. */
   private interface Kind {
     Operation with(boolean blind);
   }
 
   private Operation operation() throws IOException {
-    byte[] key = in.bytes(1);
+    byte[] key = in.bytes(dev.ordinal.proto.store.v1.Operation.KEY_FIELD_NUMBER);
     Kind kind =
         switch (in.next()) {
-          case 2 -> in.message(() -> put(key(key), Value.wrap(in.bytes(1)), tenure()));
-          case 3 -> in.message(() -> blind -> new Operation.Delete(key(key), blind));
-          case 4 -> in.message(() -> deleteRange(range(key, in.bytes(1))));
-          case 5 -> in.message(() -> always(new Operation.Add(key(key), in.sint64(1))));
-          case 6 -> in.message(() -> createCounter(key, in.sint64(1), bounds(2, 3)));
-          case 7 -> in.message(() -> setBounds(key, bounds(1, 2)));
-          case 8 ->
-              in.message(() -> always(new Operation.Claim(key(key), in.sint64(1), in.uint64(2))));
+          case PUT_FIELD_NUMBER ->
+              in.message(
+                  () -> put(key(key), Value.wrap(in.bytes(Put.VALUE_FIELD_NUMBER)), tenure()));
+          case DELETE_FIELD_NUMBER ->
+              in.message(() -> blind -> new Operation.Delete(key(key), blind));
+          case DELETE_RANGE_FIELD_NUMBER ->
+              in.message(() -> deleteRange(range(key, in.bytes(DeleteRange.END_FIELD_NUMBER))));
+          case ADD_FIELD_NUMBER ->
+              in.message(
+                  () -> always(new Operation.Add(key(key), in.sint64(Add.DELTA_FIELD_NUMBER))));
+          case CREATE_COUNTER_FIELD_NUMBER -> in.message(() -> createCounter(key));
+          case SET_BOUNDS_FIELD_NUMBER -> in.message(() -> setBounds(key));
+          case CLAIM_FIELD_NUMBER -> in.message(() -> claim(key(key)));
           default ->
               throw new IllegalArgumentException("an operation needs a kind that is known here");
         };
-    return kind.with(in.uint64(15) != 0);
+    return kind.with(in.uint64(BLIND_FIELD_NUMBER) != 0);
   }
 
   private static Kind put(Key key, Value value, Tenure tenure) {
@@ -150,12 +229,20 @@ final class TransactionDecoder {
     return blind -> new Operation.DeleteRange(range, blind);
   }
 
-  private static Kind createCounter(byte[] key, long initial, Bounds bounds) {
+  private Kind createCounter(byte[] key) throws IOException {
+    long initial = in.sint64(CreateCounter.INITIAL_FIELD_NUMBER);
+    Bounds bounds = bounds(CreateCounter.LOW_FIELD_NUMBER, CreateCounter.HIGH_FIELD_NUMBER);
     return blind -> new Operation.CreateCounter(key(key), initial, bounds, blind);
   }
 
-  private static Kind setBounds(byte[] key, Bounds bounds) {
+  private Kind setBounds(byte[] key) throws IOException {
+    Bounds bounds = bounds(SetBounds.LOW_FIELD_NUMBER, SetBounds.HIGH_FIELD_NUMBER);
     return blind -> new Operation.SetBounds(key(key), bounds, blind);
+  }
+
+  private Kind claim(Key key) throws IOException {
+    long delta = in.sint64(Claim.DELTA_FIELD_NUMBER);
+    return always(new Operation.Claim(key, delta, in.uint64(Claim.LEASE_FIELD_NUMBER)));
   }
 
   private static Kind always(Operation operation) {
@@ -168,8 +255,9 @@ final class TransactionDecoder {
 
   private Tenure tenure() throws IOException {
     return switch (in.next()) {
-      case 2 -> new Tenure.Leased(in.uint64(2));
-      case 3 -> new Tenure.Limited(in.uint64(3));
+      case Put.LEASE_FIELD_NUMBER -> new Tenure.Leased(in.uint64(Put.LEASE_FIELD_NUMBER));
+      case Put.TTL_MILLIS_FIELD_NUMBER ->
+          new Tenure.Limited(in.uint64(Put.TTL_MILLIS_FIELD_NUMBER));
       default -> Tenure.FOREVER;
     };
   }

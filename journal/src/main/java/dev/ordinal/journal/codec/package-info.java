@@ -1,5 +1,5 @@
 /**
- * Between the journal's values and their wire form; the only code of the journal that sees
+ * Converts the journal's values to and from protobuf. No other package of the journal uses
  * generated classes.
  */
 @NullMarked

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Where subscriptions begin, and what wakes them. A subscriber that keeps up reads the last records
- * from memory; one that does not reads them from the store, at its own pace, and holds up nobody.
+ * Creates subscriptions and wakes them. A subscriber that keeps up reads the latest records from
+ * memory. A slow one reads them from the store at its own pace, and blocks no one.
  */
 public final class Feed {
   private static final long TAIL_BYTES_MAX = 16L << 20;
@@ -17,7 +17,7 @@ public final class Feed {
   private final Tail tail;
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-  /** Through here subscribers may be told. */
+  /** The last published order ID. */
   private volatile long head;
 
   public Feed(StateStore store) {
@@ -26,7 +26,7 @@ public final class Feed {
     this.tail = new Tail(head, TAIL_BYTES_MAX);
   }
 
-  /** What was committed next; to be called, in order, after the store has written it. */
+  /** Publishes new records. Call it in commit order, after the store has written them. */
   public void published(List<JournalRecord> records) {
     if (records.isEmpty()) {
       return;
@@ -41,17 +41,17 @@ public final class Feed {
   }
 
   /**
-   * Begins with the record after {@code afterOrder}. Throws {@link NotRetained} if that order ID is
-   * below the floor, {@link IllegalArgumentException} if it has not come yet.
+   * Subscribes to the records after {@code afterOrder}. Throws {@link NotRetained} if that is below
+   * the floor, and {@link IllegalArgumentException} if it is in the future.
    *
-   * @param wake called when there is something to tell to a subscriber that was told there is
-   *     nothing; on the thread that applies, so it must only pass it on
+   * @param wake called when an idle subscription has new events. It runs on the apply thread, and
+   *     must not block
    */
   public Subscription resume(long afterOrder, Selection selection, Runnable wake) {
     long last = head;
     if (afterOrder < 0 || afterOrder > last) {
       throw new IllegalArgumentException(
-          "cannot go on after order ID %d: this replica has 0 to %d".formatted(afterOrder, last));
+          "cannot resume after order ID %d: this replica has 0 to %d".formatted(afterOrder, last));
     }
     long floor = store.head().retention().floor();
     if (afterOrder < floor) {
@@ -61,8 +61,8 @@ public final class Feed {
   }
 
   /**
-   * Begins with the selected rows at the order ID that is the last one when it is first asked, then
-   * goes on with the record after it.
+   * Subscribes to a snapshot of the selected rows, and to the records after it. The snapshot is
+   * taken at the first call of {@link Subscription#next}.
    */
   public Subscription withState(Selection selection, Runnable wake) {
     return add(Subscription.withState(this, selection, wake));
@@ -78,8 +78,8 @@ public final class Feed {
   }
 
   /**
-   * The order ID that the slowest subscriber has got to: collecting waits for it, for a while.
-   * {@link Long#MAX_VALUE}: there is none.
+   * The cursor of the slowest subscriber, which delays garbage collection for a limited time.
+   * {@link Long#MAX_VALUE} if there is no subscriber.
    */
   public long lowestPin() {
     long lowest = Long.MAX_VALUE;

@@ -4,7 +4,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Row;
 import java.util.List;
 
-/** What a subscriber is told. */
+/** An event for a subscriber. */
 public sealed interface FeedEvent {
   /**
    * A part of the state at {@code order}: selected rows, ascending by key. Records after {@code
@@ -24,11 +24,11 @@ public sealed interface FeedEvent {
   }
 
   /**
-   * What comes next is gone, and nothing comes after this: the subscriber begins anew, with the
-   * state or after {@code floor}.
+   * The next records were garbage collected, and the subscription ends. The subscriber must
+   * subscribe again, with a snapshot or after {@code floor}.
    */
   record SnapshotRequired(long floor, long lastOrder) implements FeedEvent {}
 
-  /** Everything selected through {@code order} was told. */
+  /** All selected changes through {@code order} have been delivered. */
   record Progress(long order) implements FeedEvent {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The keys that someone wants to hear of: those under some prefixes.
+ * The key filter of a subscription: a set of prefixes.
  *
  * @param ranges one a prefix, ascending; none overlaps another
  */

@@ -14,37 +14,37 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscriber's place in the journal. For one thread at a time; its owner asks {@link #next} again
- * whenever it can take more, and rests when the answer is null until it is woken.
+ * A subscriber's cursor in the journal. Not thread-safe. Its owner calls {@link #next} whenever it
+ * can send more. After a null result it waits until it is woken.
  *
- * <p>Invariant: everything selected through {@code cursor} was told, and the subscriber knows that
- * for everything through {@code told}; {@code told ≤ cursor ≤} the feed's head.
+ * <p>Invariant: all selected changes through {@code cursor} have been delivered, and the subscriber
+ * knows this through {@code reported}. {@code reported ≤ cursor ≤} the feed's head.
  */
 public final class Subscription implements AutoCloseable {
   private static final PageLimit STATE_PAGE = new PageLimit(4_096, 1L << 20);
   private static final long RECORDS_BYTES_MAX = 1L << 20;
 
-  /** Looked at in one {@link #next}, so that one subscriber cannot keep a thread from others. */
+  /** The most records that one {@link #next} examines, so that subscribers share threads fairly. */
   private static final int LOOKED_AT_MAX = 4_096;
 
   private static final int FETCHED_MAX = 256;
 
-  /** The cursor of one that loads a state, until it begins: it holds up nobody. */
+  /** The cursor before the snapshot is taken. It does not delay garbage collection. */
   private static final long NOWHERE = Long.MAX_VALUE;
 
   private final Feed feed;
   private final Selection selection;
   private final Runnable wake;
 
-  /** Set while the owner rests. */
-  private final AtomicBoolean resting = new AtomicBoolean();
+  /** Set while the owner waits to be woken. */
+  private final AtomicBoolean idle = new AtomicBoolean();
 
-  /** Read by others: nothing after it is collected on its account, see {@link Feed#lowestPin}. */
+  /** Garbage collection reads it from another thread, see {@link Feed#lowestPin}. */
   private volatile long cursor;
 
-  private long told;
+  private long reported;
 
-  /** What comes next is gone. */
+  /** Whether the next record was garbage collected. */
   private boolean lost;
 
   /** The range of the selection whose rows come next; past the last one, the state is complete. */
@@ -57,7 +57,7 @@ public final class Subscription implements AutoCloseable {
     this.selection = selection;
     this.wake = wake;
     this.cursor = afterOrder;
-    this.told = afterOrder;
+    this.reported = afterOrder;
     this.range = range;
   }
 
@@ -66,30 +66,30 @@ public final class Subscription implements AutoCloseable {
     return new Subscription(feed, selection, wake, afterOrder, selection.ranges().size());
   }
 
-  /** One that begins with the state of the moment when it is first asked. */
+  /** A subscription that begins with a snapshot, taken at the first {@link #next}. */
   static Subscription withState(Feed feed, Selection selection, Runnable wake) {
     return new Subscription(feed, selection, wake, NOWHERE, 0);
   }
 
-  /** Whether parts of a state come next. */
+  /** Whether the initial snapshot is still being delivered. */
   public boolean isLoading() {
     return range < selection.ranges().size();
   }
 
-  /** The next thing to tell. Null: nothing now; the subscription's owner will be woken. */
+  /** Returns the next event. If there is none, returns null and wakes the owner later. */
   public @Nullable FeedEvent next() {
     if (isLoading()) {
       if (cursor == NOWHERE) {
         cursor = feed.head();
-        told = cursor;
+        reported = cursor;
       }
       FeedEvent state = state();
       return feed.store().collectedThrough() > cursor ? snapshotRequired() : state;
     }
     FeedEvent event = afterState();
     if (event == null) {
-      resting.set(true);
-      if (cursor < feed.head() && resting.compareAndSet(true, false)) {
+      idle.set(true);
+      if (cursor < feed.head() && idle.compareAndSet(true, false)) {
         event = afterState();
       }
     }
@@ -110,17 +110,17 @@ public final class Subscription implements AutoCloseable {
   private @Nullable FeedEvent afterState() {
     List<JournalRecord> selected = selectedRecords(feed.head());
     if (!selected.isEmpty()) {
-      told = selected.getLast().order();
+      reported = selected.getLast().order();
       return new FeedEvent.Records(selected);
     }
     if (lost) {
       return snapshotRequired();
     }
-    if (told == cursor) {
+    if (reported == cursor) {
       return null;
     }
-    told = cursor;
-    return new FeedEvent.Progress(told);
+    reported = cursor;
+    return new FeedEvent.Progress(reported);
   }
 
   /** Moves the cursor on, through {@code head} at most. */
@@ -164,7 +164,7 @@ public final class Subscription implements AutoCloseable {
     return cursor;
   }
 
-  /** The record itself if all of it is selected: whoever tells it to many can know it again. */
+  /** Filters the effects. Returns the same object if all match, so its encoding can be shared. */
   private JournalRecord selectedPart(JournalRecord whole) {
     List<Effect> effects = whole.effects();
     int first = 0;
@@ -190,7 +190,7 @@ public final class Subscription implements AutoCloseable {
   }
 
   void wake() {
-    if (resting.get() && resting.compareAndSet(true, false)) {
+    if (idle.get() && idle.compareAndSet(true, false)) {
       wake.run();
     }
   }

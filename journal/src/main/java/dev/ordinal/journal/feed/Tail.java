@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last records, for subscribers that keep up. Bounded in records and in bytes; who wants an
- * older one goes to the store. One thread adds, any number read.
+ * A ring buffer of the latest records, bounded in number and bytes. Older records are read from the
+ * store. One thread adds, and any thread may read.
  */
 final class Tail {
   private static final int RECORDS_MAX = 1 << 13;
@@ -18,7 +18,7 @@ final class Tail {
   private final AtomicReferenceArray<@Nullable JournalRecord> ring =
       new AtomicReferenceArray<>(RECORDS_MAX);
 
-  /** Of the records from {@code oldest} on. */
+  /** The size of the buffered records. */
   private long bytes;
 
   private long oldest;
@@ -42,7 +42,7 @@ final class Tail {
     }
   }
 
-  /** Holds nothing through {@code order}: what nobody reads would only be garbage later. */
+  /** Empties the buffer and moves it past {@code order}. Used while there are no subscribers. */
   void skip(long order) {
     while (oldest <= newest) {
       dropOldest();
@@ -59,7 +59,7 @@ final class Tail {
     oldest++;
   }
 
-  /** Null: it is not here, or not any more. */
+  /** Returns null if the record is not buffered. */
   @Nullable JournalRecord find(long order) {
     JournalRecord found = ring.get(place(order));
     return found != null && found.order() == order ? found : null;

@@ -1,6 +1,6 @@
 /**
- * What happens in the journal, told to subscribers in order and without gaps. Nothing is queued for
- * them: each is a place in the journal that moves on when its owner asks.
+ * The change feed, like etcd's watch: committed records, in order and without gaps. It is
+ * pull-based. A subscription is a cursor in the journal, and has no queue.
  */
 @NullMarked
 package dev.ordinal.journal.feed;

@@ -7,12 +7,14 @@ import java.nio.ByteOrder;
 import java.security.SecureRandom;
 
 /**
- * Finds by key where something lies. A place is a number from 1 on that the subclass understands;
- * the keys themselves lie there too. The index is two flat arrays (open addressing with linear
- * probing), so that a garbage collector has nothing to follow, whatever the number of keys.
+ * A hash index from keys to positions in the subclass's storage, which also holds the keys. A
+ * position is never 0. The index uses open addressing with linear probing in two primitive arrays,
+ * so the garbage collector has no references to trace.
  *
- * <p>Clients choose the keys. The hash depends on a secret of the process, so that nobody can
- * choose many keys with the same hash. No answer depends on it.
+ * <p>Clients choose the keys, so the hash is seeded with a random secret against hash flooding. No
+ * result depends on the seed. The hash multiplies and folds, and is not cryptographic. It takes
+ * less than a tenth of the time of Guava's SipHash and allocates nothing, which saves 2 to 5 % of a
+ * commit's processor time ({@code KeyHashBenchmark}).
  */
 public abstract class KeyIndex {
   private static final int CAPACITY_MIN = 64;
@@ -23,38 +25,38 @@ public abstract class KeyIndex {
 
   private int[] hashes = new int[CAPACITY_MIN];
 
-  /** 0: nothing. */
-  private long[] places = new long[CAPACITY_MIN];
+  /** 0 marks a free slot. */
+  private long[] positions = new long[CAPACITY_MIN];
 
   private int size;
 
-  /** Whether what lies at {@code place} belongs to the key with these bytes. */
-  protected abstract boolean isOf(long place, byte[] bytes, int from, int length);
+  /** Whether the entry at {@code position} has this key. */
+  protected abstract boolean matches(long position, byte[] bytes, int from, int length);
 
-  /** Where the last that was put of {@code key} lies; 0: nothing is known of it. */
+  /** Returns the position of {@code key}, or 0 if it is absent. */
   public final long find(Key key) {
     byte[] bytes = key.bytes();
-    return places[slot(hash(bytes, 0, bytes.length), bytes)];
+    return positions[slot(hash(bytes, 0, bytes.length), bytes)];
   }
 
-  /** From now on what is known of {@code key} lies at {@code place}. */
-  public final void put(Key key, long place) {
+  /** Maps {@code key} to {@code position}. */
+  public final void put(Key key, long position) {
     byte[] bytes = key.bytes();
     int hash = hash(bytes, 0, bytes.length);
     int slot = slot(hash, bytes);
-    boolean isNew = places[slot] == 0;
+    boolean isNew = positions[slot] == 0;
     hashes[slot] = hash;
-    places[slot] = place;
-    if (isNew && ++size > places.length / 2) {
+    positions[slot] = position;
+    if (isNew && ++size > positions.length / 2) {
       grow();
     }
   }
 
-  /** Forgets the key with these bytes if it still lies at {@code place}. */
-  public final void remove(byte[] bytes, int from, int length, long place) {
-    int slot = hash(bytes, from, length) & (places.length - 1);
-    while (places[slot] != place) {
-      if (places[slot] == 0) {
+  /** Removes this key if it still maps to {@code position}. */
+  public final void remove(byte[] bytes, int from, int length, long position) {
+    int slot = hash(bytes, from, length) & (positions.length - 1);
+    while (positions[slot] != position) {
+      if (positions[slot] == 0) {
         return;
       }
       slot = next(slot);
@@ -64,46 +66,46 @@ public abstract class KeyIndex {
 
   /** The slot of the key, or the free one where it belongs. */
   private int slot(int hash, byte[] bytes) {
-    int slot = hash & (places.length - 1);
-    while (places[slot] != 0
-        && (hashes[slot] != hash || !isOf(places[slot], bytes, 0, bytes.length))) {
+    int slot = hash & (positions.length - 1);
+    while (positions[slot] != 0
+        && (hashes[slot] != hash || !matches(positions[slot], bytes, 0, bytes.length))) {
       slot = next(slot);
     }
     return slot;
   }
 
   private int next(int slot) {
-    return (slot + 1) & (places.length - 1);
+    return (slot + 1) & (positions.length - 1);
   }
 
-  /** Moves those up that were put behind this one because it was taken. */
+  /** Backward-shift deletion: closes the gap in the probe sequence, so no tombstone is needed. */
   private void vacate(int slot) {
-    int mask = places.length - 1;
+    int mask = positions.length - 1;
     int free = slot;
-    for (int i = next(free); places[i] != 0; i = next(i)) {
+    for (int i = next(free); positions[i] != 0; i = next(i)) {
       if (((i - hashes[i]) & mask) >= ((i - free) & mask)) {
         hashes[free] = hashes[i];
-        places[free] = places[i];
+        positions[free] = positions[i];
         free = i;
       }
     }
-    places[free] = 0;
+    positions[free] = 0;
     size--;
   }
 
   private void grow() {
     int[] oldHashes = hashes;
-    long[] oldPlaces = places;
+    long[] oldPositions = positions;
     hashes = new int[2 * oldHashes.length];
-    places = new long[2 * oldPlaces.length];
-    for (int i = 0; i < oldPlaces.length; i++) {
-      if (oldPlaces[i] != 0) {
-        int slot = oldHashes[i] & (places.length - 1);
-        while (places[slot] != 0) {
+    positions = new long[2 * oldPositions.length];
+    for (int i = 0; i < oldPositions.length; i++) {
+      if (oldPositions[i] != 0) {
+        int slot = oldHashes[i] & (positions.length - 1);
+        while (positions[slot] != 0) {
           slot = next(slot);
         }
         hashes[slot] = oldHashes[i];
-        places[slot] = oldPlaces[i];
+        positions[slot] = oldPositions[i];
       }
     }
   }
@@ -122,7 +124,7 @@ public abstract class KeyIndex {
     return (int) (mixed(hash ^ rest) >>> Integer.SIZE);
   }
 
-  /** Both halves of the product, one over the other. */
+  /** XORs the two halves of the 128-bit product. */
   private static long mixed(long word) {
     return Math.unsignedMultiplyHigh(word, FACTOR) ^ word * FACTOR;
   }

@@ -1,4 +1,4 @@
-/** Finds by key what lies in flat memory. */
+/** A hash index over keys that are stored in byte arrays. */
 @NullMarked
 package dev.ordinal.journal.keys;
 

@@ -2,7 +2,7 @@ package dev.ordinal.journal.outcome;
 
 import java.util.List;
 
-/** What became of a command: the same on every replica, forever. */
+/** The result of a command. It is final, and equal on all replicas. */
 public sealed interface Outcome {
   /** The transaction took effect at {@code order}. */
   record Committed(long order, List<GroupOutcome> groups) implements Outcome {
@@ -26,8 +26,8 @@ public sealed interface Outcome {
   }
 
   /**
-   * Something was read before {@code horizon}, the oldest order ID that verdicts are given for.
-   * Final: the horizon only rises.
+   * The transaction read before {@code horizon}, so its conflicts can no longer be checked. This is
+   * final, because the horizon only rises.
    */
   record TooOld(long horizon, long currentOrder) implements Outcome {}
 
@@ -37,14 +37,12 @@ public sealed interface Outcome {
   record SessionUnknown(long session) implements Outcome {}
 
   /**
-   * The sequence is not judged: the client acknowledged it, or so many later ones were recorded
-   * that it is taken for acknowledged.
+   * The transaction is not executed and its outcome is gone: the client acknowledged it, or later
+   * outcomes evicted it.
    */
   record SequenceForgotten(long sequence, long acknowledgedThrough) implements Outcome {}
 
-  /**
-   * Since its author's rights were judged, the rules have changed: they have to be judged again.
-   */
+  /** The access rules changed after the command was authorized. It must be authorized again. */
   record RulesChanged(long currentOrder) implements Outcome {}
 
   /**
@@ -64,13 +62,13 @@ public sealed interface Outcome {
   /** No lease was made: the {@code leasesMax} leases that exist fill the store's bounds. */
   record LeasesFull(int leasesMax) implements Outcome {}
 
-  /** The lease has ended, or never was. */
+  /** The lease has ended, or never existed. */
   record LeaseUnknown(long lease) implements Outcome {}
 
   /** The lease has ended; its keys were deleted at {@code order}, 0 if it had none. */
   record LeaseRevoked(long lease, long order) implements Outcome {}
 
-  /** Kept alive, but for those that have ended or never were. */
+  /** The result of a keep-alive. It lists the leases and sessions that no longer exist. */
   record KeptAlive(List<Long> endedLeases, List<Long> endedSessions) implements Outcome {
     public KeptAlive {
       endedLeases = List.copyOf(endedLeases);
@@ -83,21 +81,21 @@ public sealed interface Outcome {
    */
   record ClockMarked(long mark, long clockMillis) implements Outcome {}
 
-  /** A tick was measured from another slot than {@code mark}: it counts nothing. */
+  /** The tick was ignored, because it was not measured from the slot {@code mark}. */
   record TickOutdated(long mark) implements Outcome {}
 
-  /** Retention was changed, as far as holds allow; {@code floor} is the floor since. */
+  /** Retention was changed as far as the holds allow. {@code floor} is the new floor. */
   record Retains(long floor) implements Outcome {}
 
   /** The hold was not placed, nothing changed. */
   record HoldRefused(Reason reason, long floor, long currentOrder) implements Outcome {
     /** Why. */
     public enum Reason {
-      /** What it would hold may be gone already. */
+      /** The order ID is below the floor, so its history may be gone. */
       BELOW_FLOOR,
       /** There is no such order ID so far. */
       BEYOND_HEAD,
-      /** There are as many holds as there may be. */
+      /** The limit on holds is reached. */
       TOO_MANY
     }
   }

@@ -4,14 +4,12 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 
 /**
- * Why a group was refused: the first thing that stood in its way, of the last alternative where
- * there are several. {@code order} and {@code session} name the transaction that beat it; session 0
- * is a transaction without one. A shortfall is an unsigned number above 0.
+ * Why a group was refused: the first failed check, of the last alternative if there are several.
+ * {@code order} and {@code session} identify the conflicting transaction; session 0 means none. A
+ * shortfall is unsigned and above 0.
  */
 public sealed interface Refusal {
-  /**
-   * A refusal that no later state can lift, because it rests on a modification that has happened.
-   */
+  /** A conflict with a committed write. It is final: no later state can undo it. */
   sealed interface Conflict extends Refusal {
     long order();
 
@@ -34,8 +32,8 @@ public sealed interface Refusal {
   record JournalMoved(long order, long session) implements Conflict {}
 
   /**
-   * A counter at {@code present} would leave its bounds by {@code shortfall}, now or when leases
-   * take back what they have claimed.
+   * A counter at {@code present} would exceed its bounds by {@code shortfall}, now or when claims
+   * are released.
    */
   record Bound(Key key, long shortfall, long present) implements Refusal {}
 
@@ -45,7 +43,7 @@ public sealed interface Refusal {
   /** A counter at {@code present} is {@code shortfall} off what a guard asks for. */
   record CounterGuardFailed(Key key, long shortfall, long present) implements Refusal {}
 
-  /** Add, claim, set-bounds or a counter guard on something else, or on nothing. */
+  /** An add, claim, set-bounds or counter guard names a key that is missing or not a counter. */
   record NotACounter(Key key) implements Refusal {}
 
   /** Put on a counter. */
@@ -55,8 +53,8 @@ public sealed interface Refusal {
   record CounterExists(Key key) implements Refusal {}
 
   /**
-   * The bounds admit nothing, or exclude {@code value}, the initial or the present one, or what
-   * that becomes when leases end.
+   * The bounds are empty or exclude {@code value}, the counter's initial or current value, now or
+   * when claims are released.
    */
   record OutOfBounds(Key key, long value) implements Refusal {}
 
@@ -64,8 +62,8 @@ public sealed interface Refusal {
   record LeaseEnded(long lease) implements Refusal {}
 
   /**
-   * No more keys can be attached to the lease, or it can claim no more of a counter; 0: no more
-   * keys to all leases of the store together.
+   * The lease has reached its limit of keys, or its claim would overflow. Lease 0 means that the
+   * store has reached its limit for all leases.
    */
   record LeaseFull(long lease) implements Refusal {}
 

@@ -1,6 +1,6 @@
 /**
- * What became of a command, as values: the verdict on a transaction and on each of its groups, and
- * the reason of every refusal. PURE.
+ * The results of commands: the outcome of a transaction and of each group, and the reason for each
+ * refusal. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.outcome;

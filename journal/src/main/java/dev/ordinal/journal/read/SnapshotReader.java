@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads of the state at an order ID, a page at a time. The same question has the same answer on
- * every replica and at every time (I19), so a next page can be asked of another replica.
+ * Paged snapshot reads at an order ID. A read gives the same result on every replica and at any
+ * time (I19), so another replica can serve the next page.
  */
 public final class SnapshotReader {
   private final StateStore store;
@@ -29,9 +29,7 @@ public final class SnapshotReader {
     return store.head().order().order();
   }
 
-  /**
-   * The first page of {@code range} at {@code order}; {@link #requireVisible} says what is wrong.
-   */
+  /** The first page of {@code range} at {@code order}. Throws as {@link #requireVisible} does. */
   public ScanPage scan(KeyRange range, long order, PageLimit limit) {
     requireVisible(order);
     return complete(order, store.scan(range, order, limit));
@@ -65,7 +63,7 @@ public final class SnapshotReader {
     return complete(order, store.get(key, order));
   }
 
-  /** What was read at {@code order}, unless the floor passed it meanwhile and versions went. */
+  /** Returns {@code found}, unless garbage collection passed {@code order} during the read. */
   private <T extends @Nullable Object> T complete(long order, T found) {
     if (store.collectedThrough() > order) {
       throw notRetained(order, store.head());

@@ -1,4 +1,4 @@
-/** Reads at one order ID: the state as it was right after that transaction, for good. */
+/** Snapshot reads: the immutable state right after one order ID. */
 @NullMarked
 package dev.ordinal.journal.read;
 

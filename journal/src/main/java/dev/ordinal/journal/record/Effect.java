@@ -5,11 +5,11 @@ import dev.ordinal.journal.transaction.Key;
 /**
  * What one transaction did to one key.
  *
- * @param priorOrder the order ID that gave the key what it held before; 0: it did not exist
- * @param age of what the key holds now; unknown if it is deleted
+ * @param priorOrder the order ID of the key's previous version; 0 if it did not exist
+ * @param age the age of the new version; unknown for a deletion
  */
 public record Effect(Key key, KeyState state, long priorOrder, KeyAge age) {
-  /** One from before the store counted writes. */
+  /** An effect without an age, as before feature level 0.2. */
   public Effect(Key key, KeyState state, long priorOrder) {
     this(key, state, priorOrder, KeyAge.UNKNOWN);
   }

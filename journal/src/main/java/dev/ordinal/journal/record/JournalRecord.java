@@ -7,8 +7,8 @@ import java.util.List;
  * A committed transaction as the journal keeps it.
  *
  * @param order its order ID, from 1, without gaps
- * @param origin the slot that held it, and whose it was
- * @param effects one a key, in ascending order of keys; may be empty
+ * @param origin its slot, session and time
+ * @param effects one for each changed key, in key order; may be empty
  * @param digest of the journal through this record
  * @param bytesBefore of all records before this one, by {@link RecordSize}
  */

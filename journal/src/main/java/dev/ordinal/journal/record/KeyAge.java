@@ -3,20 +3,21 @@ package dev.ordinal.journal.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since when a key exists.
+ * When a key was created and how often it was written: etcd's {@code create_revision} and {@code
+ * version}.
  *
  * @param createdAt the order ID that created it; 0: unknown
- * @param writes how often it was written since, that one included; 0: unknown
+ * @param writes the number of writes since, including the creation; 0: unknown
  */
 public record KeyAge(long createdAt, long writes) {
-  /** Of versions from before the store counted writes. */
+  /** The age of versions from before feature level 0.2. */
   public static final KeyAge UNKNOWN = new KeyAge(0, 0);
 
   /**
-   * Of the version that {@code order} makes.
+   * The age of the version that {@code order} writes.
    *
-   * @param prior what the key held before; null: it did not exist. If its age is unknown, it counts
-   *     as the first one: so all replicas agree, whenever they began to count
+   * @param prior the previous version; null if there is none. If its age is unknown, it counts as
+   *     the first write, so that all replicas agree
    */
   public static KeyAge after(@Nullable Version prior, long order) {
     if (prior == null) {

@@ -3,7 +3,7 @@ package dev.ordinal.journal.record;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Value;
 
-/** What a key holds after a transaction. */
+/** The content of a version: a value, a counter or a tombstone. */
 public sealed interface KeyState {
   KeyState DELETED = new Deleted();
 

@@ -1,8 +1,11 @@
 package dev.ordinal.journal.record;
 
-/** The state of a key since the transaction with this order ID, which was the last to change it. */
+/**
+ * One MVCC version of a key. {@code order} is the order ID that wrote it: etcd's {@code
+ * mod_revision}.
+ */
 public record Version(long order, KeyState state, KeyAge age) {
-  /** One from before the store counted writes. */
+  /** A version without an age, as before feature level 0.2. */
   public Version(long order, KeyState state) {
     this(order, state, KeyAge.UNKNOWN);
   }

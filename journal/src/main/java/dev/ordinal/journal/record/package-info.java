@@ -1,6 +1,6 @@
 /**
- * What the journal keeps, as values: the states of keys, the records of committed transactions and
- * their digests. PURE.
+ * The values that the journal stores: versions of keys, records of committed transactions, and
+ * digests. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.record;

@@ -5,15 +5,16 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * Where the floor should be by the policy: what a leader proposes. Every record says how many bytes
- * came before it and what time it was, so two searches in the journal find it, after a restart too.
+ * Computes the floor that the leader should propose under the retention policy. Each record holds
+ * its time and the bytes before it, so two binary searches in the journal suffice, even after a
+ * restart.
  *
  * @param retention with the holds that are live
  * @param lastOrder the last order ID
- * @param end where the next record will stand
+ * @param end the mark that the next record will have
  */
 public record FloorDecision(Retention retention, long lastOrder, Mark end) {
-  /** A move by less is not worth a slot, where much is kept anyway. */
+  /** The floor moves only by this many order IDs, or by a share of the history if that is less. */
   private static final long GAIN_ORDERS_MAX = 4096;
 
   private static final long GAIN_SHARE = 16;
@@ -47,12 +48,12 @@ public record FloorDecision(Retention retention, long lastOrder, Mark end) {
     return floor;
   }
 
-  /** The order ID before the first record after {@code floor} that is kept, as all after it are. */
+  /** Binary search for the order ID before the first record that {@code kept} accepts. */
   private long before(long floor, LongFunction<Mark> marks, Predicate<Mark> kept) {
     long low = floor;
     long high = lastOrder;
     while (low < high) {
-      // Mostly all is kept, and the first record shows it.
+      // Try the first record first, because usually all are kept.
       long middle = low == floor ? low : low + (high - low) / 2;
       if (kept.test(marks.apply(middle + 1))) {
         high = middle;

@@ -1,10 +1,10 @@
 package dev.ordinal.journal.retention;
 
 /**
- * Somebody's wish that the state at {@code order} and the records after it be kept: of a backup, or
- * of a subscriber that will come back.
+ * Keeps the floor from passing {@code order}, for example for a backup or for a subscriber that
+ * will return.
  *
- * @param untilMillis where the replicated clock stands when it ends; {@link #UNTIL_RELEASED}: never
+ * @param untilMillis the replicated time of its expiry, or {@link #UNTIL_RELEASED}
  */
 public record Hold(String name, long order, long untilMillis) {
   public static final long UNTIL_RELEASED = Long.MAX_VALUE;

@@ -1,9 +1,9 @@
 package dev.ordinal.journal.retention;
 
 /**
- * Where a record stands.
+ * The position of a record in bytes and in time.
  *
- * @param bytesBefore of all records before it
- * @param clockMillis where the replicated clock stood
+ * @param bytesBefore the size of all earlier records
+ * @param clockMillis the replicated time of its commit
  */
 public record Mark(long bytesBefore, long clockMillis) {}

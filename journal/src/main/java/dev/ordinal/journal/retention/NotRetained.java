@@ -3,8 +3,8 @@ package dev.ordinal.journal.retention;
 import java.io.Serial;
 
 /**
- * What was asked for lies below the floor, and is gone or may go: who asks takes a newer order ID.
- * Thrown to the door, which tells its caller.
+ * The requested order ID is below the floor, like a compacted revision in etcd. The server passes
+ * this on to the client, which must use a newer order ID.
  */
 public final class NotRetained extends RuntimeException {
   @Serial private static final long serialVersionUID = 1L;

@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is retained: a part of the state, which only decided commands change (I20).
+ * How much history is retained. It is replicated state, which only decided commands change (I20).
  *
  * <p>Invariants, checked here: the floor never falls, and no hold lies below it, so that the floor
  * never passes a hold.
  *
- * @param floor the oldest order ID that can be read at, and after which can be resumed
+ * @param floor the oldest order ID at which a client can read or resume a subscription. etcd calls
+ *     it the compaction revision
  * @param policy what moves the floor
  * @param holds ascending by name, each name once
  */
 public record Retention(long floor, RetentionPolicy policy, List<Hold> holds) {
-  /** Of holds: each is written with every slot. */
+  /** The most holds. All of them are stored in the head, which every save writes. */
   public static final int HOLDS_MAX = 32;
 
   public Retention {
@@ -61,13 +62,12 @@ public record Retention(long floor, RetentionPolicy policy, List<Hold> holds) {
   }
 
   /**
-   * Through which order ID a replica may collect. Never beyond the floor: who reads above it is
-   * answered. Never beyond the horizon: verdicts need what is after it, and the index is made again
-   * from there at a start. Not beyond {@code pin} either, unless that was below the floor for so
-   * long that it is {@code overdue}.
+   * The last order ID that a replica may garbage collect. It never exceeds the floor, which reads
+   * rely on, or the horizon, from which a restart rebuilds the conflict index. It stays at {@code
+   * pin} for a slow subscriber, unless that is below {@code overdue}.
    *
-   * @param pin the order ID that the slowest subscriber of this replica has got to
-   * @param overdue what was the floor some time ago
+   * @param pin the cursor of this replica's slowest subscriber
+   * @param overdue the floor of some time ago
    */
   public long dispensable(long horizon, long pin, long overdue) {
     return Math.min(horizon, Math.min(floor, Math.max(pin, overdue)));
@@ -78,7 +78,7 @@ public record Retention(long floor, RetentionPolicy policy, List<Hold> holds) {
     return holds.size() < HOLDS_MAX || holds.stream().anyMatch(hold -> hold.name().equals(name));
   }
 
-  /** With {@code hold}, which is not below the floor, in the stead of one of the same name. */
+  /** Adds {@code hold}, or replaces the one of the same name. It must not be below the floor. */
   public Retention holding(Hold hold) {
     List<Hold> next = new ArrayList<>(released(hold.name()).holds);
     int place = 0;

@@ -9,9 +9,9 @@ public sealed interface RetentionChange {
   record MoveFloor(long order) implements RetentionChange {}
 
   /**
-   * Places a hold, in the stead of one of the same name.
+   * Places a hold, or replaces the one of the same name.
    *
-   * @param leaseMillis after which it ends by itself; 0: it has to be released
+   * @param leaseMillis its time to live; 0 if it lasts until it is released
    */
   record PlaceHold(String name, long order, long leaseMillis) implements RetentionChange {
     public PlaceHold {

@@ -1,11 +1,11 @@
 package dev.ordinal.journal.retention;
 
 /**
- * How much of the past is kept. What exceeds any of the bounds may go; 0 is no bound.
+ * How much history is kept. History beyond any of the limits may be collected. 0 means no limit.
  *
  * @param ordersMax order IDs after the floor
  * @param bytesMax of the records after the floor, each as {@code RecordSize} counts it
- * @param ageMillisMax how long ago, in replicated time, can still be read
+ * @param ageMillisMax the age of the oldest readable state, in replicated time
  */
 public record RetentionPolicy(long ordersMax, long bytesMax, long ageMillisMax) {
   /** What a store begins with. */

@@ -1,6 +1,5 @@
 /**
- * What is kept of the past: the floor, the policy that moves it and the holds that keep it where it
- * is. PURE.
+ * The retention of history: the floor, the policy that raises it, and the holds that pin it. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.retention;

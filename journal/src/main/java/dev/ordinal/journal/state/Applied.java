@@ -4,7 +4,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import java.util.List;
 
 /**
- * What applying a slot came to.
+ * The result of applying a slot.
  *
  * @param changes to be written before the next slot is applied
  * @param outcomes one for each command of the slot, in their order

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The byte form of what digests cover: numbers big-endian, everything of variable length behind its
- * length. It belongs to the journal alone, so that no wire format can change a digest.
+ * The canonical encoding that digests are computed over: big-endian numbers and length-prefixed
+ * bytes. It is independent of protobuf, so that a change of the wire format cannot change a digest.
  */
 final class Canonical {
   private static final int KEPT_BYTES_MAX = 64 << 10;

@@ -3,15 +3,15 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.transaction.Limits;
 
 /**
- * How much the state machine keeps: the same on every replica, since outcomes depend on it.
+ * The limits of the state machine. Outcomes depend on them, so they are equal on all replicas.
  *
- * @param sessionsMax open at a time; one more closes the session that was touched longest ago
- * @param outcomesMax kept a session; one more forgets the lowest sequence
- * @param deletedKeysMax how many keys delete-ranges may bring a transaction to write
+ * @param sessionsMax open sessions; one more evicts the least recently used
+ * @param outcomesMax stored outcomes per session; one more evicts the lowest sequence
+ * @param deletedKeysMax the most keys that a transaction with range deletions may write
  */
 record Capacity(
     int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing leasing, Bytes bytes) {
-  /** Sessions that one tick ends at most; each drops its outcomes. */
+  /** The most sessions that one tick expires. Each drops its outcomes. */
   static final int SESSIONS_ENDED_MAX = 64;
 
   static final Capacity STANDARD =
@@ -23,13 +23,14 @@ record Capacity(
           new Bytes(48L << 20, 32L << 20, 4L << 20));
 
   /**
-   * Bounds of leases. What one tick ends has one order ID, so it is bounded like one lease.
+   * The limits of leases. All leases that expire in one tick share one order ID, so together they
+   * have the limits of one lease.
    *
-   * @param leasesMax alive at a time, the store's own included
-   * @param keysMax attached to all of them; a counter counts once for each that has claimed of it
-   * @param leaseKeysMax attached to one, and changed when one tick ends leases
+   * @param leasesMax live leases, including the implicit ones for keys with a time to live
+   * @param keysMax keys attached to all leases; each claim on a counter counts as one
+   * @param leaseKeysMax keys attached to one lease, and keys changed by one tick
    * @param leaseKeyBytesMax the same in bytes of keys
-   * @param endsMax leases that one tick ends
+   * @param endsMax leases that one tick expires
    */
   record Leasing(
       int leasesMax, int keysMax, int leaseKeysMax, long leaseKeyBytesMax, int endsMax) {}

@@ -4,13 +4,13 @@ import dev.ordinal.journal.record.JournalRecord;
 import java.util.List;
 
 /**
- * All that one slot changes. Written in one atomic batch, in slot order.
+ * The changes of one slot. They are written atomically, in slot order.
  *
  * @param head the state's head after the slot
  * @param records of the slot's committed transactions, ascending; their effects are the new
  *     versions of their keys
- * @param sessions to be made in this order
- * @param leases to be made in this order
+ * @param sessions changes to apply in this order
+ * @param leases changes to apply in this order
  */
 public record Changes(
     Head head,

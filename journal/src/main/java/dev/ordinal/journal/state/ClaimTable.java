@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** How much of which counters leases have claimed. Owned by {@link Leases}. */
+/** The claims of leases on counters. Owned by {@link Leases}. */
 final class ClaimTable {
   private final Map<Key, OfCounter> byCounter = new HashMap<>();
   private int size;
@@ -20,7 +20,7 @@ final class ClaimTable {
     private Claimed total = Claimed.NOTHING;
   }
 
-  /** How many claims there are, one a lease and counter. */
+  /** The number of claims. A lease has at most one on each counter. */
   int size() {
     return size;
   }
@@ -30,19 +30,19 @@ final class ClaimTable {
     return claims == null ? Claimed.NOTHING : claims.total;
   }
 
-  /** 0: nothing. */
+  /** The claim of {@code lease} on {@code counter}; 0 if it has none. */
   long of(long lease, Key counter) {
     OfCounter claims = byCounter.get(counter);
     return claims == null ? 0 : claims.byLease.getOrDefault(lease, 0L);
   }
 
-  /** Those that have claimed of {@code counter}, ascending. */
+  /** The leases with a claim on {@code counter}, ascending. */
   List<Long> leasesOf(Key counter) {
     OfCounter claims = byCounter.get(counter);
     return claims == null ? List.of() : List.copyOf(claims.byLease.keySet());
   }
 
-  /** From now on {@code lease} has claimed {@code amount}, all in all; 0: nothing. */
+  /** Sets the total claim of {@code lease} on {@code counter}; 0 removes it. */
   void set(long lease, Key counter, long amount) {
     long before = of(lease, counter);
     OfCounter claims = byCounter.computeIfAbsent(counter, key -> new OfCounter());

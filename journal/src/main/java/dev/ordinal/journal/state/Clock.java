@@ -4,17 +4,17 @@ import dev.ordinal.journal.transaction.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicated time: how many milliseconds the leaders have measured so far. It moves only by decided
- * ticks, so it is the same on every replica at the same slot, and never ahead of the time that has
- * passed: the spans that ticks count do not overlap.
+ * Replicated time: the milliseconds that all leaders have measured so far. Only ticks in the log
+ * advance it, so it is equal on all replicas at the same slot. It never runs ahead of real time,
+ * because the intervals of ticks do not overlap.
  *
- * <p>They do not, because every tick says from which slot its span was measured, and counts only if
- * that is still the mark. A leadership begins with a barrier, which moves the mark; so a tick of a
- * leader that was stalled meanwhile, or of one that came back, counts nothing.
+ * <p>The mark prevents an overlap. Each tick names the slot from which its interval was measured,
+ * and counts only if that is still the mark. A new leader begins with a barrier, which moves the
+ * mark. That fences the ticks of earlier leaders.
  *
  * @param millis since the store was made
  * @param mark the slot of the last tick that counted, or of a barrier after it; 0 before both
- * @param graceUntil nothing ends before the clock stands here
+ * @param graceUntil nothing expires before this time
  */
 public record Clock(long millis, long mark, long graceUntil) {
   static final Clock START = new Clock(0, 0, 0);

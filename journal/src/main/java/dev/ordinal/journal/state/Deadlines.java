@@ -6,12 +6,13 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * When each of many things ends, on the clock. A sign of life counts from the first tick after it:
- * until then nobody knows how far the clock is behind, so the deadline is {@link #UNSETTLED}, and
- * nothing ends before its full time to live has passed. The things themselves keep their deadlines.
+ * A queue of expiry times on the replicated clock. A renewal counts from the first tick after it,
+ * because the clock may lag until then. In between, the deadline is {@link #UNSETTLED}. So nothing
+ * expires before its full time to live has passed. Each lease or session also stores its own
+ * deadline.
  */
 final class Deadlines {
-  /** In the place of a deadline: renewed since the last tick. */
+  /** The deadline of an entry that was renewed since the last tick. */
   static final long UNSETTLED = 0;
 
   private final NavigableSet<Due> settled =
@@ -37,7 +38,7 @@ final class Deadlines {
     }
   }
 
-  /** Those renewed since the last tick, ascending; none are from now on. */
+  /** Removes and returns the IDs that were renewed since the last tick, ascending. */
   List<Long> takeUnsettled() {
     List<Long> ids = List.copyOf(unsettled);
     unsettled.clear();
@@ -53,7 +54,7 @@ final class Deadlines {
     return settled.isEmpty() ? Long.MAX_VALUE : settled.first().millis();
   }
 
-  /** Whose deadline is the first; there must be one. */
+  /** The ID with the first deadline. There must be one. */
   long firstId() {
     return settled.first().id();
   }

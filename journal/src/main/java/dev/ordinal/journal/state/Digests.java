@@ -16,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two chains of digests. The journal's goes from order ID to order ID over the effects and says
- * that two journals hold the same; the state's goes from slot to slot over all outcomes, refusals
- * included, and says that two replicas decided the same.
+ * Computes two hash chains. The journal's digest covers the effects of each order ID, and shows
+ * that two journals are equal. The state's digest covers all outcomes of each slot, including
+ * refusals, and shows that two replicas decided alike.
  */
 final class Digests {
   private final MessageDigest sha256;
@@ -45,7 +45,7 @@ final class Digests {
   /**
    * {@code D(s) = SHA-256(D(s-1), s, entry hash, J, clock, outcomes)}.
    *
-   * @param head what the slot's commands have made of the head; its slot is still the one before
+   * @param head the head after the slot's commands, but still with the previous slot's tip
    */
   Digest ofSlot(Head head, long slot, Digest entryHash, List<Outcome> outcomes) {
     bytes.clear().add(head.slot().digest().bytes()).add(slot).add(entryHash.bytes());

@@ -1,9 +1,9 @@
 package dev.ordinal.journal.state;
 
 /**
- * What waits for a tick.
+ * The expiries and renewals that wait for a tick.
  *
- * @param nextMillis something ends when the clock stands here; {@link Long#MAX_VALUE}: nothing
- * @param unsettled how much has been renewed since the last tick
+ * @param nextMillis the replicated time of the next expiry; {@link Long#MAX_VALUE} if there is none
+ * @param unsettled the number of leases and sessions renewed since the last tick
  */
 public record Dues(long nextMillis, int unsettled) {}

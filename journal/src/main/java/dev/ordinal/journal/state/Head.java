@@ -9,14 +9,14 @@ import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.validation.Horizon;
 
 /**
- * Where the state stands: what every replica that has applied the same slots agrees on. It is
- * written with every slot, in the same atomic batch as the slot's changes.
+ * The position and metadata of the state. It is equal on all replicas that have applied the same
+ * slots, and is always written atomically with the changes that led to it.
  *
  * @param history the identity of this sequence of order IDs
  * @param clock replicated time
  * @param leasesMade how many leases the store has made for keys with a time to live
  * @param sessionsOpened how many sessions were ever opened; the last one has this number
- * @param retention what can still be read, and what moves that
+ * @param retention the floor, the retention policy and the holds
  * @param settings the feature level and the quota
  */
 public record Head(
@@ -54,8 +54,8 @@ public record Head(
   }
 
   /**
-   * The same state, whose order IDs go on in {@code other}. Sessions of the former history that
-   * this state never heard of may still be in use: their numbers are not given out again.
+   * The same state with the history ID {@code other}. Skips a range of session IDs, because clients
+   * may still use sessions that the old history opened after this state.
    */
   public Head in(long other) {
     long opened = sessionsOpened + SESSIONS_UNHEARD_MAX;
@@ -74,7 +74,7 @@ public record Head(
         history, slot, order, horizon, next, leasesMade, sessionsOpened, retention, settings);
   }
 
-  /** Where the floor should be by the policy, as this head sees it. */
+  /** The input for deciding where the retention policy puts the floor. */
   public FloorDecision floorDecision() {
     return new FloorDecision(
         RetentionStep.live(this), order.order(), new Mark(order.bytes(), clock.millis()));
@@ -103,9 +103,9 @@ public record Head(
   /**
    * The last order ID; 0 is none.
    *
-   * @param session whose it is; 0 without a session
+   * @param session the session that committed it; 0 without one
    * @param digest over all effects through the order ID (I12)
-   * @param bytes of all records through it, those that are gone included
+   * @param bytes the size of all records through it, including collected ones
    */
   public record OrderTip(long order, long session, Digest digest, long bytes) {}
 }

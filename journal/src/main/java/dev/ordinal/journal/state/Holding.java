@@ -1,7 +1,7 @@
 package dev.ordinal.journal.state;
 
 /**
- * What one owner has in the state. Bytes are counted as the store's bounds count them.
+ * The sessions and leases of one owner. Bytes have the same fixed weights as in the store's limits.
  *
  * @param leases granted, or made for a time to live
  * @param leasedKeys attached to these leases, claimed counters included

@@ -6,9 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The {@link Holding} of each owner, by {@linkplain Ownership owner ID}. It is derived from
- * sessions and leases, and no verdict depends on it. Of what belongs to nobody, only granted leases
- * are counted.
+ * The {@link Holding} of each {@linkplain Ownership owner ID}. It is derived from sessions and
+ * leases, and no outcome depends on it. Without an owner, only granted leases are counted.
  */
 final class Holdings {
   private final Map<Long, Holding> byOwner = new HashMap<>();

@@ -5,11 +5,11 @@ import dev.ordinal.journal.transaction.Ownership;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** A lease while it is alive. Owned by {@link Leases}. */
+/** A live lease. Owned by {@link Leases}. */
 final class Lease {
   private final long id;
 
-  /** Those that end with it, and the counters of which it has claimed. */
+  /** Its attached keys, and the counters on which it has a claim. */
   private final NavigableSet<Key> keys = new TreeSet<>();
 
   private long keyBytes;
@@ -28,7 +28,7 @@ final class Lease {
     return new LeaseHeader(id, ttlMillis, deadlineMillis, isOwn() ? owner : Ownership.NOBODY);
   }
 
-  /** In whose holding it counts. */
+  /** The owner ID that it is accounted to. */
   long owner() {
     return owner;
   }
@@ -76,7 +76,7 @@ final class Lease {
     return keyBytes;
   }
 
-  /** Of a key with a time to live. */
+  /** Whether the store created it implicitly, for a key with a time to live. */
   boolean isOwn() {
     return id < 0;
   }

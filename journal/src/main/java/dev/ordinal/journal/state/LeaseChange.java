@@ -2,18 +2,18 @@ package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.transaction.Key;
 
-/** What a slot does to the kept leases. */
+/** A change of the stored leases. */
 public sealed interface LeaseChange {
   /** Puts or replaces the header. */
   record Saved(LeaseHeader header) implements LeaseChange {}
 
-  /** From now on {@code key} ends with {@code lease}; it is attached to no other. */
+  /** Attaches {@code key} to {@code lease}. A key has at most one lease. */
   record Attached(long lease, Key key) implements LeaseChange {}
 
-  /** From now on {@code amount} of {@code counter} is taken back with {@code lease}; never 0. */
+  /** Sets the claim of {@code lease} on {@code counter}. The amount is never 0. */
   record Claimed(long lease, Key counter, long amount) implements LeaseChange {}
 
-  /** Neither ends {@code key} with {@code lease} any more, nor is anything of it taken back. */
+  /** Detaches {@code key} from {@code lease}, or removes the claim on it. */
   record Detached(long lease, Key key) implements LeaseChange {}
 
   /** Drops the header; the lease's keys were detached before. */

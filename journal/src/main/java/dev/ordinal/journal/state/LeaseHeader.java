@@ -3,13 +3,13 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.transaction.Ownership;
 
 /**
- * A lease as it is kept.
+ * A stored lease, without its keys.
  *
- * @param id above 0 as its client chose it; below 0 for one of the store's own, see {@link
+ * @param id positive if a client chose it; negative for an implicit lease, see {@link
  *     dev.ordinal.journal.transaction.Tenure.Limited}
- * @param ttlMillis how long it outlives its last sign of life
- * @param deadlineMillis where the clock stands when it ends; 0 until the next tick settles it
- * @param owner for whom the store made it; a granted lease has its owner in a key instead, see
+ * @param ttlMillis how long it lives after its last renewal
+ * @param deadlineMillis the replicated time of its expiry; 0 until the next tick sets it
+ * @param owner the owner ID of an implicit lease. A granted lease has its owner in a key, see
  *     {@link Ownership}
  */
 public record LeaseHeader(long id, long ttlMillis, long deadlineMillis, long owner) {
@@ -22,7 +22,7 @@ public record LeaseHeader(long id, long ttlMillis, long deadlineMillis, long own
     return id < 0;
   }
 
-  /** How far the clock has to move from {@code clockMillis} until it ends, 0 or more. */
+  /** The time from {@code clockMillis} until it expires. Never negative. */
   public long remainingMillis(long clockMillis) {
     return deadlineMillis == Deadlines.UNSETTLED
         ? ttlMillis

@@ -7,10 +7,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A lease and what ends with it.
+ * A lease with its attached keys and its claims.
  *
- * @param keys to be deleted, ascending
- * @param claims by counter the sum of the additions to be taken back, never 0
+ * @param keys deleted when the lease ends; ascending
+ * @param claims the amount to subtract from each counter when the lease ends; never 0
  */
 public record LeaseImage(LeaseHeader header, List<Key> keys, NavigableMap<Key, Long> claims) {
   public LeaseImage {

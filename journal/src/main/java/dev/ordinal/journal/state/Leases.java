@@ -16,12 +16,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The leases that are alive, and which keys end with each. A key ends with one lease at most, and
- * exists as long as it is attached: whoever writes it otherwise detaches it, and a lease that ends
- * gives its keys to be deleted in one order ID.
+ * The live leases and their attached keys. A key has at most one lease, and an attached key always
+ * exists. A write without that lease detaches the key. When a lease ends, all its keys are deleted
+ * in one order ID.
  *
- * <p>A counter does not end with a lease, but any number of them may have claimed of it, as long as
- * it exists: what a lease has added to it goes back in that same order ID.
+ * <p>A counter is never attached, but any number of leases may have a claim on it. A claim is an
+ * addition that is undone in the order ID that ends its lease.
  *
  * <p>A lease is bounded so that its end fits into one transaction, see {@link Capacity.Leasing}.
  */
@@ -29,14 +29,14 @@ final class Leases implements LeasePresence {
   private final Capacity.Leasing capacity;
   private final NavigableMap<Long, Lease> byId = new TreeMap<>();
 
-  /** Of keys that end with a lease; of counters it is {@link #claims} that says so. */
+  /** The lease of each attached key. Claims on counters are in {@link #claims}. */
   private final Map<Key, Lease> byKey = new HashMap<>();
 
   private final Holdings holdings;
   private final ClaimTable claims = new ClaimTable();
   private final Deadlines deadlines = new Deadlines();
 
-  /** How many leases the store has made of its own; the last one has this number, negated. */
+  /** The number of implicit leases created so far. The last one has this ID, negated. */
   private long madeCount;
 
   /** What all leases and their keys count towards {@link #bytesMax}. */
@@ -104,7 +104,7 @@ final class Leases implements LeasePresence {
     return changes;
   }
 
-  /** Repeated, it renews the lease: its client chose the number. */
+  /** Idempotent, because the client chooses the ID: a repeated grant renews the lease. */
   Outcome grant(Command.GrantLease command) {
     Lease known = byId.get(command.lease());
     if (known != null) {
@@ -128,7 +128,7 @@ final class Leases implements LeasePresence {
     return lease;
   }
 
-  /** Renews those of {@code ids} that are alive; answers the others. */
+  /** Renews the live leases among {@code ids}, and returns the other IDs. */
   List<Long> keepAlive(List<Long> ids) {
     List<Long> ended = new ArrayList<>();
     for (long id : ids) {
@@ -151,7 +151,7 @@ final class Leases implements LeasePresence {
     }
   }
 
-  /** What was renewed since the last tick counts from {@code clockMillis}. */
+  /** Sets the deadlines of the leases renewed since the last tick, from {@code clockMillis}. */
   void settle(long clockMillis) {
     for (long id : deadlines.takeUnsettled()) {
       Lease lease = required(id);
@@ -161,9 +161,9 @@ final class Leases implements LeasePresence {
     }
   }
 
-  /** Ends what is due, in the order of deadlines, a part if it is much. */
-  Ending expire(long clockMillis) {
-    Ending ending = new Ending();
+  /** Expires the due leases in the order of their deadlines, up to the limits of one tick. */
+  LeaseCleanup expire(long clockMillis) {
+    LeaseCleanup cleanup = new LeaseCleanup();
     int keys = 0;
     long keyBytes = 0;
     for (int ended = 0; ended < capacity.endsMax(); ended++) {
@@ -177,26 +177,26 @@ final class Leases implements LeasePresence {
       }
       keys += lease.keys().size();
       keyBytes += lease.keyBytes();
-      end(lease, ending);
+      end(lease, cleanup);
     }
-    return ending;
+    return cleanup;
   }
 
   /** Ends {@code id}, which is alive. */
-  Ending end(long id) {
-    Ending ending = new Ending();
-    end(required(id), ending);
-    return ending;
+  LeaseCleanup end(long id) {
+    LeaseCleanup cleanup = new LeaseCleanup();
+    end(required(id), cleanup);
+    return cleanup;
   }
 
-  private void end(Lease lease, Ending ending) {
+  private void end(Lease lease, LeaseCleanup cleanup) {
     for (Key key : List.copyOf(lease.keys())) {
       long claim = claims.of(lease.id(), key);
       if (claim == 0) {
-        ending.delete(key);
+        cleanup.delete(key);
         detach(lease, key);
       } else {
-        ending.takeBack(key, claim);
+        cleanup.releaseClaim(key, claim);
         claim(lease, key, 0);
       }
     }
@@ -220,14 +220,14 @@ final class Leases implements LeasePresence {
   }
 
   /**
-   * A transaction has made {@code writes}: attaches and detaches their keys, and keeps claims.
+   * Updates attachments and claims for the {@code writes} of a committed transaction.
    *
    * @param owner of the leases that are made for a time to live
    */
   void wrote(NavigableMap<Key, Write> writes, long owner) {
     Map<Long, Lease> ownByTtl = new HashMap<>();
     writes.forEach((key, write) -> {
-      if (write.claims().anew()) {
+      if (write.claims().reset()) {
         claims.leasesOf(key).forEach(id -> claim(required(id), key, 0));
       }
       Lease next =
@@ -249,7 +249,7 @@ final class Leases implements LeasePresence {
     });
   }
 
-  /** From now on {@code lease} has claimed {@code amount} of {@code counter}; 0: nothing. */
+  /** Sets the claim of {@code lease} on {@code counter}; 0 removes it. */
   private void claim(Lease lease, Key counter, long amount) {
     long before = claims.of(lease.id(), counter);
     claims.set(lease.id(), counter, amount);
@@ -269,7 +269,7 @@ final class Leases implements LeasePresence {
     return add(-madeCount, ttlMillis, owner);
   }
 
-  /** A lease of the store's own ends with its last key. */
+  /** Detaches {@code key}. An implicit lease ends with its last key. */
   private void release(Lease lease, Key key) {
     detach(lease, key);
     if (lease.isOwn() && lease.keys().isEmpty()) {
@@ -291,7 +291,7 @@ final class Leases implements LeasePresence {
     count(lease, 0, 1, LeasePresence.bytesOf(key));
   }
 
-  /** From now on {@code lease} counts for {@code owner}, with the keys that it has so far. */
+  /** Accounts {@code lease} and its keys to {@code owner}. */
   private void adopt(Lease lease, long owner) {
     long all = LEASE_BYTES + lease.keys().stream().mapToLong(LeasePresence::bytesOf).sum();
     count(lease, -1, -lease.keys().size(), -all);

@@ -6,10 +6,10 @@ import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
 
-/** What a decided change makes of what is retained, and what its caller is told. */
+/** The result of a {@link RetentionChange}: the new retention, and the command's outcome. */
 record RetentionStep(Retention after, Outcome outcome) {
 
-  /** Carries out {@code change}; holds that have ended go on this occasion. */
+  /** Applies {@code change}, and drops expired holds. */
   static RetentionStep of(Head head, RetentionChange change) {
     Clock clock = head.clock();
     long lastOrder = head.order().order();
@@ -23,7 +23,7 @@ record RetentionStep(Retention after, Outcome outcome) {
     };
   }
 
-  /** With the holds that count now: during a grace none ends. */
+  /** The retention without expired holds. No hold expires during a grace period. */
   static Retention live(Head head) {
     Clock clock = head.clock();
     return clock.millis() < clock.graceUntil()

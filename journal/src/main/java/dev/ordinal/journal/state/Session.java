@@ -3,7 +3,7 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.transaction.Ownership;
 import java.util.List;
 
-/** A session while it is open. Owned by {@link Sessions}. */
+/** An open session. Owned by {@link Sessions}. */
 final class Session {
   /** The weights by which sessions count towards their bound. Outcomes depend on them. */
   private static final long SESSION_BYTES = 448;
@@ -41,7 +41,7 @@ final class Session {
     return opened.id();
   }
 
-  /** In whose holding it counts. */
+  /** The owner ID that it is accounted to. */
   long owner() {
     return owner;
   }

@@ -2,12 +2,12 @@ package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.outcome.Outcome;
 
-/** What a slot does to the kept sessions. */
+/** A change of the stored sessions. */
 public sealed interface SessionChange {
   /** Puts or replaces the header. */
   record Saved(SessionHeader header) implements SessionChange {}
 
-  /** Keeps an outcome until it is forgotten; there was none before (I17). */
+  /** Stores an outcome. The sequence had none before (I17). */
   record Recorded(long session, long sequence, Outcome outcome) implements SessionChange {}
 
   /** Drops a recorded outcome. */

@@ -1,14 +1,14 @@
 package dev.ordinal.journal.state;
 
 /**
- * A session as it is kept.
+ * A stored session, without its outcomes.
  *
  * @param id from 1, never used again
- * @param nonce what its client opened it with
- * @param ttlMillis how long it outlives its last sign of life
- * @param acknowledgedThrough no sequence through this one is judged again
- * @param touchedSlot the last slot with a sign of life
- * @param deadlineMillis where the clock stands when it ends; 0 until the next tick settles it
+ * @param nonce the client's random number, which makes opening idempotent
+ * @param ttlMillis how long it lives after its last use or keep-alive
+ * @param acknowledgedThrough no sequence through this one is executed again
+ * @param touchedSlot the slot of its last use or keep-alive
+ * @param deadlineMillis the replicated time of its expiry; 0 until the next tick sets it
  */
 public record SessionHeader(
     long id,

@@ -2,10 +2,7 @@ package dev.ordinal.journal.state;
 
 import java.util.List;
 
-/**
- * A session and the sequences whose outcome is recorded, ascending; what is needed to go on after a
- * restart.
- */
+/** A stored session and the sequences that have an outcome, ascending. Used for recovery. */
 public record SessionImage(SessionHeader header, List<Long> recorded) {
   public SessionImage {
     recorded = List.copyOf(recorded);

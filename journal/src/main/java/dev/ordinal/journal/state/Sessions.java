@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open sessions, and which of their transactions have an outcome. A recorded sequence, or one
- * that was acknowledged, is never evaluated again (I17): two copies of one request can both be in
- * the log, and a bound that refused the first may pass for the second.
+ * The client sessions, which deduplicate retries. A sequence that has an outcome or was
+ * acknowledged is never executed again (I17). This includes refusals: two copies of a request can
+ * both be in the log, and a bound that refused the first might admit the second.
  *
- * <p>Bounded twice by its {@link Capacity}: the session with too many outcomes forgets its lowest
- * sequence, which then counts as acknowledged; and when sessions are too many or too large, those
- * that were touched longest ago are closed.
+ * <p>{@link Capacity} sets two limits. A session with too many outcomes drops its lowest sequence,
+ * which then counts as acknowledged. If sessions are too many or too large, the least recently used
+ * are evicted.
  */
 final class Sessions {
   private final StateView stored;
@@ -133,7 +133,7 @@ final class Sessions {
     return new Outcome.SessionClosed();
   }
 
-  /** Takes a sign of life of those of {@code ids} that are open; answers the others. */
+  /** Renews the open sessions among {@code ids}, and returns the other IDs. */
   List<Long> keepAlive(List<Long> ids) {
     List<Long> ended = new ArrayList<>();
     for (long id : ids) {
@@ -147,7 +147,7 @@ final class Sessions {
     return ended;
   }
 
-  /** What was touched since the last tick counts from {@code clockMillis}. */
+  /** Sets the deadlines of the sessions renewed since the last tick, from {@code clockMillis}. */
   void settle(long clockMillis) {
     for (long id : deadlines.takeUnsettled()) {
       Session session = required(id);
@@ -157,7 +157,7 @@ final class Sessions {
     }
   }
 
-  /** Closes what is due, in the order of deadlines, a part if it is much. */
+  /** Expires the due sessions in the order of their deadlines, up to the limit of one tick. */
   void expire(long clockMillis) {
     int left = Capacity.SESSIONS_ENDED_MAX;
     while (left > 0 && deadlines.first() <= clockMillis) {
@@ -176,8 +176,8 @@ final class Sessions {
   }
 
   /**
-   * Notes a transaction of a session. Returns its outcome if it must not be judged; null if it must
-   * be, and then {@link #record} has to follow.
+   * Renews the session of a transaction, and checks for a duplicate. Returns the outcome if the
+   * transaction must not be executed. Otherwise returns null, and {@link #record} must follow.
    */
   @Nullable Outcome admit(Origin origin) {
     if (!origin.hasSession()) {
@@ -207,13 +207,13 @@ final class Sessions {
     return byId.containsKey(session);
   }
 
-  /** What is known of a transaction, without changing anything; null if nothing is. */
+  /** The outcome of a duplicate, or null. Unlike {@link #admit}, it changes nothing. */
   @Nullable Outcome answer(Origin origin) {
     Session session = byId.get(origin.session());
     return session == null ? null : answer(session, origin.sequence());
   }
 
-  /** What became of a transaction; null: its session is open, and it was not judged so far. */
+  /** The outcome of a transaction; null if its session is open and it has not been applied. */
   @Nullable Outcome outcome(long id, long sequence) {
     Session session = byId.get(id);
     return session == null ? new Outcome.SessionUnknown(id) : answer(session, sequence);
@@ -247,7 +247,7 @@ final class Sessions {
       return;
     }
     if (!session.recorded().add(origin.sequence())) {
-      throw new IllegalStateException("judged twice: " + origin);
+      throw new IllegalStateException("transaction executed twice:  " + origin);
     }
     count(session, 0, Session.SEQUENCE_BYTES);
     recordedInSlot.put(new Recorded(session.id(), origin.sequence()), outcome);

@@ -5,8 +5,8 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.validation.CurrentState;
 import dev.ordinal.journal.validation.LeasePresence;
-import dev.ordinal.journal.validation.Present;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +16,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The present while a slot is applied: what is stored, and over it what the slot's transactions
- * have committed so far.
- */
-final class SlotView implements Present {
+/** The state during a slot: the stored state, overlaid with the slot's commits so far. */
+final class SlotView implements CurrentState {
   private final StateView stored;
   private final LeasePresence leases;
 
   /** What the slot wrote so far. */
   private final Map<Key, Version> written = new HashMap<>();
 
-  /** The same in order, since the first question about a range. */
+  /** The same entries in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
 
   SlotView(StateView stored, LeasePresence leases) {

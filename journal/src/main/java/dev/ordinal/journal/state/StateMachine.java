@@ -36,18 +36,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies slots: judges their transactions one after the other, hands out order IDs to those that
- * commit, and says what the state becomes. The same slots give the same changes and outcomes on
- * every replica, whenever it was restarted.
+ * Applies slots. It validates their transactions serially, gives each commit the next order ID, and
+ * returns the changes of the state. It is deterministic: the same slots give the same changes and
+ * outcomes on every replica, whenever that was restarted.
  *
- * <p>It keeps an index of modifications and the open sessions in step with the state, so the
- * changes of a slot must be written to the {@link StateView} it was opened on before the next slot
- * is applied. Not safe for use by several threads at once; {@link #foregone} neither.
+ * <p>It keeps the conflict index, the sessions and the leases in memory. The caller must write a
+ * slot's changes to the {@link StateView} before it applies the next slot. Not thread-safe,
+ * including {@link #precheck}.
  */
 public final class StateMachine {
   private static final int REBUILD_PAGE_RECORDS = 1024;
 
-  /** On the records of the store itself. */
+  /** The labels of a record that ends leases. */
   private static final List<Label> LEASE_ENDED = List.of(new Label("cause", "lease-ended"));
 
   private final StateView stored;
@@ -62,10 +62,10 @@ public final class StateMachine {
   /** After the last slot that was applied. */
   private Head head;
 
-  /** Whether there are any rules of access. */
-  private boolean ruled;
+  /** Whether access control is on. */
+  private boolean hasRules;
 
-  /** The keys that the present slot has changed so far, as the horizon counts them. */
+  /** The size of the keys that this slot has changed, by {@link Horizon.Limits#bytesOf}. */
   private long slotBytes;
 
   private StateMachine(
@@ -76,7 +76,7 @@ public final class StateMachine {
     this.sessions = new Sessions(stored, capacity, holdings);
     this.leases = new Leases(stored, capacity.leasing(), holdings);
     this.head = stored.head();
-    this.ruled = !stored.existingIn(Reserved.RULES, 1).isEmpty();
+    this.hasRules = !stored.existingIn(Reserved.RULES, 1).isEmpty();
     this.bounds = capacity.bytes();
     followLevel();
   }
@@ -88,7 +88,9 @@ public final class StateMachine {
     }
   }
 
-  /** Goes on from what {@code stored} holds; reads the records after its horizon. */
+  /**
+   * Opens the state machine at {@code stored}, and rebuilds the conflict index from the records.
+   */
   public static StateMachine open(StateView stored) {
     Capacity capacity = Capacity.STANDARD;
     long history = stored.head().history();
@@ -96,7 +98,7 @@ public final class StateMachine {
         stored, capacity, index -> new Validator(index, history, capacity.deletedKeysMax()));
   }
 
-  /** With a capacity and a validator of its own: for tests, which plant broken ones. */
+  /** For tests, which use small limits and inject faulty validators. */
   static StateMachine open(
       StateView stored, Capacity capacity, Function<Modifications, Validator> validator) {
     ConflictIndex index = rebuild(stored);
@@ -110,7 +112,7 @@ public final class StateMachine {
       List<JournalRecord> page = stored.recordsAfter(index.lastOrder(), REBUILD_PAGE_RECORDS);
       if (page.isEmpty()) {
         throw new IllegalStateException(
-            "the journal ends at order ID %d, its head says %d"
+            "the journal ends at order ID %d, but its head is at %d"
                 .formatted(index.lastOrder(), head.order().order()));
       }
       for (JournalRecord record : page) {
@@ -129,7 +131,7 @@ public final class StateMachine {
     return new HeapUse(leases.bytes(), bounds.leasesMax(), sessions.bytes(), bounds.sessionsMax());
   }
 
-  /** What waits for a tick. */
+  /** The expiries and renewals that wait for a tick. */
   public Dues dues() {
     long next = Math.min(sessions.firstDeadline(), leases.firstDeadline());
     return new Dues(
@@ -138,23 +140,24 @@ public final class StateMachine {
   }
 
   /**
-   * What is already certain about {@code transaction} before it enters the log: its recorded
-   * outcome, or a refusal that no later state can lift. Null: it has to be decided.
+   * Returns the outcome of {@code transaction} if it is certain before the transaction enters the
+   * log: the stored outcome of a retry, or a conflict that no later state can undo. Otherwise
+   * returns null.
    *
-   * <p>Another copy of it may be on its way. One that is applied before what it conflicts with has
-   * left its outcome, as long as its session is open; so of a session that is not, nothing is
-   * certain: the transaction may be what it would be refused for.
+   * <p>A retry could conflict with its own first attempt. An open session has the outcome of that
+   * attempt, which is returned instead. Without an open session that cannot be ruled out, so the
+   * result is null.
    */
-  public @Nullable Outcome foregone(Transaction transaction) {
+  public @Nullable Outcome precheck(Transaction transaction) {
     Origin origin = transaction.origin();
     if (origin.hasSession() && !sessions.isOpen(origin.session())) {
       return null;
     }
     Outcome known = sessions.answer(origin);
-    return known != null ? known : validator.foregone(transaction);
+    return known != null ? known : validator.precheck(transaction);
   }
 
-  /** What became of a transaction; null: its session is open, and it was not judged so far. */
+  /** The outcome of a transaction; null if its session is open and it has not been applied. */
   public @Nullable Outcome outcome(long session, long sequence) {
     return sessions.outcome(session, sequence);
   }
@@ -196,11 +199,13 @@ public final class StateMachine {
   private Outcome apply(Command command, Work work) {
     return switch (command) {
       case Command.Submit(Transaction transaction, long judgedAt, long owner) ->
-          isOutruled(judgedAt)
+          rulesChangedSince(judgedAt)
               ? new Outcome.RulesChanged(head.order().order())
               : submit(transaction, owner, work);
       case Command.Judged(Command judged, long at) ->
-          isOutruled(at) ? new Outcome.RulesChanged(head.order().order()) : apply(judged, work);
+          rulesChangedSince(at)
+              ? new Outcome.RulesChanged(head.order().order())
+              : apply(judged, work);
       case Command.OpenSession open -> sessions.open(open);
       case Command.CloseSession close -> sessions.close(close);
       case Command.GrantLease grant -> leases.grant(grant);
@@ -216,11 +221,11 @@ public final class StateMachine {
   }
 
   /**
-   * Whether there are rules of access that came, or may have, after the author's right was judged;
-   * 0: nobody judged it.
+   * Whether the access rules may have changed since the command was authorized at {@code judgedAt}.
+   * If that is 0, it was never authorized, and any rule counts as a change.
    */
-  private boolean isOutruled(long judgedAt) {
-    return ruled && (judgedAt == 0 || hasChanged(Reserved.RULES, judgedAt));
+  private boolean rulesChangedSince(long judgedAt) {
+    return hasRules && (judgedAt == 0 || hasChanged(Reserved.RULES, judgedAt));
   }
 
   private Outcome revoke(long lease, Work work) {
@@ -230,7 +235,7 @@ public final class StateMachine {
     return new Outcome.LeaseRevoked(lease, end(leases.end(lease), work));
   }
 
-  /** Time goes on: what was renewed is settled, what is due ends. */
+  /** Advances the clock, sets the deadlines of renewals, and expires what is due. */
   private Outcome tick(Command.Tick tick, Work work) {
     Clock moved = head.clock().ticked(work.slot(), tick);
     if (moved == null) {
@@ -246,11 +251,11 @@ public final class StateMachine {
     return outcome;
   }
 
-  /** Does what the end of leases asks for in one order ID; answers it, 0 if that is nothing. */
-  private long end(Ending ending, Work work) {
-    return ending.isEmpty()
+  /** Commits the cleanup of ended leases. Returns its order ID, or 0 if it writes nothing. */
+  private long end(LeaseCleanup cleanup, Work work) {
+    return cleanup.isEmpty()
         ? 0
-        : commit(Origin.NONE, LEASE_ENDED, ending.writes(work.present()), work);
+        : commit(Origin.NONE, LEASE_ENDED, cleanup.writes(work.present()), work);
   }
 
   private Outcome move(Clock clock) {
@@ -264,7 +269,7 @@ public final class StateMachine {
     return step.outcome();
   }
 
-  /** Also drops expired holds and answers the floor, as version 0.2 does for its own level. */
+  /** Also drops expired holds and returns the floor, as version 0.2 does for its own level. */
   private Outcome configure(SettingsChange change) {
     head = head.under(head.settings().after(change));
     followLevel();
@@ -290,7 +295,7 @@ public final class StateMachine {
         && transaction.hasOperation(Operation.DeleteRange.class::isInstance)) {
       return new Outcome.SlotFull();
     }
-    // Before its session forgets what this transaction acknowledges, perhaps the one before it.
+    // Check this first: admit() may drop the outcome of the previous transaction.
     boolean isNext =
         transaction.mode() != Mode.AFTER_PREVIOUS
             || sessions.follows(transaction.origin(), head.order().order());
@@ -299,13 +304,13 @@ public final class StateMachine {
       return known;
     }
     Outcome outcome =
-        isNext ? judge(transaction, owner, work) : validator.journalMoved(transaction);
+        isNext ? validate(transaction, owner, work) : validator.journalMoved(transaction);
     sessions.record(transaction.origin(), outcome);
     return outcome;
   }
 
-  private Outcome judge(Transaction transaction, long owner, Work work) {
-    return switch (validator.judge(transaction, work.present())) {
+  private Outcome validate(Transaction transaction, long owner, Work work) {
+    return switch (validator.validate(transaction, work.present())) {
       case Verdict.Refuse(Outcome refusal) -> refusal;
       case Verdict.Commit(var groups, var writes) -> {
         leases.wrote(writes, owner);
@@ -332,7 +337,7 @@ public final class StateMachine {
     return effects;
   }
 
-  /** Answers the order ID. */
+  /** Returns the order ID. */
   private long commit(
       Origin origin, List<Label> labels, NavigableMap<Key, Write> writes, Work work) {
     List<Effect> effects = effects(writes, work.present());
@@ -348,7 +353,7 @@ public final class StateMachine {
     for (Effect effect : effects) {
       slotBytes += Horizon.Limits.bytesOf(effect.key().length());
       if (Reserved.RULES.contains(effect.key())) {
-        ruled = !work.present().existing(Reserved.RULES, 1).isEmpty();
+        hasRules = !work.present().existing(Reserved.RULES, 1).isEmpty();
       }
     }
     work.records().add(new JournalRecord(order, from, labels, effects, digest, last.bytes()));

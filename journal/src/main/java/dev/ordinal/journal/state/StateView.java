@@ -10,16 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the state machine may look up: the state as the last written {@link Changes} left it. The
- * only door from pure code to storage.
+ * The state machine's read-only view of storage, as of the last written {@link Changes}. Pure code
+ * has no other access to storage.
  */
 public interface StateView {
   Head head();
 
   /**
-   * The present version of {@code key}; null: it does not exist. Whether it was deleted or never
-   * written does not show: a replica forgets that when it collects what is below the floor, and
-   * what is decided must not depend on when it does (I12, I21).
+   * The current version of {@code key}; null if it does not exist. Tombstones are hidden: each
+   * replica collects them at its own time, and outcomes must not depend on that (I12, I21).
    */
   @Nullable Version latest(Key key);
 

@@ -1,8 +1,7 @@
 /**
- * The state machine of the journal: from the state before a slot and the slot's commands to the
- * changes of the state and the outcomes, the same on every replica. Order IDs are handed out here.
- * No threads, clocks or I/O; the present is looked up through {@link
- * dev.ordinal.journal.state.StateView}. PURE.
+ * The deterministic state machine. It computes a slot's changes and outcomes from its commands and
+ * the previous state, and assigns the order IDs. It reads the state through {@link
+ * dev.ordinal.journal.state.StateView}, and uses no threads, clocks or I/O. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.state;

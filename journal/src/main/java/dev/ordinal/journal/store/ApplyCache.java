@@ -9,30 +9,30 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest versions of keys that were written or looked up, for the one thread that writes: it
- * looks up a key to judge a transaction, needs the same version again to keep it as superseded, and
- * often meets the key again soon. Each is the newest there is, since nobody else writes.
+ * A write-through cache of the newest versions, for the apply thread only. That thread reads a key
+ * to validate a transaction, reads it again to supersede it, and often meets it again soon. Entries
+ * are never stale, because no other thread writes.
  *
- * <p>Versions lie as rows in segments that are used again, so that what comes and goes with each
- * commit leaves little garbage. A version that fits takes the place of the one before. When the
- * room is used up, the oldest segment goes with all that lies in it.
+ * <p>Versions are stored encoded in reusable segments, so that commits create little garbage. A new
+ * version overwrites the old one if it fits. When the cache is full, the oldest segment is evicted
+ * (FIFO).
  *
  * <pre>
  *   entry    BE32 length of the key, BE32 room for a row, BE32 length of the row; key; row
  * </pre>
  */
 final class ApplyCache {
-  /** What is remembered of a key that has no version. */
+  /** The negative entry, for a key that has no version. */
   private static final Version NONE = new Version(0, KeyState.DELETED);
 
   private static final int SEGMENTS_MIN = 64;
   private static final int OFFSET_BITS = 18;
   private static final int SEGMENT_BYTES_MAX = 1 << OFFSET_BITS;
 
-  /** Of the versions that are at hand as they are: one is mostly asked for again at once. */
-  private static final int AT_HAND_BITS = 7;
+  /** Sizes the cache of decoded versions. A version is usually needed again at once. */
+  private static final int DECODED_BITS = 7;
 
-  private static final int AT_HAND_BYTES_MAX = 1 << 10;
+  private static final int DECODED_BYTES_MAX = 1 << 10;
 
   private static final int ROOM_AT = Integer.BYTES;
   private static final int LENGTH_AT = 2 * Integer.BYTES;
@@ -41,13 +41,13 @@ final class ApplyCache {
   private final long bytesMax;
   private final int segmentBytes;
 
-  /** By their number, modulo the length. */
+  /** A ring, indexed by segment number. */
   private final @Nullable Segment[] segments;
 
   private static final class Segment {
     private final byte[] bytes;
 
-    /** Over the bytes; its position is where the next entry begins. */
+    /** Wraps the bytes. Its position is where the next entry begins. */
     private final ByteBuffer buffer;
 
     private Segment(int capacity) {
@@ -68,24 +68,24 @@ final class ApplyCache {
     }
   }
 
-  /** By the hash of their keys. */
-  private final @Nullable AtHand[] atHand = new AtHand[1 << AT_HAND_BITS];
+  /** A direct-mapped cache in front of the segments, which saves decoding. */
+  private final @Nullable Decoded[] decoded = new Decoded[1 << DECODED_BITS];
 
-  private record AtHand(Key key, Version version) {}
+  private record Decoded(Key key, Version version) {}
 
   private long oldest = 1;
   private long newest;
 
-  /** Of all segments. */
+  /** The size of all segments. */
   private long bytes;
 
-  private final KeyIndex places =
+  private final KeyIndex positions =
       new KeyIndex() {
         @Override
-        protected boolean isOf(long place, byte[] key, int from, int length) {
-          Segment segment = segment(place);
-          int start = entry(place) + KEY_AT;
-          return segment.keyBytes(entry(place)) == length
+        protected boolean matches(long position, byte[] key, int from, int length) {
+          Segment segment = segment(position);
+          int start = entry(position) + KEY_AT;
+          return segment.keyBytes(entry(position)) == length
               && Arrays.equals(segment.bytes, start, start + length, key, from, from + length);
         }
       };
@@ -96,50 +96,50 @@ final class ApplyCache {
     this.segments = new Segment[(int) (bytesMax / segmentBytes) + 1];
   }
 
-  private Segment segment(long place) {
-    Segment segment = segments[(int) ((place >>> OFFSET_BITS) % segments.length)];
+  private Segment segment(long position) {
+    Segment segment = segments[(int) ((position >>> OFFSET_BITS) % segments.length)];
     if (segment == null) {
-      throw new IllegalStateException("nothing lies at " + place);
+      throw new IllegalStateException("no cache segment at position " + position);
     }
     return segment;
   }
 
   /** Where the entry begins in its segment. */
-  private static int entry(long place) {
-    return (int) place & (SEGMENT_BYTES_MAX - 1);
+  private static int entry(long position) {
+    return (int) position & (SEGMENT_BYTES_MAX - 1);
   }
 
   /**
-   * What is newest of {@code key}: a deletion, or a version of order ID 0, if it does not exist.
-   * Null: it has to be looked up.
+   * Returns the newest version of {@code key}, or null on a cache miss. For a missing key that is a
+   * tombstone, or a version with order ID 0.
    */
   @Nullable Version find(Key key) {
-    AtHand last = atHand[slot(key)];
+    Decoded last = decoded[slot(key)];
     if (last != null && last.key.equals(key)) {
       return last.version;
     }
-    long place = places.find(key);
-    if (place == 0) {
+    long position = positions.find(key);
+    if (position == 0) {
       return null;
     }
-    Segment segment = segment(place);
-    int row = entry(place) + KEY_AT + key.length();
-    int rowBytes = segment.rowBytes(entry(place));
+    Segment segment = segment(position);
+    int row = entry(position) + KEY_AT + key.length();
+    int rowBytes = segment.rowBytes(entry(position));
     Version version = StateBytes.newest(segment.bytes, row, rowBytes);
-    keepAtHand(key, version, rowBytes);
+    keepDecoded(key, version, rowBytes);
     return version;
   }
 
-  private void keepAtHand(Key key, Version version, int rowBytes) {
-    atHand[slot(key)] = rowBytes <= AT_HAND_BYTES_MAX ? new AtHand(key, version) : null;
+  private void keepDecoded(Key key, Version version, int rowBytes) {
+    decoded[slot(key)] = rowBytes <= DECODED_BYTES_MAX ? new Decoded(key, version) : null;
   }
 
   private static int slot(Key key) {
     int spread = key.hashCode() * 0x9E3779B9;
-    return spread >>> (Integer.SIZE - AT_HAND_BITS);
+    return spread >>> (Integer.SIZE - DECODED_BITS);
   }
 
-  /** Notes what was looked up; null: nothing was there. Answers what {@link #find} will. */
+  /** Caches the result of a lookup, where null means "none". Returns what {@link #find} will. */
   Version found(Key key, @Nullable Version version) {
     Version remembered = version == null ? NONE : version;
     put(key, remembered);
@@ -148,32 +148,32 @@ final class ApplyCache {
 
   void put(Key key, Version version) {
     int rowBytes = StateBytes.lengthOfNewest(version);
-    keepAtHand(key, version, rowBytes);
-    long place = places.find(key);
-    if (place == 0 || segment(place).room(entry(place)) < rowBytes) {
+    keepDecoded(key, version, rowBytes);
+    long position = positions.find(key);
+    if (position == 0 || segment(position).room(entry(position)) < rowBytes) {
       int entryBytes = KEY_AT + key.length() + rowBytes;
       if (entryBytes > bytesMax) {
-        places.remove(key.bytes(), 0, key.length(), place);
+        positions.remove(key.bytes(), 0, key.length(), position);
         return;
       }
-      place = add(key, rowBytes, entryBytes);
+      position = add(key, rowBytes, entryBytes);
     }
-    ByteBuffer segment = segment(place).buffer;
-    segment.putInt(entry(place) + LENGTH_AT, rowBytes);
-    StateBytes.putNewest(segment, entry(place) + KEY_AT + key.length(), version);
+    ByteBuffer segment = segment(position).buffer;
+    segment.putInt(entry(position) + LENGTH_AT, rowBytes);
+    StateBytes.putNewest(segment, entry(position) + KEY_AT + key.length(), version);
   }
 
-  /** Makes an entry for {@code key}, with room for a row; answers its place. */
+  /** Appends an entry for {@code key} with space for a row, and returns its position. */
   private long add(Key key, int rowBytes, int entryBytes) {
     if (newest < oldest || segment(newest << OFFSET_BITS).buffer.remaining() < entryBytes) {
       open(Math.max(entryBytes, segmentBytes));
     }
     ByteBuffer segment = segment(newest << OFFSET_BITS).buffer;
-    long place = newest << OFFSET_BITS | segment.position();
+    long position = newest << OFFSET_BITS | segment.position();
     segment.putInt(key.length()).putInt(rowBytes).putInt(rowBytes).put(key.bytes());
     segment.position(segment.position() + rowBytes);
-    places.put(key, place);
-    return place;
+    positions.put(key, position);
+    return position;
   }
 
   private void open(int capacity) {
@@ -196,7 +196,7 @@ final class ApplyCache {
     int entry = 0;
     while (entry < segment.buffer.position()) {
       int keyBytes = segment.keyBytes(entry);
-      places.remove(segment.bytes, entry + KEY_AT, keyBytes, first | entry);
+      positions.remove(segment.bytes, entry + KEY_AT, keyBytes, first | entry);
       entry += KEY_AT + keyBytes + segment.room(entry);
     }
     oldest++;

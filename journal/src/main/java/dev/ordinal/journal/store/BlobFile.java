@@ -9,8 +9,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file in which RocksDB keeps large values outside of its tables, read from end to end: none of
- * RocksDB's own checks does that. Numbers are little-endian, checksums masked as everywhere there.
+ * Verifies the checksums of a blob file, in which RocksDB keeps large values. RocksDB has no check
+ * that reads a whole one. Numbers are little-endian, and checksums are masked as in RocksDB's other
+ * files.
  *
  * <pre>
  *   header   magic u32, version u32, family u32, flags u8, compression u8, expiration 2 u64
@@ -30,7 +31,7 @@ final class BlobFile {
   private final InputStream content;
   private final byte[] piece = new byte[64 << 10];
 
-  /** Of the content, not taken yet. */
+  /** The number of unread bytes. */
   private long left;
 
   private BlobFile(InputStream content, long bytes) {
@@ -38,30 +39,30 @@ final class BlobFile {
     this.left = bytes;
   }
 
-  /** What is wrong with {@code content}, a whole file of {@code bytes}; null: nothing. */
+  /** Describes the corruption in a file of {@code bytes} bytes. Returns null if it is intact. */
   static @Nullable String damage(InputStream content, long bytes) throws IOException {
     return new BlobFile(content, bytes).damage();
   }
 
   private @Nullable String damage() throws IOException {
     if (left < HEADER_BYTES + FOOTER_BYTES) {
-      return "it is cut off after %d bytes".formatted(left);
+      return "the file is truncated after %d bytes".formatted(left);
     }
     ByteBuffer header = take(HEADER_BYTES);
     if (header.getInt(0) != MAGIC || header.getInt(4) != VERSION) {
-      return "its header is wrong";
+      return "invalid blob file header";
     }
     long records = 0;
     while (left > FOOTER_BYTES) {
       if (!isNextRecordWhole()) {
-        return "the checksum of large value %d is wrong".formatted(records + 1);
+        return "checksum mismatch in blob record %d".formatted(records + 1);
       }
       records++;
     }
     ByteBuffer footer = take(FOOTER_BYTES);
     boolean whole =
         footer.getInt(0) == MAGIC && footer.getLong(4) == records && isSealed(footer, 28);
-    return whole ? null : "its end is wrong after %d large values".formatted(records);
+    return whole ? null : "invalid footer after %d blob records".formatted(records);
   }
 
   private boolean isNextRecordWhole() throws IOException {
@@ -82,16 +83,16 @@ final class BlobFile {
     return masked(crc) == expected;
   }
 
-  /** The next {@code length} bytes, a piece at the most; valid until the next call. */
+  /** Reads {@code length} bytes, at most 64 KiB. The result is valid until the next call. */
   private ByteBuffer take(int length) throws IOException {
     if (content.readNBytes(piece, 0, length) < length) {
-      throw new EOFException("the file ended early");
+      throw new EOFException("unexpected end of file");
     }
     left -= length;
     return ByteBuffer.wrap(piece, 0, length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Whether the checksum at {@code end} is that of all before it. */
+  /** Whether the checksum at {@code end} matches the bytes before it. */
   private static boolean isSealed(ByteBuffer bytes, int end) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.slice(0, end));

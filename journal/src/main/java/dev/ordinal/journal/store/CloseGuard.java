@@ -3,14 +3,14 @@ package dev.ordinal.journal.store;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps native memory from being freed while a thread is inside: what RocksDB is asked after its
- * end, it answers with a crash of the process.
+ * Delays closing RocksDB until no thread uses it. A call on freed native memory would crash the
+ * JVM.
  */
 final class CloseGuard {
   private final AtomicInteger users = new AtomicInteger();
   private volatile boolean ended;
 
-  /** To be paired with {@link #leave}. Throws {@link IllegalStateException} after the end. */
+  /** Must be paired with {@link #leave}. Throws {@link IllegalStateException} once closed. */
   void enter() {
     users.incrementAndGet();
     if (ended) {
@@ -27,10 +27,7 @@ final class CloseGuard {
     }
   }
 
-  /**
-   * Lets nobody in any more and returns when the last one has left. Answers false if another caller
-   * did that already.
-   */
+  /** Rejects new users and waits for the current ones. Returns false if it was already called. */
   synchronized boolean end() {
     if (ended) {
       return false;

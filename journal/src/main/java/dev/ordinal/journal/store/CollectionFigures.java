@@ -1,10 +1,10 @@
 package dev.ordinal.journal.store;
 
 /**
- * What collecting has done since a store was opened.
+ * Statistics of garbage collection since the store was opened.
  *
- * @param through the order ID through which was collected, ever
- * @param removed versions, deletions included
- * @param longestWaitNanos the longest that a write had to wait for the database
+ * @param through the last collected order ID, earlier runs included
+ * @param removed the number of removed versions and tombstones
+ * @param longestWaitNanos the longest time that backpressure stalled the apply thread
  */
 public record CollectionFigures(long through, long removed, long longestWaitNanos) {}

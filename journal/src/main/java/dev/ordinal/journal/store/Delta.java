@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records, sessions and leases of applied slots that are not in the database yet. One thread adds,
- * any number read. An outcome that is recorded and forgotten within a delta costs the database
- * nothing.
+ * The records, sessions and leases that changed since the last save. One thread adds, and any
+ * thread may read. An outcome that is recorded and acknowledged within one delta never reaches the
+ * database.
  */
 final class Delta {
   private static final long CHANGE_BYTES = 256;
@@ -37,12 +37,12 @@ final class Delta {
 
   private int leaseChanges;
 
-  /** Of the records. */
+  /** The estimated heap size of the records. */
   private long bytes;
 
   /**
-   * What became of a transaction; null: it was forgotten, and the database or a delta before this
-   * one still has it.
+   * The outcome of a transaction. Null is a tombstone: it hides the outcome in the database or in
+   * an older delta.
    */
   record Recorded(@Nullable Outcome outcome) {}
 
@@ -87,23 +87,23 @@ final class Delta {
     }
   }
 
-  /** About what it takes on the heap. For the thread that adds. */
+  /** The estimated heap size. Apply thread only. */
   long bytes() {
     return bytes + CHANGE_BYTES * (outcomes.size() + sessions.size() + leaseChanges);
   }
 
-  /** Null: the delta does not have it. */
+  /** Returns null if the record is not in this delta. */
   synchronized @Nullable JournalRecord record(long order) {
     long index = records.isEmpty() ? -1 : order - records.getFirst().order();
     return index >= 0 && index < records.size() ? records.get((int) index) : null;
   }
 
-  /** Null: the delta does not tell. */
+  /** Returns null if this delta does not change the outcome. */
   synchronized @Nullable Recorded outcome(long session, long sequence) {
     return outcomes.get(new OutcomeId(session, sequence));
   }
 
-  /** The header of {@code session} after this delta; {@code before} tells if it is unchanged. */
+  /** The header of {@code session} after this delta. Calls {@code before} if it is unchanged. */
   Optional<SessionHeader> session(long session, Supplier<Optional<SessionHeader>> before) {
     synchronized (this) {
       if (sessions.containsKey(session)) {
@@ -118,7 +118,7 @@ final class Delta {
     return List.copyOf(leases.getOrDefault(lease, List.of()));
   }
 
-  /** Puts what it changes in the database into {@code rows}. Nothing is added any more. */
+  /** Adds the changed rows to {@code rows}. The delta must be sealed. */
   void putInto(RowBatch rows) {
     JournalRows.put(records, rows);
     outcomes.forEach((id, recorded) -> {

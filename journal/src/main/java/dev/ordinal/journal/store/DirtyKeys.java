@@ -13,30 +13,30 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that were written since the last checkpoint. One thread adds, any number read. However
- * often a key was written, a checkpoint makes about two rows of it.
+ * The keys written since the last checkpoint, with all their versions. One thread adds, and any
+ * thread may read. A checkpoint writes about two rows for a key, however often it changed.
  */
 final class DirtyKeys {
 
   private final Map<Key, KeyHistory> histories = new ConcurrentHashMap<>();
 
-  /** The same, for scans and checkpoints. */
+  /** The same entries in key order, for scans and checkpoints. */
   private final NavigableMap<Key, KeyHistory> sorted = new ConcurrentSkipListMap<>();
 
-  /** About what it takes on the heap. */
+  /** The estimated heap size. */
   private long bytes;
 
-  /** Versions that were replaced, and deletions: no reader of a later order ID needs them. */
+  /** Counts superseded versions and tombstones, which garbage collection will remove. */
   private long removable;
 
-  private long deletions;
+  private long tombstones;
 
   /**
    * Adds what the transaction at {@code order} did to a key.
    *
-   * @param newest finds the newest version of a key that is not here yet, a deletion included; of
-   *     order ID 0: there is none
-   * @param bytesMax beyond this, that version is not kept in memory
+   * @param newest looks up the newest version of a key that is not dirty yet. That may be a
+   *     tombstone, or have order ID 0 if there is none
+   * @param bytesMax the heap size beyond which that version is not kept in memory
    */
   void add(Effect effect, long order, Function<Key, Version> newest, long bytesMax) {
     KeyHistory history = histories.get(effect.key());
@@ -51,18 +51,18 @@ final class DirtyKeys {
     history.add(effect, order);
     bytes += history.bytes();
     int deleted = effect.state().exists() ? 0 : 1;
-    deletions += deleted;
+    tombstones += deleted;
     removable += (effect.priorOrder() == 0 ? 0 : 1) + deleted;
   }
 
-  /** Not while another thread adds. */
+  /** The estimated heap size. Not safe while another thread adds. */
   long bytes() {
     return bytes;
   }
 
-  /** The number of deletions. Not while another thread adds. */
+  /** The number of deletions. Not safe while another thread adds. */
   long tombstones() {
-    return deletions;
+    return tombstones;
   }
 
   /** The first key from {@code from} on; null: there is none. */
@@ -85,10 +85,10 @@ final class DirtyKeys {
   }
 
   /**
-   * The first step of a checkpoint: writes the versions that were superseded. These rows are true
-   * whether or not the second step follows.
+   * The first step of a checkpoint: writes the superseded versions. These rows are valid even if a
+   * crash prevents the second step.
    *
-   * @param pieceBytes of one write, about: one transaction can delete gigabytes
+   * @param pieceBytes the approximate size of a write batch. One transaction can delete gigabytes
    */
   void writeSuperseded(Generations generations, StateDatabase database, long pieceBytes) {
     RowBatch rows = new RowBatch();
@@ -104,7 +104,7 @@ final class DirtyKeys {
     }
   }
 
-  /** The rows of the second step. */
+  /** Returns the rows of a checkpoint's second step: the newest version of each key. */
   RowBatch newest() {
     RowBatch rows = new RowBatch();
     sorted.forEach((key, history) -> history.putNewest(rows, key));

@@ -3,21 +3,21 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.transaction.Key;
 
 /**
- * A key so written that rows with more behind it sort as the keys do, and no key's rows stand among
- * those of another.
+ * An order-preserving encoding of a key, to which a suffix can be appended. The rows sort like
+ * their keys, and the rows of one key stay adjacent.
  *
  * <pre>
  *   0x00 becomes 0x00 0xFF; closed by 0x00 0x01
  * </pre>
  *
- * The closing 0x00 0x01 is less than any byte a longer key can go on with, 0x00 0xFF included.
+ * The terminator 0x00 0x01 sorts before every continuation of a longer key, including 0x00 0xFF.
  */
 final class EscapedKey {
   private static final int CLOSING_BYTES = 2;
 
   private EscapedKey() {}
 
-  /** An array with {@code key} in it, and with room before and behind. */
+  /** Encodes {@code key}, and leaves so many free bytes before and behind it. */
   static byte[] of(Key key, int before, int behind) {
     byte[] bytes = key.bytes();
     int zeros = 0;
@@ -36,7 +36,7 @@ final class EscapedKey {
     return row;
   }
 
-  /** The key that lies from {@code from} to {@code to}, its closing included. */
+  /** Decodes the key between {@code from} and {@code to}, which includes the terminator. */
   static Key decode(byte[] row, int from, int to) {
     int end = to - CLOSING_BYTES;
     int zeros = 0;

@@ -36,7 +36,7 @@ final class FamilyFiles {
   private final RocksDB database;
   private final ColumnFamilyHandle family;
 
-  /** Its first and last row; null: nothing was dropped since the start. */
+  /** The first and last row of the last dropped range; null before the first drop. */
   private volatile @Nullable List<byte[]> dropped;
 
   private double copiedBlobs = NO_BLOBS;
@@ -185,7 +185,9 @@ final class FamilyFiles {
     }
   }
 
-  /** Holds for all compactions that begin from now on: Java cannot set it for a single one. */
+  /**
+   * Applies to all later compactions, because RocksDB's Java API cannot set it for a single one.
+   */
   private void copyBlobs(double share) throws RocksDBException {
     if (share != copiedBlobs) {
       database.setOptions(

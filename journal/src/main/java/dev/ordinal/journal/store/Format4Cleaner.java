@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes what a program of format 4 or before left, once the floor has passed it: versions in
- * {@link StateFamily#HISTORY}, and rows of deleted keys among the newest versions. In steps, each
- * one small write. For one thread.
+ * Removes the leftovers of state format 4 and older, once the floor has passed them: versions in
+ * {@link StateFamily#HISTORY}, and tombstones among the newest versions. It works in small steps.
+ * Not thread-safe.
  */
 final class Format4Cleaner {
-  /** Before and after all rows of a family. */
+  /** Lower and upper bounds for all rows of a column family. */
   static final byte[] FIRST = {};
 
   static final byte[] END = new byte[1 << 17];
@@ -25,14 +25,14 @@ final class Format4Cleaner {
 
   private final StateDatabase database;
 
-  /** Where the next step begins; null: all was looked at. */
+  /** The row at which the next step begins; null when the scan is complete. */
   private byte @Nullable [] next = FIRST;
 
   Format4Cleaner(StateDatabase database) {
     this.database = database;
   }
 
-  /** Looks at the next rows; answers those of deleted keys. Empty while they are needed. */
+  /** Scans the next rows and returns the tombstones. Returns none while reads may need them. */
   List<byte[]> nextDeletions(Generations kept) {
     List<byte[]> found = new ArrayList<>();
     byte[] from = next;
@@ -59,7 +59,7 @@ final class Format4Cleaner {
   }
 
   private static boolean isNeeded(Generations kept) {
-    return kept.formerThrough() == 0 || kept.collectedThrough() < kept.formerThrough();
+    return kept.format4Through() == 0 || kept.collectedThrough() < kept.format4Through();
   }
 
   private static boolean isDeletion(Version version) {
@@ -67,8 +67,8 @@ final class Format4Cleaner {
   }
 
   /**
-   * Adds to {@code removal} those of {@code deletions} whose keys were not written since they were
-   * found; answers whether nothing of format 4 is left then.
+   * Adds to {@code removal} the tombstones that have not been overwritten since the scan. Returns
+   * whether the cleanup is then complete.
    */
   boolean remove(List<byte[]> deletions, Generations kept, RowBatch removal) {
     for (byte[] row : deletions) {

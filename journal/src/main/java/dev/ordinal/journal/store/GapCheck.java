@@ -4,7 +4,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 
-/** The check every store makes before a write: slots and order IDs go on without a gap. */
+/** Checks before each write that slots and order IDs are consecutive. */
 final class GapCheck {
   private GapCheck() {}
 
@@ -25,7 +25,7 @@ final class GapCheck {
     }
     if (order != changes.head().order().order()) {
       throw new IllegalArgumentException(
-          "the head says order ID %d, the records end at %d"
+          "the head is at order ID %d, but the records end at %d"
               .formatted(changes.head().order().order(), order));
     }
   }

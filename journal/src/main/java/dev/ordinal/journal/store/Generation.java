@@ -4,17 +4,17 @@ import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.state.Head;
 
 /**
- * Neighbouring order IDs whose records, and the versions that these superseded, are dropped
- * together: as whole files, when the floor has passed the last of them.
+ * A range of order IDs that is the unit of garbage collection. Once the floor has passed its end,
+ * its records and the versions that they superseded are dropped as whole files, without compaction.
  *
  * @param first its first order ID
- * @param removable how many versions go with it
+ * @param removable the number of versions that are dropped with it
  */
 record Generation(long first, long removable) {
   private static final long ORDERS_MAX = 1 << 17;
   static final long BYTES_MAX = 64L << 20;
 
-  /** Of what the policy keeps, a generation takes this share at most: so much is kept too long. */
+  /** A generation spans at most one part in so many of the retention policy's limits. */
   private static final long SHARE = 8;
 
   Generation with(long moreRemovable) {
@@ -22,11 +22,11 @@ record Generation(long first, long removable) {
   }
 
   /**
-   * Whether it has all order IDs that it should have. It also ends when the floor enters it, so
-   * that it can be dropped even if nothing more is committed.
+   * Whether the generation should end. It also ends when the floor enters it, so that an idle store
+   * can drop it.
    *
-   * @param start where this one began, or where its store was opened after that
-   * @param bytesMax of its records, whatever the policy keeps
+   * @param start the head when the generation began, or when the store was opened if that is later
+   * @param bytesMax the most bytes of records, regardless of the retention policy
    */
   boolean isFull(Head start, Head now, long bytesMax) {
     RetentionPolicy policy = now.retention().policy();
@@ -37,7 +37,7 @@ record Generation(long first, long removable) {
             >= share(policy.ageMillisMax(), Long.MAX_VALUE);
   }
 
-  /** 0 is no bound of the policy. */
+  /** A {@code kept} of 0 means that the policy has no such limit. */
   private static long share(long kept, long max) {
     return kept == 0 ? max : Math.clamp(kept / SHARE, 1, max);
   }

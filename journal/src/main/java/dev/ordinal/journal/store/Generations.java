@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The past that a state holds, by generations.
+ * The list of generations that the database holds.
  *
  * <pre>
- *   row    BE64 formerThrough, then of each generation: BE64 first, BE64 removable;
+ *   row    BE64 format4Through, then of each generation: BE64 first, BE64 removable;
  *          BE64 writtenThrough, since format 6
  * </pre>
  *
- * @param formerThrough the last order ID that a program of format 4 or before wrote; what was
- *     superseded through it lies in {@link StateFamily#HISTORY}; 0: nothing does
+ * @param format4Through the last order ID written in format 4 or older, or 0. Versions superseded
+ *     through it are in {@link StateFamily#HISTORY}
  * @param writtenThrough the order ID of the last checkpoint: no later version is in the database
- * @param all at least one, the oldest first; the last one goes on
+ * @param all at least one, the oldest first. The last one is still growing
  */
-record Generations(long formerThrough, long writtenThrough, List<Generation> all) {
+record Generations(long format4Through, long writtenThrough, List<Generation> all) {
   /** With more generations than this, each new one is larger than those before. */
   private static final long COUNT_FAIR = 32;
 
@@ -28,13 +28,13 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
     all = List.copyOf(all);
   }
 
-  /** Of a state without records. */
+  /** The list of an empty state. */
   static Generations initial() {
     return new Generations(0, 0, List.of(new Generation(1, 0)));
   }
 
   /**
-   * Of a state of format 4.
+   * The list for a state that is upgraded from format 4.
    *
    * @param collected the order ID through which its records are gone
    * @param last its last order ID
@@ -49,9 +49,9 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
   }
 
   /**
-   * Whether the order ID after {@code now} should begin another one, see {@link Generation#isFull}.
-   * Where there are many, the last one must first have a fair part of what is kept: a hold can keep
-   * much for long, and each reader of the past looks into every generation since.
+   * Whether a new generation should begin after {@code now}, see {@link Generation#isFull}. If
+   * there are many, the last one must first reach a share of the retained history. That limits
+   * their number under a long hold, because a historical read searches every later generation.
    */
   boolean isLastFull(Head start, Head now, long bytesMax) {
     long orders = now.order().order() - last().first() + 1;
@@ -64,12 +64,12 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
     return all.getLast();
   }
 
-  /** The order ID through which everything is gone that only earlier ones need. */
+  /** The last order ID of the dropped generations. */
   long collectedThrough() {
     return all.getFirst().first() - 1;
   }
 
-  /** Those with an order ID after {@code order}, the oldest first. */
+  /** The generations that contain an order ID after {@code order}, the oldest first. */
   List<Generation> after(long order) {
     int from = all.size() - 1;
     while (from > 0 && all.get(from).first() > order + 1) {
@@ -82,14 +82,14 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
   Generations beginning(long first) {
     List<Generation> more = new ArrayList<>(all);
     more.add(new Generation(first, 0));
-    return new Generations(formerThrough, writtenThrough, more);
+    return new Generations(format4Through, writtenThrough, more);
   }
 
   /** After a checkpoint through {@code order}, with {@code removable} more versions. */
   Generations writing(long order, long removable) {
     List<Generation> counted = new ArrayList<>(all);
     counted.set(all.size() - 1, last().with(removable));
-    return new Generations(formerThrough, order, counted);
+    return new Generations(format4Through, order, counted);
   }
 
   /** Without those that end at {@code order} or before. */
@@ -98,15 +98,15 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
     while (kept < all.size() - 1 && all.get(kept + 1).first() <= order + 1) {
       kept++;
     }
-    return new Generations(formerThrough, writtenThrough, all.subList(kept, all.size()));
+    return new Generations(format4Through, writtenThrough, all.subList(kept, all.size()));
   }
 
   /** Whether collecting through {@code order} may remove a generation, or rows of format 4. */
   boolean hasRemovable(long order) {
-    return formerThrough != 0 || without(order).all.size() < all.size();
+    return format4Through != 0 || without(order).all.size() < all.size();
   }
 
-  /** How many versions went, if {@code later} followed this. */
+  /** The number of versions in the generations that {@code later} no longer lists. */
   long removedUntil(Generations later) {
     return all.stream()
         .filter(each -> each.first() < later.all.getFirst().first())
@@ -114,14 +114,14 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
         .sum();
   }
 
-  /** When nothing of format 4 is left. */
-  Generations withoutFormer() {
+  /** The list after {@link Format4Cleaner} has finished. */
+  Generations withoutFormat4() {
     return new Generations(0, writtenThrough, all);
   }
 
   byte[] encode() {
     ByteBuffer row = ByteBuffer.allocate(2 * Long.BYTES + all.size() * GENERATION_BYTES);
-    row.putLong(formerThrough);
+    row.putLong(format4Through);
     all.forEach(each -> row.putLong(each.first()).putLong(each.removable()));
     return row.putLong(writtenThrough).array();
   }
@@ -133,12 +133,12 @@ record Generations(long formerThrough, long writtenThrough, List<Generation> all
       throw StorageFailure.unreadable("the generations of the state", row.length + " bytes long");
     }
     ByteBuffer buffer = ByteBuffer.wrap(row);
-    long formerThrough = buffer.getLong();
+    long format4Through = buffer.getLong();
     List<Generation> all = new ArrayList<>();
     while (buffer.remaining() >= GENERATION_BYTES) {
       all.add(new Generation(buffer.getLong(), buffer.getLong()));
     }
     return new Generations(
-        formerThrough, buffer.hasRemaining() ? buffer.getLong() : lastOrder, all);
+        format4Through, buffer.hasRemaining() ? buffer.getLong() : lastOrder, all);
   }
 }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads records from the database. Who asks {@link #written} needs one of its own. */
+/** Reads records from the database. {@link #written} caches a record, and is not thread-safe. */
 final class JournalReader {
-  /** A read stops with the record that reaches it, even if more were asked for. */
+  /** A read returns fewer records than requested once it has reached this size. */
   private static final long BYTES_MAX = 4L << 20;
 
   private final StateDatabase database;
@@ -37,7 +37,7 @@ final class JournalReader {
     return found;
   }
 
-  /** What the transaction at {@code order} made of {@code key}; null: its record is gone. */
+  /** The version of {@code key} that {@code order} wrote; null if its record was collected. */
   @Nullable Version written(Key key, long order) {
     if (last == null || last.order() != order) {
       List<JournalRecord> found = after(order - 1, 1);
@@ -46,7 +46,7 @@ final class JournalReader {
     return last == null || last.order() != order ? null : written(key, last);
   }
 
-  /** What {@code by} made of {@code key}, which it wrote. */
+  /** The version of {@code key} that the record {@code by} wrote. */
   static Version written(Key key, JournalRecord by) {
     long order = by.order();
     List<Effect> effects = by.effects();

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of the journal. Neighbouring records lie in one row, under the order ID of the first.
+ * The row format of the journal. Consecutive records share a row, whose key is the order ID of the
+ * first.
  *
  * <pre>
  *   row      BE64 order ID of the first record
@@ -17,7 +18,7 @@ import java.util.List;
  * </pre>
  */
 final class JournalRows {
-  /** A row ends with the record that reaches it: small enough to be read for one record. */
+  /** The target size of a row. It is small, because reading one record reads its whole row. */
   private static final int ROW_BYTES = 8 << 10;
 
   private static final byte SEVERAL = 0;

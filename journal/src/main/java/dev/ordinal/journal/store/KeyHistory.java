@@ -9,20 +9,20 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of one key since the last checkpoint. It keeps the version before them and the
- * newest one; of those between only the order IDs, since the journal has them. So a key that is
- * written again and again takes little more memory, and leaves no garbage.
+ * The version chain of one key since the last checkpoint. It holds the checkpointed version and the
+ * newest one. For versions in between it holds only the order IDs, because the records have their
+ * values. So a hot key needs little memory and creates little garbage.
  */
 final class KeyHistory {
-  /** Of this object, its arrays, its key and its places in two maps, beside their content. */
+  /** The heap of this object, its arrays, its key and two map entries, without their content. */
   private static final int OVERHEAD_BYTES = 208;
 
   /** Below this, {@link #orders} grows faster: the garbage collector copies each new array. */
   private static final int FEW_VERSIONS = 32;
 
   /**
-   * As {@link StateBytes#ofNewest} makes it; of order ID 0: the key had no version. Null: there was
-   * no room for it, and it is read from the checkpoint before.
+   * The checkpointed version, encoded by {@link StateBytes#ofNewest}. Order ID 0 means that there
+   * was none. Null if it did not fit into memory and must be read from the database.
    */
   private final byte @Nullable [] before;
 
@@ -33,7 +33,7 @@ final class KeyHistory {
 
   private int count = 1;
 
-  /** Of the newest version; 0: the key does not exist. */
+  /** The order ID of the newest version; 0 if the key does not exist. */
   private long existingOrder;
 
   private final boolean existed;
@@ -51,7 +51,7 @@ final class KeyHistory {
   synchronized void add(Effect effect, long order) {
     if (effect.priorOrder() != existingOrder) {
       throw new IllegalStateException(
-          "the version of %s before is said to be of order ID %d, the store has %d"
+          "a write of %s expects the previous version at order ID %d, but it is at %d"
               .formatted(effect.key(), effect.priorOrder(), existingOrder));
     }
     Version version = effect.version(order);
@@ -67,16 +67,16 @@ final class KeyHistory {
     existingOrder = effect.state().exists() ? order : 0;
   }
 
-  /** About what it takes on the heap. For the thread that adds. */
+  /** The estimated heap size. Apply thread only. */
   long bytes() {
     int kept = newest.length + (before == null ? 0 : before.length);
     return (long) Long.BYTES * orders.length + OVERHEAD_BYTES + kept;
   }
 
   /**
-   * The version at {@code order}, a deletion included; null: the checkpoint before tells.
+   * Returns the version or tombstone at {@code order}, or null if the database must be asked.
    *
-   * @param journal finds what the transaction at an order ID made of the key
+   * @param journal looks up the version that an order ID wrote
    */
   @Nullable Version at(long order, LongFunction<Version> journal) {
     long between;
@@ -98,9 +98,9 @@ final class KeyHistory {
   /** Puts all versions but the newest into the last of {@code generations}. */
   void putSuperseded(RowBatch rows, Key key, Generations generations, StateDatabase database) {
     long generation = generations.last().first();
-    // In format 4 a deletion has a row, without which older versions would come back.
-    boolean isFormerDeletion = orders[0] != 0 && orders[0] <= generations.formerThrough();
-    int from = existed || isFormerDeletion ? 0 : 1;
+    // Format 4 stored tombstones. Without this one, older versions would reappear.
+    boolean isFormat4Tombstone = orders[0] != 0 && orders[0] <= generations.format4Through();
+    int from = existed || isFormat4Tombstone ? 0 : 1;
     while (from < count - 1) {
       int until = Math.min(from + SupersededRow.VERSIONS_MAX, count - 1);
       byte[] oldest = orders[from] < generation ? before(key, database) : null;

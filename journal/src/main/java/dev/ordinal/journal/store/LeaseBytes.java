@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of leases: the header of a lease under its ID, the keys attached to it right behind it.
+ * The row format of leases. The header of a lease is followed by its attached keys and claims.
  *
  * <pre>
  *   header     BE64 lease            BE64 ttl, deadline; from format 7 the owner, if there is one
@@ -53,14 +53,14 @@ final class LeaseBytes {
     return ByteBuffer.allocate(Long.BYTES).putLong(amount).array();
   }
 
-  /** All leases of the family, which is given to {@link #add} row by row. */
+  /** Assembles leases from the rows that {@link #add} receives in order. */
   private static final class Reader {
     private final List<LeaseImage> images = new ArrayList<>();
     private final List<Key> keys = new ArrayList<>();
     private final NavigableMap<Key, Long> claims = new TreeMap<>();
     private LeaseHeader header = new LeaseHeader(0, 0, 0);
 
-    /** Always asks for the next row. */
+    /** Always returns true, so that the scan continues. */
     boolean add(byte[] row, byte[] value) {
       if (row.length > Long.BYTES) {
         attach(Key.wrap(Arrays.copyOfRange(row, Long.BYTES, row.length)), value);
@@ -85,7 +85,7 @@ final class LeaseBytes {
       } else if (value.length == Long.BYTES) {
         claims.put(key, ByteBuffer.wrap(value).getLong());
       } else {
-        throw StorageFailure.unreadable("what a lease has claimed", value.length + " bytes long");
+        throw StorageFailure.unreadable("a lease's claim", value.length + " bytes long");
       }
     }
 

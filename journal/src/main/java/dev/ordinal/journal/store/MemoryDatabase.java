@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows on the heap, for runs in which one thread does everything. Nothing is durable, and nothing
- * may be written while a cursor is open.
+ * An in-memory database for single-threaded simulation. Nothing is durable, and nothing may be
+ * written while a cursor is open.
  */
 public final class MemoryDatabase implements StateDatabase {
   private final Map<StateFamily, NavigableMap<byte[], byte[]>> families =
       new EnumMap<>(StateFamily.class);
 
-  /** The same rows, which then go their own way. */
+  /** Returns an independent copy. */
   public MemoryDatabase copy() {
     MemoryDatabase copy = new MemoryDatabase();
     families.forEach((family, rows) -> copy.rows(family).putAll(rows));

@@ -16,12 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rows about the state as a whole: what format it has, whose it is, and its head. */
+/** The format of the metadata rows: format version, owner and head. */
 final class MetaBytes {
   static final byte[] OWNER_ROW = "owner".getBytes(StandardCharsets.US_ASCII);
   static final byte[] GENERATIONS_ROW = "generations".getBytes(StandardCharsets.US_ASCII);
 
-  /** Of format 4 and before: how far the past was removed. */
+  /** Format 4 and older only: the last garbage collected order ID. */
   static final byte[] COLLECTED_ROW = "collected".getBytes(StandardCharsets.US_ASCII);
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
@@ -50,7 +50,7 @@ final class MetaBytes {
     return level.isAtLeast(FeatureLevel.V0_3) ? FORMAT : FORMAT_0_2;
   }
 
-  /** The format of an owner row, whatever follows it in a newer one. */
+  /** Reads the format version from an owner row, even from one of a newer format. */
   static int format(byte[] row) {
     if (row.length < Integer.BYTES) {
       throw StorageFailure.unreadable("the format of the state", row.length + " bytes long");
@@ -58,7 +58,7 @@ final class MetaBytes {
     return ByteBuffer.wrap(row).getInt();
   }
 
-  /** For a row of any format so far. */
+  /** Decodes an owner row of any known format. */
   static StateOwner owner(byte[] row) {
     if (row.length != OWNER_BYTES) {
       throw StorageFailure.unreadable("the owner of the state", row.length + " bytes long");
@@ -69,7 +69,7 @@ final class MetaBytes {
 
   static long collected(byte[] row) {
     if (row.length != Long.BYTES) {
-      throw StorageFailure.unreadable("the cursor of collecting", row.length + " bytes long");
+      throw StorageFailure.unreadable("the garbage collection cursor", row.length + " bytes long");
     }
     return ByteBuffer.wrap(row).getLong();
   }
@@ -135,7 +135,7 @@ final class MetaBytes {
         return head;
       }
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      // the same as too long
+      // reported below, like a row that is too long
     }
     throw StorageFailure.unreadable("the head of the state", row.length + " bytes long");
   }

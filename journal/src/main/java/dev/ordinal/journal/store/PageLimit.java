@@ -4,8 +4,8 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Value;
 
 /**
- * When a page ends: with {@code rowsMax} rows, or with the row whose key and value reach {@code
- * bytesMax}. A page has at least one row if there is one.
+ * The size limit of a page. It ends after {@code rowsMax} rows, or with the row at which keys and
+ * values reach {@code bytesMax}. So even a larger row fits into a page.
  */
 public record PageLimit(int rowsMax, long bytesMax) {
   public PageLimit {
@@ -16,7 +16,7 @@ public record PageLimit(int rowsMax, long bytesMax) {
     }
   }
 
-  /** What {@code state} counts as. */
+  /** The bytes that {@code state} counts towards the limit. */
   public static long bytesOf(KeyState state) {
     return state instanceof KeyState.Stored(Value value) ? value.length() : 3 * Long.BYTES;
   }

@@ -8,11 +8,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of keys that are read a lot, as the last checkpoint has them. Readers look at the
- * {@link DirtyKeys} first, so a write has nothing to do here.
+ * A read-through cache of the newest versions as of the last checkpoint. Readers search the {@link
+ * DirtyKeys} first, so a commit need not invalidate it.
  *
- * <p>A checkpoint removes its keys after it has written them, and before they leave the changed
- * keys. A removal waits for a lookup of the same key, so no old version comes in after it.
+ * <p>A checkpoint invalidates its keys after it has written them, and before it drops the dirty
+ * keys. An invalidation waits for a running load of the same key, so a stale version cannot enter
+ * afterwards.
  */
 final class ReadCache {
   private final Cache<Key, @Nullable Version> versions;
@@ -26,7 +27,7 @@ final class ReadCache {
             .build();
   }
 
-  /** The version of {@code key}, from {@code database} unless it is here; null: there is none. */
+  /** Returns the cached version, or loads it from {@code database}. Null if there is none. */
   @Nullable Version get(Key key, Function<Key, @Nullable Version> database) {
     return versions.get(key, database);
   }

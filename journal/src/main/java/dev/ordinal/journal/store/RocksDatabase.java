@@ -22,8 +22,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * A RocksDB set up to be the state: no write-ahead log, since the consensus log is one, and all
- * column families flushed together, so that after a crash they stand at one and the same slot.
+ * The RocksDB instance of the state. It has no write-ahead log, because the consensus log is one.
+ * All column families are flushed atomically, so after a crash they are at the same slot.
  */
 final class RocksDatabase implements StateDatabase {
   static {
@@ -44,10 +44,10 @@ final class RocksDatabase implements StateDatabase {
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
   private final FlushOptions waiting = new FlushOptions().setWaitForFlush(true);
   private final ReadOptions reading = new ReadOptions();
-  private final CloseGuard lifetime = new CloseGuard();
+  private final CloseGuard closeGuard = new CloseGuard();
   private final TableMerger merger;
 
-  /** Fails with what RocksDB says; a failed open leaves nothing behind. */
+  /** Throws RocksDB's error. A failed open releases all native objects. */
   private RocksDatabase(Path dir, StateMemory memory, Mode mode, List<String> present)
       throws RocksDBException {
     options = new StateOptions(memory);
@@ -94,31 +94,31 @@ final class RocksDatabase implements StateDatabase {
     return new RocksDatabase(dir, memory, Mode.CREATE, List.of());
   }
 
-  /** Opens what is there, and makes the families that an older program did not have. */
+  /** Opens an existing database, and creates the column families that an older version lacked. */
   static RocksDatabase open(Path dir, StateMemory memory) throws RocksDBException {
     return new RocksDatabase(dir, memory, Mode.WRITE, familyNames(dir));
   }
 
-  /** Opens what is there, to look at it only: nothing in {@code dir} that counts is changed. */
+  /** Opens an existing database read-only. */
   static RocksDatabase view(Path dir, StateMemory memory) throws RocksDBException {
     return new RocksDatabase(dir, memory, Mode.READ, familyNames(dir));
   }
 
-  /** Makes {@code dir}, which must not exist, a copy of what is written so far, by hard links. */
+  /** Creates {@code dir} as a copy of the database, made of hard links. It must not exist. */
   void copyTo(Path dir) {
-    lifetime.enter();
+    closeGuard.enter();
     try (Checkpoint checkpoint = Checkpoint.create(database)) {
       checkpoint.createCheckpoint(dir.toString());
     } catch (RocksDBException e) {
       throw failed("copying", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
-  /** The files that never change of which it consists now. */
+  /** Lists the live table files and blob files, which are immutable. */
   List<Path> tables() {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       return database.getLiveFiles(false).files.stream()
           .filter(TableFile::isNamed)
@@ -127,11 +127,11 @@ final class RocksDatabase implements StateDatabase {
     } catch (RocksDBException e) {
       throw failed("listing the files of", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
-  /** Has the space of all deleted rows freed in the background. */
+  /** Starts a background compaction that frees the space of all deleted rows. */
   void purgeSoon() {
     merger.requestPurge();
   }
@@ -141,17 +141,17 @@ final class RocksDatabase implements StateDatabase {
   }
 
   StateSize size() {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       return meter.measure();
     } catch (RocksDBException e) {
       throw unread(e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
-  /** The column families on disk but for RocksDB's default one, which stays empty. */
+  /** The column families on disk, except RocksDB's default one, which stays empty. */
   static List<String> familyNames(Path dir) throws RocksDBException {
     Manifest.check(dir);
     try (Options defaults = new Options()) {
@@ -166,28 +166,28 @@ final class RocksDatabase implements StateDatabase {
   }
 
   /**
-   * Rows are looked up one by one: RocksDB's lookup of several answers null also for what it could
-   * not read (facebook/rocksdb#12741), and takes as long.
+   * Callers look rows up one by one. RocksDB's {@code multiGet} is no faster, and returns null for
+   * a row that it could not read (facebook/rocksdb#12741).
    */
   @Override
   public byte @Nullable [] get(StateFamily family, byte[] row) {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       return database.get(handle(family), reading, row);
     } catch (RocksDBException e) {
       throw unread(e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
   @Override
   public Cursor cursor(StateFamily family, byte @Nullable [] end) {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       return new RocksCursor(family, end);
     } catch (RuntimeException e) {
-      lifetime.leave();
+      closeGuard.leave();
       throw e;
     }
   }
@@ -252,13 +252,13 @@ final class RocksDatabase implements StateDatabase {
       if (bound != null) {
         bound.close();
       }
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
   @Override
   public void write(RowBatch rows) {
-    lifetime.enter();
+    closeGuard.enter();
     try (WriteBatch batch = new WriteBatch(rows.bytes())) {
       for (RowBatch.Edit edit : rows.edits()) {
         ColumnFamilyHandle family = handle(edit.family());
@@ -273,53 +273,53 @@ final class RocksDatabase implements StateDatabase {
     } catch (RocksDBException e) {
       throw failed("writing", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
-  /** Files of level 0 go a moment later. */
+  /** Files in level 0 are dropped a moment later, in the background. */
   @Override
   public void dropFiles(StateFamily family, byte[] first, byte[] last) {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       merger.drop(family, first, last);
     } catch (RocksDBException e) {
       throw failed("dropping files of", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
   @Override
   public void flush() {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       database.flush(waiting, List.copyOf(families.values()));
     } catch (RocksDBException e) {
       throw failed("flushing", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
     mergeSoon();
   }
 
-  /** Has small files merged in the background. Throws if an earlier merge failed. */
+  /** Starts merging small files in the background. Throws if an earlier merge failed. */
   void mergeSoon() {
-    lifetime.enter();
+    closeGuard.enter();
     try {
-      merger.requireSound();
+      merger.requireHealthy();
       merger.request();
     } catch (RocksDBException e) {
       throw failed("merging files of", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
-  /** The block cache, which all families share and the memtables are charged to, and readers. */
+  /** The table readers and the shared block cache, to which the memtables are charged. */
   @Override
   public long nativeBytes() {
-    lifetime.enter();
+    closeGuard.enter();
     try {
       long bytes = database.getLongProperty(handle(StateFamily.META), "rocksdb.block-cache-usage");
       for (ColumnFamilyHandle family : families.values()) {
@@ -329,7 +329,7 @@ final class RocksDatabase implements StateDatabase {
     } catch (RocksDBException e) {
       throw failed("measuring", e);
     } finally {
-      lifetime.leave();
+      closeGuard.leave();
     }
   }
 
@@ -345,7 +345,7 @@ final class RocksDatabase implements StateDatabase {
     return failed(doing, cause, StorageFailure.Kind.STORAGE);
   }
 
-  /** A file that is missing when it is read was written, and is lost. */
+  /** For a failed read. A missing file counts as corruption, because it was once written. */
   private StorageFailure unread(RocksDBException cause) {
     return failed("reading", cause, StorageFailure.Kind.CORRUPT);
   }
@@ -364,7 +364,7 @@ final class RocksDatabase implements StateDatabase {
 
   @Override
   public void close() {
-    if (lifetime.end()) {
+    if (closeGuard.end()) {
       merger.close();
       handles.forEach(ColumnFamilyHandle::close);
       database.close();

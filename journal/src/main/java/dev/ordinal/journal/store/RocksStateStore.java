@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The state in a directory of RocksDB. */
+/** A state store in a RocksDB directory. */
 public final class RocksStateStore extends RowStateStore {
   private final RocksDatabase files;
 
@@ -16,8 +16,8 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /**
-   * Makes {@code dir} hold the state before the first slot. A format that was cut off leaves an
-   * unformatted directory.
+   * Initializes {@code dir} with the state before the first slot. If that is interrupted, the
+   * directory counts as unformatted.
    *
    * @throws StateRefused if there is a state already
    */
@@ -26,16 +26,16 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /**
-   * Opens the state of {@code owner} as the last flush, or a later one of RocksDB's own, left it.
+   * Opens the state of {@code owner} as of the last flush, which may be one that RocksDB started.
    *
-   * @throws StateRefused if it is not there, is another's, newer than this program, open elsewhere
-   *     or damaged
+   * @throws StateRefused if the state is missing, damaged or in use, or has another owner or a
+   *     newer format
    */
   public static RocksStateStore open(Path dir, StateOwner owner, StateMemory memory) {
     return open(dir, owner, memory, UnaryOperator.identity());
   }
 
-  /** The same, with what {@code between} puts before the database: a disk that fails, say. */
+  /** As above, but {@code between} wraps the database, for example to inject disk faults. */
   public static RocksStateStore open(
       Path dir, StateOwner owner, StateMemory memory, UnaryOperator<StateDatabase> between) {
     RocksDatabase files = StateDirectory.open(dir, owner, memory);
@@ -51,9 +51,9 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /**
-   * Makes {@code dir}, which must not exist, a copy of this state through some slot that is applied
-   * now, or a little later. The files are hard links, so that this takes neither time nor space for
-   * what was flushed before. {@link #label} says which slot.
+   * Creates a snapshot of the state in {@code dir}, which must not exist. It has at least the slots
+   * applied before the call; {@link #label} returns its head. The files are hard links, so flushed
+   * data costs neither time nor space.
    */
   public void copyTo(Path dir) {
     checkpoint();
@@ -61,24 +61,23 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /**
-   * Reads all of the state of {@code owner} in {@code dir}, compares it with its checksums, and
-   * answers where it stands.
+   * Verifies all checksums of the state in {@code dir}, and returns its head.
    *
-   * @throws StateRefused if it is no whole state of that owner
-   * @throws StorageFailure if what is read is not what was written
+   * @throws StateRefused if the state is incomplete or has another owner
+   * @throws StorageFailure if it is corrupt
    */
   public static Head inspect(Path dir, StateOwner owner) {
     return MetaBytes.head(StateDirectory.head(dir, owner, true));
   }
 
-  /** As {@link #inspect}, without the reading of it all. */
+  /** Returns the head like {@link #inspect}, but does not verify the files. */
   public static Head label(Path dir, StateOwner owner) {
     return MetaBytes.head(StateDirectory.head(dir, owner, false));
   }
 
   /**
-   * Puts the state in {@code dir}, of whatever history of {@code owner}'s cluster, into that of
-   * {@code owner}.
+   * Changes the history ID of the state in {@code dir} to that of {@code owner}. The cluster must
+   * be the same.
    *
    * @throws StateRefused as {@link #open}
    */
@@ -86,12 +85,12 @@ public final class RocksStateStore extends RowStateStore {
     StateDirectory.enterHistory(dir, owner);
   }
 
-  /** Its files that never change, for whoever reads them again; they may go at any time. */
+  /** Lists the immutable files, for scrubbing. A compaction may delete them at any time. */
   public List<Path> tables() {
     return files.tables();
   }
 
-  /** What it takes on disk now. Changes that are not flushed do not count. */
+  /** The size on disk, without unflushed changes. */
   public StateSize size() {
     return files.size();
   }

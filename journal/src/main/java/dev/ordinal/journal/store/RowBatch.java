@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Changes of rows that are written at once, in the order in which they were added. */
+/** An atomic write batch. Its edits apply in the order in which they were added. */
 public final class RowBatch {
-  /** What RocksDB adds to a row at most: its kind, its family and two lengths. */
+  /** RocksDB's largest overhead for a row: its kind, its column family and two lengths. */
   private static final int ROW_BYTES = 12;
 
   private static final byte[] NOTHING = {};
@@ -18,13 +18,13 @@ public final class RowBatch {
   public enum Kind {
     PUT,
     DELETE,
-    /** Of a row that is put once and deleted once in its life. */
+    /** RocksDB's single delete, for a row that is never overwritten. */
     DELETE_ONCE,
-    /** Of all rows from this one up to, but not including, the one that the value names. */
+    /** Deletes from the edit's row up to, but not including, the row in the edit's value. */
     DELETE_RANGE
   }
 
-  /** One change. Nobody changes its arrays. */
+  /** One edit. Its arrays must not be modified. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Edit(Kind kind, StateFamily family, byte[] row, byte[] value) {}
 
@@ -54,7 +54,7 @@ public final class RowBatch {
     return Collections.unmodifiableList(edits);
   }
 
-  /** What a batch with these rows takes at most. */
+  /** An upper bound for the size of the batch in RocksDB. */
   int bytes() {
     return bytes;
   }

@@ -21,47 +21,47 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state as rows of a database. A write changes memory only. Records, sessions and leases are
- * <em>saved</em> first: those of many slots in one atomic write, with the head after them. Versions
- * of keys follow much later, as a <em>checkpoint</em>; a start finds those since the last one in
- * the records. There is no write-ahead log, so a crash leaves the state as it was after some slot
- * (docs/internals/storage.md).
+ * A multi-version (MVCC) store on the rows of a database, with write-back. {@link #write} changes
+ * only the heap. A <em>save</em> later writes the records, sessions and leases of many slots
+ * atomically with their head. The versions of keys follow less often, in a <em>checkpoint</em>.
+ * Recovery rebuilds newer versions from the records. There is no write-ahead log, so a crash leaves
+ * the state as of some earlier slot. The package's documentation maps the caches.
  *
- * <p>Throws {@link StorageFailure} from every method when the disk fails; the process must end
- * then, and no later write is attempted.
+ * <p>Every method throws {@link StorageFailure} if the disk fails. The store attempts no further
+ * writes, and the process must exit.
  */
 public sealed class RowStateStore implements StateStore permits RocksStateStore {
 
   private static final int REPLAYED_RECORDS = 1024;
 
-  /** Of the rows that are read at a time where only their keys are asked for. */
+  /** The page size of scans that need only the keys. */
   private static final long KEYS_PAGE_BYTES = 1L << 20;
 
   private final StateDatabase database;
-  private final ReadCache hot;
+  private final ReadCache readCache;
   private final JournalReader journal;
   private final VersionReader reader;
   private final StateWriter writer;
 
-  /** Used by the thread that writes. */
-  private final ApplyCache recent;
+  /** Apply thread only. */
+  private final ApplyCache applyCache;
 
   /**
-   * Goes on from what {@code database} holds, which then belongs to this store.
+   * Opens the state in {@code database}, and takes ownership of the database.
    *
-   * @param checkpointBytes with so much of changed keys on the heap, a checkpoint is due
+   * @param checkpointBytes see {@link SavePolicy#checkpointBytes}
    */
   public RowStateStore(StateDatabase database, StateMemory memory, long checkpointBytes) {
     this.database = database;
-    this.hot = new ReadCache(memory.hotBytes());
-    this.recent = new ApplyCache(memory.recentBytes());
+    this.readCache = new ReadCache(memory.readCacheBytes());
+    this.applyCache = new ApplyCache(memory.applyCacheBytes());
     this.journal = new JournalReader(database);
-    this.writer = new StateWriter(database, new SavePolicy(checkpointBytes), hot::remove);
+    this.writer = new StateWriter(database, new SavePolicy(checkpointBytes), readCache::remove);
     this.reader = new VersionReader(database, writer::generations);
     replay();
   }
 
-  /** Finds the keys that were changed since the last checkpoint. */
+  /** Rebuilds the dirty keys from the records after the last checkpoint. */
   private void replay() {
     long order = writer.generations().writtenThrough();
     while (order < head().order().order()) {
@@ -81,7 +81,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     return new RowStateStore(database, StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
   }
 
-  /** Makes {@code empty} hold the state before the first slot. */
+  /** Initializes {@code empty} with the state before the first slot. */
   public static void format(StateDatabase empty, long cluster, Head initial) {
     empty.write(
         new RowBatch()
@@ -104,22 +104,22 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     for (JournalRecord each : records) {
       for (Effect effect : each.effects()) {
         writer.add(effect, each.order(), this::newest);
-        recent.put(effect.key(), effect.version(each.order()));
+        applyCache.put(effect.key(), effect.version(each.order()));
       }
     }
   }
 
-  /** The newest version of {@code key}, a deletion included; of order ID 0: none. */
+  /** The newest version or tombstone of {@code key}. Its order ID is 0 if there is none. */
   private Version newest(Key key) {
-    Version version = recent.find(key);
+    Version version = applyCache.find(key);
     if (version != null) {
       return version;
     }
     version = changed(key, Long.MAX_VALUE);
-    return recent.found(key, version != null ? version : reader.newest(key));
+    return applyCache.found(key, version != null ? version : reader.newest(key));
   }
 
-  /** The version of {@code key} at {@code order}; null: the last checkpoint tells. */
+  /** Looks {@code key} up among the dirty keys. Null: the database must be asked. */
   private @Nullable Version changed(Key key, long order) {
     return reader.changed(writer.unsaved(), key, order, new JournalReader(database));
   }
@@ -147,7 +147,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   @Override
   public @Nullable Version get(Key key, long order) {
     Version newest = changed(key, Long.MAX_VALUE);
-    newest = newest != null ? newest : hot.get(key, reader::newest);
+    newest = newest != null ? newest : readCache.get(key, reader::newest);
     if (newest == null || newest.order() <= order) {
       return existing(reader.at(key, order, newest));
     }
@@ -235,7 +235,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   @Override
   public List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
     requireKept(afterOrder);
-    // First: what leaves the memory meanwhile is in the database then.
+    // Take the buffer first: whatever leaves it afterwards is in the database.
     WriteBuffer unsaved = writer.unsaved();
     List<JournalRecord> records =
         unsaved.record(afterOrder + 1) == null
@@ -243,7 +243,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
             : new ArrayList<>();
     unsaved.addRecords(afterOrder, countMax, records);
     if (!records.isEmpty() && records.getFirst().order() != afterOrder + 1) {
-      requireKept(afterOrder); // it went meanwhile
+      requireKept(afterOrder); // it may have been collected meanwhile
       throw JournalReader.missing(afterOrder + 1);
     }
     return records;
@@ -272,8 +272,8 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   }
 
   /**
-   * Keeps generations small beside {@code quotaBytes}. The past is dropped in whole generations, so
-   * a store that a single one fills could not free a part of it.
+   * Limits the size of generations to a share of {@code quotaBytes}. History is dropped in whole
+   * generations, so a store that one of them fills could not free a part of it.
    */
   public final void fitTo(long quotaBytes) {
     writer.fitTo(quotaBytes);
@@ -283,7 +283,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   @Override
   public void close() {
     try {
-      if (writer.isSound()) {
+      if (writer.isHealthy()) {
         writer.writeBack(Trigger.DRAIN);
         long _ = writer.flush();
       }
@@ -292,12 +292,12 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     }
   }
 
-  /** Returns when the database has everything, though not durably. */
+  /** Writes all buffered changes to the database, without flushing it. */
   final void checkpoint() {
     writer.writeBack(Trigger.DRAIN);
   }
 
-  /** Flushes as RocksDB does by itself at any time: without a checkpoint. */
+  /** Flushes without a checkpoint, as RocksDB does whenever a memtable is full. */
   final void flushSaved() {
     database.flush();
   }

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The rows of sessions: the header of a session under its ID, the outcomes of its transactions
- * right behind it.
+ * The row format of sessions. The header of a session is followed by the outcomes of its
+ * transactions.
  *
  * <pre>
  *   header     BE64 session                  BE64 nonce, ttl, acknowledged, touched slot,

@@ -11,13 +11,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a range in ascending order, each with what it held at an order ID. Merges the newest
- * versions with those that ended later than that, one cursor for each generation; of a key the
- * oldest generation that knows it is right. Keys that changed since the last checkpoint come from
- * memory, so a scan never waits for one.
+ * A merging iterator over a range as of an order ID. It merges the dirty keys, one cursor over the
+ * superseded versions of each later generation, and the newest versions. For each key, the first of
+ * these sources that has the version wins. A scan never waits for a checkpoint.
  */
 final class SnapshotScan implements AutoCloseable {
-  /** Rows that are stepped over before it is worth to seek. */
+  /** The number of rows to skip one by one before a seek is cheaper. */
   private static final int STEPS = 8;
 
   private final VersionReader reader;
@@ -27,7 +26,7 @@ final class SnapshotScan implements AutoCloseable {
   private final Newest newest;
   private final WriteBuffer unsaved;
   private final KeyRange range;
-  private final List<Ended> ended = new ArrayList<>();
+  private final List<Superseded> ended = new ArrayList<>();
 
   /** The next key of {@link #unsaved}; null: there is none. */
   private @Nullable Key changed;
@@ -45,14 +44,14 @@ final class SnapshotScan implements AutoCloseable {
     this.unsaved = unsaved;
     this.range = range;
     this.changed = unsaved.first(range.start(), range);
-    // Whatever is too new here, a generation of later on has what it superseded.
+    // Open this cursor first: the generations listed afterwards have all that it superseded.
     this.newest = new Newest(database, range);
     this.kept = generations.get();
     try {
       newest.begin(range.start());
       if (order < kept.writtenThrough()) {
         for (Generation generation : kept.after(order)) {
-          Ended each = new Ended(database, range, generation);
+          Superseded each = new Superseded(database, range, generation);
           ended.add(each);
           each.begin(range.start());
         }
@@ -90,13 +89,13 @@ final class SnapshotScan implements AutoCloseable {
 
   private @Nullable Key least() {
     Key least = WriteBuffer.lesser(changed, newest.key);
-    for (Ended each : ended) {
+    for (Superseded each : ended) {
       least = WriteBuffer.lesser(least, each.key);
     }
     return least;
   }
 
-  /** What {@code key} held; moves on all that stand at it. */
+  /** Returns the version of {@code key}, and advances all cursors that are at this key. */
   private @Nullable Version take(Key key) {
     Version found = null;
     if (Objects.equals(key, changed)) {
@@ -104,13 +103,13 @@ final class SnapshotScan implements AutoCloseable {
       changed = unsaved.first(key.successor(), range);
     }
     boolean isKnown = found != null;
-    for (Ended each : ended) {
+    for (Superseded each : ended) {
       if (Objects.equals(key, each.key)) {
         if (!isKnown) {
           found = reader.superseded(key, order, each.rows.value(), journal);
           isKnown = true;
         }
-        each.moveOn();
+        each.advance();
       }
     }
     if (Objects.equals(key, newest.key)) {
@@ -118,9 +117,9 @@ final class SnapshotScan implements AutoCloseable {
         byte[] row = newest.rows.value();
         found = StateBytes.orderOfNewest(row) <= order ? StateBytes.newest(row) : null;
       }
-      newest.moveOn();
+      newest.advance();
     }
-    return found != null ? found : reader.former(key, order, kept);
+    return found != null ? found : reader.inFormat4(key, order, kept);
   }
 
   @Override
@@ -129,7 +128,7 @@ final class SnapshotScan implements AutoCloseable {
     newest.rows.close();
   }
 
-  /** Stands at the newest version of a key. */
+  /** A cursor over the newest versions. */
   private static final class Newest {
     private final StateDatabase.Cursor rows;
 
@@ -145,7 +144,7 @@ final class SnapshotScan implements AutoCloseable {
       stand(rows.seek(first.bytes()));
     }
 
-    void moveOn() {
+    void advance() {
       stand(rows.next());
     }
 
@@ -154,13 +153,13 @@ final class SnapshotScan implements AutoCloseable {
     }
   }
 
-  /** Stands at the first version of a key that ended after the order ID, in one generation. */
-  private final class Ended {
+  /** A cursor over one generation, at each key's first version superseded after the order ID. */
+  private final class Superseded {
     private final long generation;
     private final StateDatabase.Cursor rows;
     private @Nullable Key key;
 
-    private Ended(StateDatabase database, KeyRange range, Generation from) {
+    private Superseded(StateDatabase database, KeyRange range, Generation from) {
       generation = from.first();
       Key end = range.end();
       rows =
@@ -173,7 +172,7 @@ final class SnapshotScan implements AutoCloseable {
       stand(rows.seek(SupersededRow.start(generation, first)));
     }
 
-    void moveOn() {
+    void advance() {
       byte[] left = rows.row();
       boolean here = rows.next();
       for (int step = 0; here && SupersededRow.sameKey(rows.row(), left); step++) {
@@ -185,7 +184,7 @@ final class SnapshotScan implements AutoCloseable {
       stand(here);
     }
 
-    /** Goes from here to the next version that ended late enough. */
+    /** Advances to the next version that was superseded after the order ID. */
     private void stand(boolean here) {
       boolean more = here;
       int steps = 0;

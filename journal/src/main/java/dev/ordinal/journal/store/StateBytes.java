@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The rows of keys. Before the state lie the order ID and the age; in format 4, a superseded
- * version is its state alone.
+ * The row format of versions: order ID, age and state. In format 4, a superseded version has only
+ * its state.
  *
  * <pre>
  *   state    0x00                                  deleted

@@ -4,18 +4,20 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorted rows of bytes, in families. Writes are atomic, and a crash keeps them up to some point: at
- * least up to the last {@link #flush}. Each method throws {@link StorageFailure} when the disk
- * fails.
+ * An ordered key-value database with column families. Writes are atomic. A crash keeps a prefix of
+ * them, which includes all before the last {@link #flush}. Each method throws {@link
+ * StorageFailure} if the disk fails.
  */
 public interface StateDatabase extends AutoCloseable {
   /** The value of {@code row}; null if there is none. */
   byte @Nullable [] get(StateFamily family, byte[] row);
 
-  /** Sees the database as it is now, up to but not including {@code end}; null: to its end. */
+  /**
+   * Opens a cursor on a snapshot of the rows before {@code end}, or of all rows if that is null.
+   */
   Cursor cursor(StateFamily family, byte @Nullable [] end);
 
-  /** Shows rows and their values, as {@link #cursor} sees them, until the visitor answers false. */
+  /** Passes the rows from {@code start} to {@code end} to the visitor, until it returns false. */
   default void scan(
       StateFamily family,
       byte[] start,
@@ -33,8 +35,8 @@ public interface StateDatabase extends AutoCloseable {
   void write(RowBatch rows);
 
   /**
-   * Drops any of the rows from {@code first} to {@code last}, at once and for good: the files that
-   * hold nothing else. For rows that never change.
+   * Deletes the files that hold only rows from {@code first} to {@code last}. This is durable at
+   * once. Other rows of the range may remain. Use it only for rows that are never overwritten.
    */
   void dropFiles(StateFamily family, byte[] first, byte[] last);
 
@@ -44,11 +46,11 @@ public interface StateDatabase extends AutoCloseable {
   /** Memory outside the Java heap, in bytes. */
   long nativeBytes();
 
-  /** Waits for calls that are under way. What was not flushed is lost. */
+  /** Waits for running calls, and closes without flushing. */
   @Override
   void close();
 
-  /** A place in a family, for one thread. A move answers false if there is no such row. */
+  /** An iterator over a column family. Not thread-safe. A move returns false if there is no row. */
   interface Cursor extends AutoCloseable {
     /** Goes to the first row from {@code row} on. */
     boolean seek(byte[] row);

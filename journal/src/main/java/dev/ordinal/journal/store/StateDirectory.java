@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/** The folder of a state: made once, and opened only by whom it belongs to. */
+/** Formats and opens the directory of a state, and checks its owner and format version. */
 final class StateDirectory {
-  /** RocksDB's pointer to what is valid; it is there in every database. */
+  /** The file that names RocksDB's current manifest. Every database has it. */
   private static final String POINTER = "CURRENT";
 
   private StateDirectory() {}
@@ -43,7 +43,7 @@ final class StateDirectory {
     try {
       List<String> present = RocksDatabase.familyNames(dir);
       if (!present.contains(StateFamily.META.label())) {
-        throw unformatted(dir, "holds a state whose making was cut off");
+        throw unformatted(dir, "was not formatted completely");
       }
       return checked(dir, owner, RocksDatabase.open(dir, memory), StateFamily.unknown(present));
     } catch (RocksDBException e) {
@@ -74,11 +74,11 @@ final class StateDirectory {
                 MetaBytes.OWNER_ROW,
                 MetaBytes.encode(owner, head.settings().level()))
             .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, generations.encode()));
-    // An older program would take the new family for damage, if it did not see the new format.
+    // Without the new format number, an older version would report the new family as damage.
     database.flush();
   }
 
-  /** A row about the state as a whole, which every state has. */
+  /** Reads a metadata row that must exist. */
   static byte[] required(StateDatabase database, byte[] row) {
     byte[] value = database.get(StateFamily.META, row);
     if (value == null) {
@@ -104,7 +104,9 @@ final class StateDirectory {
     }
   }
 
-  /** That of {@code owner} if nothing in {@code dir} tells: to open it says why. */
+  /**
+   * The history ID in {@code dir}. If it is unreadable, that of {@code owner}: opening will fail.
+   */
   private static long historyIn(Path dir, StateOwner owner) {
     try (RocksDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
       byte[] row = database.get(StateFamily.META, MetaBytes.OWNER_ROW);
@@ -117,7 +119,9 @@ final class StateDirectory {
     }
   }
 
-  /** The head of the state in {@code dir}; {@code verified}: after a look at all of it. */
+  /**
+   * The head of the state in {@code dir}. With {@code verified}, all checksums are checked first.
+   */
   static byte[] head(Path dir, StateOwner owner, boolean verified) {
     try (RocksDatabase database =
         checked(dir, owner, RocksDatabase.view(dir, StateMemory.SMALL), List.of())) {
@@ -163,7 +167,7 @@ final class StateDirectory {
     if (format < 1 || !unknown.isEmpty()) {
       throw new StateRefused(
           Reason.DAMAGED,
-          "the state in %s is damaged: it says format %d and holds column families %s"
+          "the state in %s is damaged: format %d, unknown column families %s"
               .formatted(dir, format, unknown));
     }
     StateOwner present = MetaBytes.owner(row);
@@ -177,7 +181,7 @@ final class StateDirectory {
   private static byte[] formatted(Path dir, RocksDatabase database, byte[] row) {
     byte[] value = database.get(StateFamily.META, row);
     if (value == null) {
-      throw unformatted(dir, "holds a state whose making was cut off");
+      throw unformatted(dir, "was not formatted completely");
     }
     return value;
   }
@@ -190,7 +194,7 @@ final class StateDirectory {
             + " its disk, replace it by a new one instead");
   }
 
-  /** Why RocksDB does not open {@code dir}. */
+  /** Translates RocksDB's failure to open {@code dir}. */
   private static RuntimeException refused(Path dir, RocksDBException cause) {
     String text = String.valueOf(cause.getMessage());
     if (Trouble.isInUse(cause, dir)) {

@@ -5,25 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The column families of the state; docs/internals/storage.md has their rows. */
+/** The column families of the state; docs/internals/storage-format.md has their rows. */
 public enum StateFamily {
   /**
-   * Of every existing key its newest version. To judge a put is a point lookup here, of 1.5 µs, and
-   * a Bloom filter answers for new keys. With all versions in one family it would be a seek of 10
-   * µs.
+   * The newest version of every existing key. Validating a put takes a point lookup of 1.5 µs here,
+   * and a Bloom filter rules out new keys. With all versions in one family it would take a seek of
+   * 10 µs.
    */
   NEWEST,
-  /** The versions before, by generation: each row is put once and goes with its file. */
+  /** Older versions, by generation. A row is written once, and dropped with its file. */
   SUPERSEDED,
-  /** What format 4 and before had in its place. */
+  /** The superseded versions of format 4 and older. */
   HISTORY,
-  /** The records of committed transactions, by order ID. Appended, read in runs. */
+  /** The records of committed transactions, by order ID. Append-only. */
   JOURNAL,
   /** Sessions and the outcomes of their transactions. */
   SESSION,
-  /** Leases, the keys that end with them, and what they have claimed of counters. */
+  /** Leases, their attached keys, and their claims on counters. */
   LEASE,
-  /** What the state is, whose it is and where it stands. */
+  /** Format version, owner, head and the list of generations. */
   META;
 
   /** Its name on disk. */
@@ -31,7 +31,7 @@ public enum StateFamily {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Those of {@code labels} that a newer program made. */
+  /** Returns the {@code labels} that this version does not know. */
   static List<String> unknown(List<String> labels) {
     List<String> unknown = new ArrayList<>(labels);
     for (StateFamily family : values()) {

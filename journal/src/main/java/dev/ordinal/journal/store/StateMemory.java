@@ -1,14 +1,15 @@
 package dev.ordinal.journal.store;
 
 /**
- * What the state may take of the machine's memory.
+ * The memory budget of the state.
  *
  * @param nativeBytes RocksDB's block cache, which the memtables are charged to
- * @param memtableBytes of them for writes that were not flushed yet, all column families together
- * @param hotBytes on the Java heap, for keys that are read, as the last checkpoint has them
- * @param recentBytes on the Java heap, for the newest versions of keys that are written
+ * @param memtableBytes the part of it for the memtables of all column families
+ * @param readCacheBytes the heap of the cache for clients' reads
+ * @param applyCacheBytes the heap of the apply thread's cache
  */
-public record StateMemory(long nativeBytes, long memtableBytes, long hotBytes, long recentBytes) {
+public record StateMemory(
+    long nativeBytes, long memtableBytes, long readCacheBytes, long applyCacheBytes) {
   private static final long MIB = 1L << 20;
 
   /** For a replica that stays under 512 MiB resident. */
@@ -18,12 +19,12 @@ public record StateMemory(long nativeBytes, long memtableBytes, long hotBytes, l
   public static final StateMemory LARGE = new StateMemory(384 * MIB, 128 * MIB, 96 * MIB, 64 * MIB);
 
   public StateMemory {
-    boolean caches = hotBytes >= 0 && recentBytes >= 0;
+    boolean caches = readCacheBytes >= 0 && applyCacheBytes >= 0;
     if (memtableBytes < MIB || !caches || nativeBytes < 2 * memtableBytes) {
       throw new IllegalArgumentException(
           ("memtables need at least 1 MiB and at most half of the native bytes, was %d of %d;"
-                  + " hot and recent versions need 0 bytes or more, was %d and %d")
-              .formatted(memtableBytes, nativeBytes, hotBytes, recentBytes));
+                  + " the read and apply caches need 0 bytes or more, were %d and %d")
+              .formatted(memtableBytes, nativeBytes, readCacheBytes, applyCacheBytes));
     }
   }
 }

@@ -25,8 +25,8 @@ final class StateOptions implements AutoCloseable {
   private static final long BLOB_BYTES_MIN = 16 * KIB;
 
   /**
-   * Of the cache, for indexes and filters. Rows that are read once do not displace them there: with
-   * 10 million keys a lookup is a fifth cheaper so.
+   * The share of the block cache that is reserved for indexes and filters, so that data blocks
+   * cannot evict them. With 10 million keys, this makes a lookup a fifth cheaper.
    */
   private static final double INDEX_SHARE = 0.8;
 
@@ -38,17 +38,19 @@ final class StateOptions implements AutoCloseable {
 
   private static final int MEMTABLES_MAX = 5;
 
-  /** More than RocksDB's 4: rows are copied less often, and readers look into more files. */
+  /** More than RocksDB's default of 4: less write amplification, more read amplification. */
   private static final int LEVEL0_FILES = 16;
 
   private static final int LEVEL0_FILES_DROPPED = 4;
 
-  /** With more than these, writes are slowed down, and then wait. */
+  /** The numbers of level 0 files at which RocksDB slows down writes, and stalls them. */
   private static final int LEVEL0_FILES_SLOW = 40;
 
   private static final int LEVEL0_FILES_MAX = 60;
 
-  /** RocksDB starts a new manifest or info log at this size; a manifest of many files later. */
+  /**
+   * The size at which RocksDB rolls its info log, and its manifest unless that lists many files.
+   */
   private static final long BOOKKEEPING_BYTES = MIB;
 
   /** With this share of garbage in the oldest blob files, RocksDB compacts for them alone. */
@@ -109,7 +111,7 @@ final class StateOptions implements AutoCloseable {
     };
   }
 
-  /** Only files that have left level 0 can be dropped. Most leave it as they are. */
+  /** Only files below level 0 can be dropped. Most get there by a trivial move. */
   private static ColumnFamilyOptions droppedByFile(ColumnFamilyOptions options) {
     return options
         .setLevel0FileNumCompactionTrigger(LEVEL0_FILES_DROPPED)

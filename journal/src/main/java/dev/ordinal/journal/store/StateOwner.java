@@ -1,6 +1,6 @@
 package dev.ordinal.journal.store;
 
-/** Whose state it is: written when a directory is formatted, compared whenever it is opened. */
+/** Identifies a state. It is written by formatting, and checked whenever the state is opened. */
 public record StateOwner(long cluster, long history) {
   @Override
   public String toString() {

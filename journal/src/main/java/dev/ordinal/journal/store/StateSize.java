@@ -1,7 +1,7 @@
 package dev.ordinal.journal.store;
 
 /**
- * What a state takes on disk.
+ * The size of a state on disk.
  *
  * @param fileBytes all its tables and blob files
  * @param liveBytes the newest versions of all keys, uncompressed. Overwriting or deleting them

@@ -12,29 +12,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the state of the journal, every version of it. One thread writes; any number read, also
- * while it writes. A reader that names an order ID through {@code head().order()} sees exactly the
- * state at that order ID, whatever is written meanwhile.
+ * Multi-version (MVCC) storage for the journal. One thread writes, and any thread may read
+ * concurrently. A read at an order ID up to {@code head().order()} sees the snapshot at that order
+ * ID, regardless of later writes.
  *
- * <p>What it inherits from {@link StateView} is for the thread that writes alone, except {@link
- * #head}, {@link #recordedOutcome}, {@link #leases} and {@link #recordsAfter}.
+ * <p>Only the writing thread may call the methods of {@link StateView}, except {@link #head},
+ * {@link #recordedOutcome}, {@link #leases} and {@link #recordsAfter}.
  *
- * <p>Writes are atomic and in order, but not durable by themselves: a crash leaves the state as it
- * was after some slot, at least the last one before a {@link #flush} that returned. The caller
- * applies the slots after it again.
+ * <p>Writes are atomic and ordered, but only {@link #flush} makes them durable. A crash leaves the
+ * state as of some slot, at least the last flushed one. The caller replays the later slots.
  */
 public interface StateStore extends StateView, AutoCloseable {
   /**
-   * Makes all of {@code changes} at once. Throws {@link IllegalArgumentException} if they do not
-   * follow the present head: its slot is not the next one, or the records do not go on from its
-   * order ID without a gap.
+   * Applies {@code changes} atomically. Throws {@link IllegalArgumentException} if their slot or
+   * their order IDs do not directly follow the head.
    */
   void write(Changes changes);
 
   /** The version of {@code key} in the state at {@code order}; null if it did not exist then. */
   @Nullable Version get(Key key, long order);
 
-  /** As {@link #get(Key, long)}, one answer a key, in their order. */
+  /** Calls {@link #get(Key, long)} for each key, in order. */
   default List<@Nullable Version> get(List<Key> keys, long order) {
     List<@Nullable Version> versions = new ArrayList<>(keys.size());
     for (Key key : keys) {
@@ -43,9 +41,7 @@ public interface StateStore extends StateView, AutoCloseable {
     return versions;
   }
 
-  /**
-   * The existing keys of {@code range} in the state at {@code order}, ascending, a page of them.
-   */
+  /** Returns a page of the keys in {@code range} at {@code order}, ascending. */
   ScanPage scan(KeyRange range, long order, PageLimit limit);
 
   /** The session of this number; null if it is not open. Never waits for a write. */
@@ -54,15 +50,12 @@ public interface StateStore extends StateView, AutoCloseable {
   /** The lease of this number with its keys; null if it is not alive. Never waits for a write. */
   @Nullable LeaseImage lease(long lease);
 
-  /**
-   * Moves written records out of the Java heap, and versions if they are many. Any thread may call
-   * it.
-   */
+  /** Moves buffered records to the database, with a checkpoint if one is due. Thread-safe. */
   default void save() {}
 
   /**
-   * Returns when everything written before the call is durable. Returns the slot through which that
-   * holds at least, so that the log before it can be dropped.
+   * Makes all earlier writes durable. Returns the last slot that is known to be durable, up to
+   * which the log may be truncated.
    */
   long flush();
 
@@ -83,24 +76,24 @@ public interface StateStore extends StateView, AutoCloseable {
   }
 
   /**
-   * The order ID through which was collected: what is read at one before it may be incomplete, and
-   * records through it are no longer answered. It is at most the floor and at most the horizon.
+   * The last garbage collected order ID. Reads before it may be incomplete, and the records through
+   * it are gone. It never exceeds the floor or the horizon.
    *
-   * <p>A reader asks after it has read: the answer is raised before anything goes.
+   * <p>It is raised before anything is removed, so a reader checks it after its read.
    */
   long collectedThrough();
 
   /**
-   * Removes versions that were superseded or deleted through order ID {@code through}, and records
-   * through it; some of the last ones may stay. Nothing that is answered at {@code through} or
-   * later changes. May be called by a thread other than the one that writes, by one at a time. It
-   * also {@linkplain #save saves}, if much waits for that.
+   * Garbage collection, like etcd's compaction: removes the records through {@code through}, and
+   * the versions that they superseded or deleted. The last of them may stay. Reads at {@code
+   * through} or later are unaffected. It also saves or checkpoints if that is due. Any one thread
+   * at a time may call it.
    *
-   * @return false: there was nothing to do
+   * @return false if there was nothing to collect
    */
   boolean collect(long through);
 
-  /** What collecting has done since the store was opened. */
+  /** Statistics of garbage collection since the store was opened. */
   CollectionFigures collection();
 
   @Override

@@ -17,79 +17,84 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds applied slots in memory, and makes all changes to the database: it saves, writes
- * checkpoints, flushes, and drops the past. One thread calls {@link #write}, any the others.
+ * Owns the {@link WriteBuffer} and makes all changes to the database: saves, checkpoints, flushes
+ * and garbage collection. {@link SavePolicy} decides what to write. Only the apply thread calls
+ * {@link #write}. Any thread may call the other methods.
+ *
+ * <p>There are two locks. {@link #writeLock} serializes changes to the database, and may be held
+ * during I/O. The monitor is taken second, and only to add a slot or to seal the buffer between two
+ * slots. Readers take neither, and use the volatile fields.
  */
 final class StateWriter {
-  /** A write of superseded versions takes about this fraction of a full checkpoint. */
+  /** A checkpoint writes its superseded versions in about this many batches. */
   private static final int PIECES = 12;
 
   /** A generation takes at most this fraction of the quota. */
   private static final int QUOTA_GENERATIONS = 16;
 
   private final StateDatabase database;
-  private final Format4Cleaner former;
+  private final Format4Cleaner format4;
   private final SavePolicy policy;
   private final Consumer<Key> checkpointed;
 
-  /** Held by who changes the database. Fair, since one after the other may want it for long. */
-  private final ReentrantLock saving = new ReentrantLock(true);
+  /** Serializes changes to the database. Fair, so that long writes starve no thread. */
+  private final ReentrantLock writeLock = new ReentrantLock(true);
 
   private volatile Generations generations;
 
-  /** Where the last generation began. Changed with {@link #saving} held. */
+  /** The head when the last generation began. Changed under {@link #writeLock}. */
   private volatile Head generationStart;
 
   private volatile long generationBytesMax = Generation.BYTES_MAX;
 
-  /** Guarded by {@link #saving}. */
+  /** Guarded by {@link #writeLock}. */
   private boolean flushedSinceCheckpoint = true;
 
-  /** That of the database. */
+  /** The head in the database. It is never ahead of {@link #head}. */
   private volatile Head saved;
 
   private volatile WriteBuffer unsaved = new WriteBuffer(new Delta(), new DirtyKeys());
 
-  /** What readers may name. */
+  /** The head after the last applied slot. Readers may read up to it. */
   private volatile Head head;
 
-  /** Of the first change that failed half-way: nothing is changed after it. */
+  /** The first failure of a change. The store is read-only after it. */
   private volatile @Nullable Throwable failure;
 
-  /** Through which order ID files were dropped. Used by the thread that flushes. */
+  /** The last order ID whose files were dropped. Flushing thread only. */
   private long droppedThrough;
 
   /** Whether the files of format 4 were dropped. Used by the thread that flushes. */
-  private boolean droppedFormer;
+  private boolean droppedFormat4;
 
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
   /**
-   * {@code checkpointed} hears of each key after a checkpoint has written it, and before it leaves
-   * the changed keys.
+   * Opens the state in {@code database}. {@code checkpointed} is called for each key that a
+   * checkpoint has written, while the key is still dirty.
    */
   StateWriter(StateDatabase database, SavePolicy policy, Consumer<Key> checkpointed) {
     this.checkpointed = checkpointed;
     this.policy = policy;
     this.database = database;
-    this.former = new Format4Cleaner(database);
+    this.format4 = new Format4Cleaner(database);
     this.head = MetaBytes.head(StateDirectory.required(database, MetaBytes.HEAD_ROW));
     this.generationStart = head;
     this.saved = head;
     this.generations =
         Generations.decode(
             StateDirectory.required(database, MetaBytes.GENERATIONS_ROW), head.order().order());
-    requireDispensable(generations.collectedThrough());
+    requireCollectable(generations.collectedThrough());
   }
 
-  /** Verdicts need what is after the horizon, readers what is after the floor. */
-  private void requireDispensable(long through) {
+  /** Validation needs the history after the horizon, and reads need that after the floor. */
+  private void requireCollectable(long through) {
     Head present = head;
     long highest = Math.min(present.retention().floor(), present.horizon().order());
     if (through > highest) {
       throw new IllegalStateException(
-          "order ID %d is not to be collected: the floor is %d, the horizon %d"
+          "cannot collect through order ID %d: the floor is %d and the horizon is %d"
               .formatted(through, present.retention().floor(), present.horizon().order()));
     }
   }
@@ -111,7 +116,7 @@ final class StateWriter {
     generationBytesMax = Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
   }
 
-  /** Takes in a slot; {@code addVersions} calls {@link #add} for each of its effects. */
+  /** Buffers a slot. {@code addVersions} must call {@link #add} for each of its effects. */
   void write(Changes changes, Runnable addVersions) {
     GapCheck.require(head, changes);
     if (policy.needsBackpressure(unsaved.bytes())) {
@@ -134,13 +139,13 @@ final class StateWriter {
     unsaved.keys().add(effect, order, newest, checkpointBytes + checkpointBytes / 3);
   }
 
-  /** Whether every change so far was made. */
-  boolean isSound() {
+  /** Whether no change has failed. */
+  boolean isHealthy() {
     return failure == null;
   }
 
   private void change(Runnable step) {
-    requireSound();
+    requireHealthy();
     try {
       step.run();
     } catch (RuntimeException | Error e) {
@@ -149,22 +154,22 @@ final class StateWriter {
     }
   }
 
-  private void requireSound() {
+  private void requireHealthy() {
     switch (failure) {
       case null -> {}
       case StorageFailure disk -> throw disk;
       case Throwable other ->
-          throw new IllegalStateException("the state is not changed after a failure", other);
+          throw new IllegalStateException("the state is read-only after an earlier failure", other);
     }
   }
 
-  /** Changes the database. */
+  /** Runs a change of the database under the write lock. */
   private void exclusively(Runnable step) {
-    saving.lock();
+    writeLock.lock();
     try {
       change(step);
     } finally {
-      saving.unlock();
+      writeLock.unlock();
     }
   }
 
@@ -177,7 +182,7 @@ final class StateWriter {
     Head through;
     Action action;
     synchronized (this) {
-      requireSound(); // a slot may have failed half-way meanwhile
+      requireHealthy(); // a slot may have failed half-way meanwhile
       through = head;
       action = policy.next(trigger, measure());
       if (action == Action.NOTHING) {
@@ -241,12 +246,12 @@ final class StateWriter {
     });
     long slot;
     Generations written;
-    saving.lock();
+    writeLock.lock();
     try {
       slot = saved.slot().slot();
       written = generations;
     } finally {
-      saving.unlock();
+      writeLock.unlock();
     }
     change(() -> {
       database.flush();
@@ -256,8 +261,9 @@ final class StateWriter {
   }
 
   /**
-   * Drops the files that hold nothing but what {@code durable} says is gone. Files go at once and
-   * for good: a crash would else bring back a state whose past is missing.
+   * Drops the files of the generations that {@code durable} no longer lists. This must follow the
+   * flush: deleting a file is durable at once, so a crash could otherwise restore a list whose
+   * files are gone.
    */
   private void dropFiles(Generations durable) {
     long through = durable.collectedThrough();
@@ -267,26 +273,26 @@ final class StateWriter {
       database.dropFiles(StateFamily.SUPERSEDED, first, SupersededRow.end(through));
       droppedThrough = through;
     }
-    if (durable.formerThrough() == 0 && !droppedFormer) {
+    if (durable.format4Through() == 0 && !droppedFormat4) {
       database.dropFiles(StateFamily.HISTORY, Format4Cleaner.FIRST, Format4Cleaner.END);
-      droppedFormer = true;
+      droppedFormat4 = true;
     }
   }
 
   /** See {@link StateStore#collect}. */
   boolean collect(long through) {
-    requireDispensable(through);
-    List<byte[]> formerDeletions = former.nextDeletions(generations);
-    saving.lock();
+    requireCollectable(through);
+    List<byte[]> tombstones = format4.nextDeletions(generations);
+    writeLock.lock();
     try {
       writeBack(generations.hasRemovable(through) ? Trigger.GARBAGE_COLLECTION : Trigger.TIMER);
       Generations before = generations;
       Generations after = before.without(through);
       RowBatch rows = new RowBatch();
-      if (former.remove(formerDeletions, before, rows)) {
-        after = after.withoutFormer();
+      if (format4.remove(tombstones, before, rows)) {
+        after = after.withoutFormat4();
       }
-      if (after.equals(before) && formerDeletions.isEmpty()) {
+      if (after.equals(before) && tombstones.isEmpty()) {
         return false;
       }
       generations = after;
@@ -295,7 +301,7 @@ final class StateWriter {
       removed.add(before.removedUntil(after));
       return true;
     } finally {
-      saving.unlock();
+      writeLock.unlock();
     }
   }
 

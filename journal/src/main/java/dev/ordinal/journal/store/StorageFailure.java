@@ -4,9 +4,9 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk under the state failed, or answered with something that was never written: the process
- * must end. Nothing is retried, because the kernel may have dropped the pages that it could not
- * write and report success the next time (wiki.postgresql.org/wiki/Fsync_Errors).
+ * The state's disk failed or returned corrupt data, and the process must exit. Nothing is retried,
+ * because the kernel may drop the pages that it could not write and report success the next time
+ * (wiki.postgresql.org/wiki/Fsync_Errors).
  */
 public final class StorageFailure extends RuntimeException {
   @Serial private static final long serialVersionUID = 1L;
@@ -15,7 +15,7 @@ public final class StorageFailure extends RuntimeException {
   public enum Kind {
     /** The disk refused: an I/O error, no space, a file too large. */
     STORAGE,
-    /** What was read is not what was written. */
+    /** The data is corrupt. */
     CORRUPT,
     /** A file can only be read by a newer program. */
     NEWER_FORMAT
@@ -28,7 +28,7 @@ public final class StorageFailure extends RuntimeException {
     this.kind = kind;
   }
 
-  /** A row that RocksDB vouches for and that still cannot be read. */
+  /** For data that is missing or cannot be decoded, although RocksDB reported no error. */
   static StorageFailure unreadable(String what, String reason) {
     IllegalStateException cause = new IllegalStateException(reason);
     return new StorageFailure(Kind.CORRUPT, what + " cannot be read: " + reason, cause);

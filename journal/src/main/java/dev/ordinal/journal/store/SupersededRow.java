@@ -8,8 +8,9 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of neighbouring versions of a key that were superseded. Rows of a generation lie
- * together, so that they go as whole files; in it they sort by key, and by when they ended.
+ * The row format of superseded versions. A row holds consecutive versions of one key. Rows sort
+ * first by generation, so that one can be dropped as whole files. Within it they sort by key, and
+ * by the order ID that superseded them.
  *
  * <pre>
  *   row      BE64 first order ID of the generation, {@link EscapedKey},
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class SupersededRow {
-  /** Of one row: small enough to be read for one version. */
+  /** The most versions in a row. It is small, because reading one version reads its whole row. */
   static final int VERSIONS_MAX = 128;
 
   private SupersededRow() {}
@@ -31,14 +32,14 @@ final class SupersededRow {
     return row;
   }
 
-  /** Less than all rows of {@code key} and of the keys after it, more than all before. */
+  /** A seek key that sorts just before the rows of {@code key}. */
   static byte[] start(long generation, Key key) {
     byte[] row = EscapedKey.of(key, Long.BYTES, 0);
     ByteBuffer.wrap(row).putLong(generation);
     return row;
   }
 
-  /** More than all rows of the generation. */
+  /** A seek key that sorts just after the rows of the generation. */
   static byte[] end(long generation) {
     return ByteBuffer.allocate(Long.BYTES).putLong(generation + 1).array();
   }
@@ -77,7 +78,7 @@ final class SupersededRow {
   /**
    * The last version through {@code order} in {@code value}; null: all are later.
    *
-   * @param journal finds what the transaction at an order ID made of the key
+   * @param journal looks up the version that an order ID wrote
    */
   static @Nullable Version at(long order, byte[] value, LongFunction<Version> journal) {
     ByteBuffer rest = ByteBuffer.wrap(value);

@@ -10,26 +10,23 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
-/**
- * A file of a database that never changes between its making and its end: a table of sorted rows,
- * or the large values of such rows.
- */
+/** Verifies RocksDB's immutable files: tables ({@code .sst}) and blob files ({@code .blob}). */
 public final class TableFile {
   private static final String ROWS = ".sst";
   private static final String VALUES = ".blob";
 
   private TableFile() {}
 
-  /** Whether a file of this name is one. */
+  /** Whether this is the name of a table or a blob file. */
   public static boolean isNamed(String name) {
     return name.endsWith(ROWS) || name.endsWith(VALUES);
   }
 
   /**
-   * Reads all of {@code table}. What is wrong with it; null if nothing is, or if it has gone.
+   * Reads all of {@code table} and describes any corruption. Null if it is intact or was deleted.
    *
-   * @throws StorageFailure if it cannot be opened now, or only by a newer program: that says
-   *     nothing about its content
+   * @throws StorageFailure if the file cannot be opened now, or has a newer format. It may still be
+   *     intact
    */
   public static @Nullable String damage(Path table) {
     String damage =
@@ -37,7 +34,7 @@ public final class TableFile {
     return damage != null && Files.exists(table) ? "%s: %s".formatted(table, damage) : null;
   }
 
-  /** {@code direct}: past the system's memory, which not every file system can do. */
+  /** With {@code direct}, bypasses the page cache. Not every file system supports that. */
   private static @Nullable String damageOfRows(Path table, boolean direct) {
     try (Options options = new Options().setUseDirectReads(direct);
         SstFileReader reader = new SstFileReader(options)) {
@@ -62,7 +59,7 @@ public final class TableFile {
     }
   }
 
-  /** A disk that opens a file and does not give its content has lost some of it. */
+  /** A read error in a file that could be opened counts as corruption. */
   private static @Nullable String damageOfContent(Path table) {
     try (InputStream content = Files.newInputStream(table)) {
       return damageOfContent(table, content);

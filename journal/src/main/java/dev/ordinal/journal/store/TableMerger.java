@@ -17,8 +17,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * Keeps the files of the state few, on a thread of its own: no flush and no start waits for it. It
- * changes no row, so a crash may come at any time.
+ * Merges small files on a background thread, to bound their number. Neither a flush nor a restart
+ * waits for it. It changes no row, so it is safe to crash at any time.
  */
 final class TableMerger implements AutoCloseable {
   /** The families whose rows are overwritten and deleted. The others are dropped by file. */
@@ -80,8 +80,8 @@ final class TableMerger implements AutoCloseable {
     return purges.get() > 0 && failure == null;
   }
 
-  /** Throws what ended an earlier round. */
-  void requireSound() throws RocksDBException {
+  /** Rethrows the failure of an earlier round. */
+  void requireHealthy() throws RocksDBException {
     switch (failure) {
       case null -> {}
       case RocksDBException refused -> throw refused;

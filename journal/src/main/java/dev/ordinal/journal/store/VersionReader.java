@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds versions of keys in the database. The newest one is a point lookup. If it is newer than
- * what was asked for, or none, then what the key held is the first version that ended after that,
- * in the first generation that has one.
+ * Finds versions of keys in the database. It first looks up the newest version. If that is too new
+ * or missing, it searches the generations, oldest first, for the first version that was superseded
+ * after the requested order ID.
  *
- * <p>A version is written as superseded before it leaves the newest ones. So a reader that looks at
- * the newest first cannot miss it.
+ * <p>A checkpoint writes a version as superseded before it overwrites it as the newest. So a reader
+ * that looks up the newest first cannot miss it.
  */
 final class VersionReader {
   private final StateDatabase database;
@@ -25,7 +25,7 @@ final class VersionReader {
     this.generations = generations;
   }
 
-  /** The version of {@code key} at {@code order}; null: the checkpoint before tells. */
+  /** Looks {@code key} up among the dirty keys. Null: the database must be asked. */
   @Nullable Version changed(WriteBuffer unsaved, Key key, long order, JournalReader journal) {
     return unsaved.at(
         key,
@@ -42,7 +42,9 @@ final class VersionReader {
     return row == null ? null : StateBytes.newest(row);
   }
 
-  /** The version of {@code key} at {@code order}, if {@code newest} is what was found before. */
+  /**
+   * The version of {@code key} at {@code order}. The caller has already looked up {@code newest}.
+   */
   @Nullable Version at(Key key, long order, @Nullable Version newest) {
     if (newest != null && newest.order() <= order) {
       return newest;
@@ -56,11 +58,11 @@ final class VersionReader {
         byte[] wanted = SupersededRow.key(generation.first(), key, order + 1);
         if (rows.seek(wanted) && SupersededRow.sameKey(rows.row(), wanted)) {
           Version ended = superseded(key, order, rows.value(), new JournalReader(database));
-          return ended != null ? ended : former(key, order, kept);
+          return ended != null ? ended : inFormat4(key, order, kept);
         }
       }
     }
-    return former(key, order, kept);
+    return inFormat4(key, order, kept);
   }
 
   /**
@@ -71,9 +73,9 @@ final class VersionReader {
   }
 
   /**
-   * What the transaction at {@code at} made of {@code key}, for a reader of {@code order}.
+   * The version of {@code key} that order ID {@code at} wrote, for a read at {@code order}.
    *
-   * @throws NotRetained if the floor has passed {@code order} meanwhile, and the version went
+   * @throws NotRetained if the version was garbage collected during the read
    */
   Version written(Key key, long at, long order, JournalReader journal) {
     Version version = journal.written(key, at);
@@ -87,12 +89,9 @@ final class VersionReader {
     return version;
   }
 
-  /**
-   * The version of {@code key} at {@code order} if it was superseded, or its key deleted, before
-   * there were generations.
-   */
-  @Nullable Version former(Key key, long order, Generations kept) {
-    if (order >= kept.formerThrough()) {
+  /** Looks the version up in the history of format 4, which had no generations. */
+  @Nullable Version inFormat4(Key key, long order, Generations kept) {
+    if (order >= kept.format4Through()) {
       return null;
     }
     byte[] wanted = HistoryKey.of(key, order);
@@ -103,7 +102,7 @@ final class VersionReader {
     }
   }
 
-  /** With the keys of {@code unsaved} over those of the database. */
+  /** Scans the database, overlaid with the dirty keys of {@code unsaved}. */
   ScanPage scan(WriteBuffer unsaved, KeyRange range, long order, PageLimit limit) {
     Key end = range.end();
     if (end != null && end.compareTo(range.start()) <= 0) {

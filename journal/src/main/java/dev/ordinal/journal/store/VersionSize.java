@@ -4,7 +4,7 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 
-/** What a cached version takes of the Java heap, roughly. */
+/** Estimates the heap size of a cached version. */
 final class VersionSize {
   /** Node, key, version and state objects. */
   private static final int OVERHEAD_BYTES = 160;

@@ -21,22 +21,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is not in the database. The first two take the next slot; the others are on their way into
- * the database, or empty.
+ * The changes that the database lacks, double-buffered like memtables. {@code delta} and {@code
+ * keys} take new slots. The sealed pair is being written to the database, or is empty.
  */
 record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sealedKeys) {
   WriteBuffer(Delta delta, DirtyKeys keys) {
     this(delta, keys, new Delta(), new DirtyKeys());
   }
 
-  /** With the delta on its way, and for a checkpoint the keys too. */
+  /** Seals the delta for a save, and the dirty keys too for a checkpoint. */
   WriteBuffer sealed(boolean checkpoint) {
     return checkpoint
         ? new WriteBuffer(new Delta(), new DirtyKeys(), delta, keys)
         : new WriteBuffer(new Delta(), keys, delta, new DirtyKeys());
   }
 
-  /** About what it takes on the heap. For the thread that adds. */
+  /** The estimated heap size. Apply thread only. */
   long bytes() {
     return delta.bytes() + keys.bytes() + sealedDelta.bytes() + sealedKeys.bytes();
   }
@@ -58,7 +58,7 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
     return found != null ? found : sealedKeys.at(key, order, journal);
   }
 
-  /** Null: the database has it. */
+  /** Returns null if the record is not buffered. */
   @Nullable JournalRecord record(long order) {
     JournalRecord found = delta.record(order);
     return found != null ? found : sealedDelta.record(order);
@@ -111,7 +111,7 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
     return header == null ? null : new LeaseImage(header, List.copyOf(keys), claims);
   }
 
-  /** Null: the database tells. */
+  /** Returns null if the database must be asked. */
   Delta.@Nullable Recorded outcome(long session, long sequence) {
     Delta.Recorded found = delta.outcome(session, sequence);
     return found != null ? found : sealedDelta.outcome(session, sequence);

@@ -1,7 +1,7 @@
 /**
  * The multi-version (MVCC) state of a replica: a write-back buffer and two caches in front of
  * RocksDB. {@link dev.ordinal.journal.saving.SavePolicy} decides when the buffer is written, and
- * docs/internals/storage.md describes the rows. Nothing here validates transactions.
+ * docs/internals/storage.md explains the design. Nothing here validates transactions.
  *
  * <h2>The tables of keys</h2>
  *

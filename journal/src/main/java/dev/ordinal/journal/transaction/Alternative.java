@@ -2,7 +2,7 @@ package dev.ordinal.journal.transaction;
 
 import java.util.List;
 
-/** One way to do what a group wants: taken if its guards hold and its operations can be done. */
+/** One branch of a group. It is taken if its guards hold and its operations succeed. */
 public record Alternative(List<Guard> guards, List<Operation> operations) {
   public Alternative {
     guards = List.copyOf(guards);

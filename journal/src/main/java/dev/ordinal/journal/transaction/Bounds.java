@@ -1,8 +1,8 @@
 package dev.ordinal.journal.transaction;
 
 /**
- * What a counter may be, both ends inclusive. A client may send bounds that admit nothing ({@code
- * low > high}); they are refused when they meet a counter, so they can be expressed.
+ * The range of a counter, both ends inclusive. Empty bounds ({@code low > high}) can be
+ * constructed, because a client may send them. Validation refuses them.
  */
 public record Bounds(long low, long high) {
   public boolean admit(long value) {

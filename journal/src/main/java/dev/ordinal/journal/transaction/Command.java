@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /** One command of the log. A slot holds a batch of them. */
 public sealed interface Command {
   /**
-   * Judged, and either takes effect as a whole, in the part its policy allows, or not at all.
+   * A transaction. The groups that its policy accepts commit atomically.
    *
-   * @param judgedAt its author had the right to it by the rules as of this order ID; 0: nobody
-   *     asked, as there were no rules
+   * @param judgedAt the order ID of the access rules that authorized it; 0 if access control was
+   *     off
    * @param owner of the leases that it makes for a time to live, see {@link Ownership}
    */
   record Submit(Transaction transaction, long judgedAt, long owner) implements Command {
-    /** By the store itself, whatever the rules are. */
+    /** The {@code judgedAt} of the store's own transactions, which need no authorization. */
     public static final long BY_THE_STORE = Long.MAX_VALUE;
 
     public Submit {
@@ -32,8 +32,8 @@ public sealed interface Command {
   }
 
   /**
-   * Any other command whose sender's rights were judged: as {@link Submit} by the rules as of order
-   * ID {@code at}. It does nothing if they have changed since.
+   * Any other command that was authorized by the access rules at order ID {@code at}. Like {@link
+   * Submit}, it has no effect if they have changed since.
    */
   record Judged(Command command, long at) implements Command {
     public Judged {
@@ -44,7 +44,7 @@ public sealed interface Command {
   /**
    * Opens a session, or finds the one that was opened with the same nonce.
    *
-   * @param ttlMillis how long the session outlives its last sign of life, in replicated time
+   * @param ttlMillis how long the session lives after its last use, in replicated time
    * @param nonce chosen by the client at random
    */
   record OpenSession(long ttlMillis, String name, long nonce) implements Command {
@@ -55,7 +55,7 @@ public sealed interface Command {
 
   record CloseSession(long session) implements Command {}
 
-  /** Changes what is kept of the past. */
+  /** Changes the retention of history. */
   record Retain(RetentionChange change) implements Command {}
 
   /** Changes a replicated setting. */
@@ -65,7 +65,7 @@ public sealed interface Command {
    * Makes a lease, or renews the one that was made under the same number.
    *
    * @param lease chosen by the client at random
-   * @param ttlMillis how long it outlives its last sign of life, in replicated time
+   * @param ttlMillis how long it lives after its last renewal, in replicated time
    */
   record GrantLease(long lease, long ttlMillis) implements Command {
     public GrantLease {
@@ -77,7 +77,7 @@ public sealed interface Command {
   /** Ends a lease, and its keys with it. */
   record RevokeLease(long lease) implements Command {}
 
-  /** Signs of life, of many at once. */
+  /** Renews many leases and sessions at once. */
   record KeepAlive(List<Long> leases, List<Long> sessions) implements Command {
     public KeepAlive {
       leases = List.copyOf(leases);
@@ -90,7 +90,7 @@ public sealed interface Command {
    * which was its last tick or the barrier of its leadership. Counts only if no tick or barrier
    * came in between, see {@code Clock}.
    *
-   * @param graceMillis nothing ends before the clock has moved so far beyond this tick
+   * @param graceMillis nothing expires for this long after the tick
    */
   record Tick(long since, long elapsedMillis, long graceMillis) implements Command {
     /** One day; more is measured by more than one tick. */
@@ -105,14 +105,14 @@ public sealed interface Command {
     }
   }
 
-  /** A leadership begins: what was measured before counts no more. No bytes of it are logged. */
+  /** Marks a new leader, and fences earlier leaders' ticks. It has no encoding in the log. */
   record Barrier() implements Command {}
 
   /**
-   * Bytes that are no command, or one that breaks a limit. Every replica finds the same reason, so
-   * no reason is formatted in the language of its host.
+   * A command that cannot be decoded or exceeds a limit. The reason enters the digest, so it must
+   * be equal on all replicas and independent of the locale.
    *
-   * @param breach the limit, where it is one
+   * @param breach the exceeded limit, if that is the reason
    */
   record Malformed(String reason, Limits.@Nullable Breach breach) implements Command {
     public Malformed(String reason) {

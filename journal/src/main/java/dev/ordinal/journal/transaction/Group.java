@@ -3,8 +3,8 @@ package dev.ordinal.journal.transaction;
 import java.util.List;
 
 /**
- * The unit that is accepted or refused as a whole. Its reads and guards come first; then the first
- * of its alternatives that passes is taken, and the choice is not revised.
+ * The part of a transaction that is accepted or refused as a whole. Its reads and guards are
+ * checked first. Then the first alternative that passes is taken, without backtracking.
  */
 public record Group(
     List<ReadKey> readKeys,

@@ -1,11 +1,11 @@
 package dev.ordinal.journal.transaction;
 
 /**
- * A condition on the present, judged when the transaction is applied. It does not care about
- * versions.
+ * A condition on the current state, evaluated when the transaction is applied. Unlike a read, it
+ * does not depend on versions.
  */
 public sealed interface Guard {
-  /** On the state of a key; it sees what groups accepted before in the transaction wrote. */
+  /** A condition on one key. It sees the writes of the transaction's earlier groups. */
   sealed interface OnKey extends Guard {
     Key key();
   }

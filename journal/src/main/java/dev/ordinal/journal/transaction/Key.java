@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The name of one thing in the store: bytes, ordered as unsigned numbers. The empty key is before
- * all others; it can start a range, but nothing is stored under it.
+ * A key: bytes in unsigned lexicographic order. The empty key sorts first. It can start a range,
+ * but cannot hold a value.
  */
 public final class Key implements Comparable<Key> {
   public static final Key EMPTY = new Key(new byte[0]);

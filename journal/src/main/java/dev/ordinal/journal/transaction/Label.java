@@ -1,4 +1,4 @@
 package dev.ordinal.journal.transaction;
 
-/** A free word that the journal keeps with the record, for people and tools. */
+/** Metadata that is stored with a transaction's record, for people and tools. */
 public record Label(String name, String value) {}

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How large commands may be. The same on every replica: the door refuses what breaks a limit with
- * an error, and a command that got into the log all the same is {@link Command.Malformed} there.
+ * The size limits of commands, equal on all replicas. The server rejects a larger request. If one
+ * reaches the log anyway, it is applied as {@link Command.Malformed}.
  *
  * @param transactionBytesMax of the encoded transaction
  * @param groupsMax of a transaction
@@ -32,7 +32,9 @@ public record Limits(
   /** Of one transaction. */
   public static final int LABELS_MAX = 16;
 
-  /** With which a transaction claims: each claim on a counter costs as much as it has of them. */
+  /**
+   * The most leases that claim in one transaction. Each claim costs time linear in their number.
+   */
   public static final int CLAIMING_LEASES_MAX = 64;
 
   /** Names and values of all labels of a transaction, in UTF-8. */
@@ -50,7 +52,7 @@ public record Limits(
   /** A year; of sessions, leases and keys. */
   public static final long TTL_MILLIS_MAX = 366L * 24 * 60 * 60 * 1000;
 
-  /** A limit that was passed. */
+  /** An exceeded limit. */
   public record Breach(String what, long value, long allowed) {
     @Override
     public String toString() {
@@ -66,8 +68,8 @@ public record Limits(
   }
 
   /**
-   * The first limit that something in {@code command} breaks; null if there is none. How many
-   * elements it repeats was counted before it was built.
+   * The first limit that {@code command} exceeds; null if there is none. Repeated fields were
+   * already counted before it was decoded.
    */
   public @Nullable Breach breach(Command command) {
     Counts counts = new Counts();

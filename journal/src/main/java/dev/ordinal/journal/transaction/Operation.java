@@ -1,8 +1,8 @@
 package dev.ordinal.journal.transaction;
 
 /**
- * One change. Unless {@code blind}, what it writes counts as read at the transaction's snapshot: it
- * is refused if something else changed there since.
+ * One write. Unless it is {@code blind}, it is refused if another transaction wrote the same key
+ * after the snapshot.
  */
 public sealed interface Operation {
   /** Refused on a counter: delete it first. */
@@ -19,14 +19,13 @@ public sealed interface Operation {
   /** Deletes all keys in the range; refused if there are too many of them. */
   record DeleteRange(KeyRange range, boolean blind) implements Operation {}
 
-  /** Moves a counter; refused only if it would leave its stored bounds. Never counts as a read. */
+  /** Adds to a counter. It never conflicts, and is refused only if it would exceed the bounds. */
   record Add(Key key, long delta) implements Operation {}
 
   /**
-   * As {@link Add}, and taken back in the order ID that ends {@code lease}, if the counter is still
-   * there. Nobody else can take the room that this needs. The opposite claim gives a part back
-   * before, or all: so a claim is confirmed by the opposite one and an {@link Add} of the same,
-   * which leave the counter as it is.
+   * Like {@link Add}, but undone when {@code lease} ends, if the counter still exists. The room to
+   * undo it is reserved (escrow). An opposite claim releases it in part or in full. To make a claim
+   * permanent, combine the opposite claim with an {@link Add} of the original amount.
    */
   record Claim(Key key, long delta, long lease) implements Operation {
     public Claim {

@@ -1,8 +1,8 @@
 package dev.ordinal.journal.transaction;
 
 /**
- * Where a transaction belongs in its session. A pair (session, sequence) is evaluated at most once;
- * the client knows the outcome of every sequence through {@code acknowledgedThrough}.
+ * The deduplication key of a transaction. A pair (session, sequence) is executed at most once. The
+ * client has the outcome of every sequence through {@code acknowledgedThrough}.
  */
 public record Origin(long session, long sequence, long acknowledgedThrough) {
   /** No session: a repeat is a new transaction. */

@@ -7,12 +7,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * How the state records whose a session or lease is. A session has its owner in its name. A granted
- * lease has a key that ends with it, and whose name holds the owner. A lease made for a time to
- * live has the owner's ID in its header. No verdict depends on any of these.
+ * Records the owners of sessions and leases. A session has its owner in its name. A granted lease
+ * has an attached key whose name holds the owner. An implicit lease, for a time to live, has the
+ * owner ID in its header. No outcome depends on any of these.
  */
 public final class Ownership {
-  /** The owner ID of what was made while rights were not judged. */
+  /** The owner ID of what was created while access control was off. */
   public static final long NOBODY = 0;
 
   /** Follows an owner in a name. No identity has a control character. */
@@ -33,7 +33,7 @@ public final class Ownership {
     return ByteBuffer.wrap(sha256(shortForm(identity))).getLong() | 1;
   }
 
-  /** What a session of {@code identity} is called, with as much of {@code name} as fits. */
+  /** The stored name of a session of {@code identity}. {@code name} is truncated to fit. */
   public static String sessionName(String identity, String name) {
     String owned = shortForm(identity) + OWNER_END + name;
     while (utf8(owned).length > Limits.SESSION_NAME_BYTES_MAX) {
@@ -48,12 +48,12 @@ public final class Ownership {
     return end < 0 ? NOBODY : idOf(name.substring(0, end));
   }
 
-  /** The key that makes {@code lease} one of {@code identity}. */
+  /** The key that records {@code identity} as the owner of {@code lease}. */
   public static Key leaseKey(String identity, long lease) {
     return Key.of(LEASES + identity + OWNER_END + lease);
   }
 
-  /** Whether {@code key} names the owner of a lease, who did not attach it. */
+  /** Whether {@code key} records the owner of a lease. The store attaches such keys itself. */
   public static boolean isLeaseKey(Key key) {
     return LEASE_KEYS.contains(key);
   }

@@ -1,6 +1,6 @@
 package dev.ordinal.journal.transaction;
 
-/** How long a value that is put stays, unless something else writes its key before. */
+/** The lifetime of a value, unless its key is overwritten first. */
 public sealed interface Tenure {
   Tenure FOREVER = new Forever();
 
@@ -13,7 +13,7 @@ public sealed interface Tenure {
     }
   }
 
-  /** For so much replicated time from the first tick after the put; it has a lease of its own. */
+  /** A time to live, in replicated time from the next tick. The store creates an implicit lease. */
   record Limited(long ttlMillis) implements Tenure {
     public Limited {
       Numbers.requireTtl(ttlMillis);

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read, and what shall change if that still holds.
+ * An optimistic transaction: a read set, and the writes to commit if that is unchanged.
  *
  * @param snapshot null: the transaction is blind as a whole, and must not list reads
  * @param groups evaluated in order, at least one
@@ -40,7 +40,7 @@ public record Transaction(
     }
   }
 
-  /** All of {@code operations} or none, whatever was there. They must be blind themselves. */
+  /** An atomic transaction without reads. All {@code operations} must be blind. */
   public static Transaction blind(List<Operation> operations) {
     Group group = Group.of(operations.toArray(Operation[]::new));
     return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.ALL, List.of(group), List.of());

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a draft attaches to leases, beyond what is attached already. What it detaches gives no room
- * to the same transaction.
+ * Counts the keys that a draft newly attaches to leases, to enforce their limits. Keys that it
+ * detaches free no capacity within the same transaction.
  */
 final class Attachments {
   private final LeasePresence leases;
@@ -59,12 +59,12 @@ final class Attachments {
     return keys < room.keys() && bytes + LeasePresence.bytesOf(key) + moreBytes <= room.bytes();
   }
 
-  /** The draft has {@code write} of {@code key} from now on. */
+  /** Counts a write that enters the draft. */
   void enter(Key key, Write write) {
     count(key, write, 1);
   }
 
-  /** It has not any more. */
+  /** Stops counting a write that leaves the draft. */
   void leave(Key key, Write write) {
     count(key, write, -1);
   }

@@ -3,9 +3,9 @@ package dev.ordinal.journal.validation;
 import dev.ordinal.journal.transaction.Bounds;
 
 /**
- * What all leases together have claimed of one counter: additions that are taken back when their
- * lease ends. Leases end at any time, alone or together, so the counter stays so far from its
- * bounds that every one of them can go back (O'Neil, "The Escrow Transactional Method", 1986).
+ * The sum of all claims on one counter. A claim is an addition that is undone when its lease ends.
+ * Any set of leases may end at any time, so the counter keeps enough distance from its bounds to
+ * undo them all. This is escrow (O'Neil, "The Escrow Transactional Method", 1986).
  *
  * <p>Invariant of a counter: {@code low + raised ≤ value ≤ high - lowered} (I26). Both numbers are
  * unsigned, for they may be as far apart as bounds are.
@@ -16,7 +16,7 @@ import dev.ordinal.journal.transaction.Bounds;
 public record Claimed(long raised, long lowered) {
   public static final Claimed NOTHING = new Claimed(0, 0);
 
-  /** After one lease, which had claimed {@code before}, has claimed {@code after}. */
+  /** The sum after one lease has changed its claim from {@code before} to {@code after}. */
   public Claimed with(long before, long after) {
     return new Claimed(
         raised - Math.max(before, 0) + Math.max(after, 0),

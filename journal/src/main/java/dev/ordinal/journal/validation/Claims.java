@@ -5,14 +5,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The claims on a key as a transaction leaves them.
+ * The claims on a key after a transaction.
  *
- * @param total of all leases, those included that the transaction does not touch
- * @param changed what each lease has claimed then, of those that it touches; 0: nothing any more
- * @param anew whether what was claimed before is void, because the counter is gone
+ * @param total the claims of all leases, including those that the transaction does not touch
+ * @param changed the new claim of each lease that it touches; 0 removes the claim
+ * @param reset whether all earlier claims are void, because the counter was deleted
  */
-public record Claims(Claimed total, NavigableMap<Long, Long> changed, boolean anew) {
-  /** On what is no counter, and on a new one. */
+public record Claims(Claimed total, NavigableMap<Long, Long> changed, boolean reset) {
+  /** For a new counter, and for a key that is not a counter. */
   public static final Claims NONE =
       new Claims(Claimed.NOTHING, Collections.emptyNavigableMap(), true);
 
@@ -20,15 +20,15 @@ public record Claims(Claimed total, NavigableMap<Long, Long> changed, boolean an
     changed = Collections.unmodifiableNavigableMap(changed);
   }
 
-  /** As they are: {@code total}. */
+  /** For a write that changes no claim. */
   public static Claims unchanged(Claimed total) {
     return new Claims(total, Collections.emptyNavigableMap(), false);
   }
 
-  /** After {@code lease}, which had claimed {@code before}, has claimed {@code after}. */
+  /** The claims after {@code lease} has changed its own from {@code before} to {@code after}. */
   Claims with(long lease, long before, long after) {
     NavigableMap<Long, Long> next = new TreeMap<>(changed);
     next.put(lease, after);
-    return new Claims(total.with(before, after), next, anew);
+    return new Claims(total.with(before, after), next, reset);
   }
 }

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The modifications after the horizon, by key and by range. Since it holds all of them, a key it
- * does not have was not changed after the horizon, and a verdict on versions needs no storage. The
- * role of the resolver's skip list in FoundationDB.
+ * An in-memory index of all writes after the horizon, by key and by range. A key that it lacks has
+ * not changed since the horizon, so conflict detection never reads storage. It has the role of the
+ * resolver's skip list in FoundationDB.
  *
- * <p>How many keys it holds is bounded by {@link Horizon.Limits}; what falls behind the horizon is
- * dropped as new transactions commit. At a start it is rebuilt from the records after the horizon.
+ * <p>{@link Horizon.Limits} bounds its size: new commits push the horizon forward and evict old
+ * writes. A restart rebuilds it from the records after the horizon.
  */
 public final class ConflictIndex implements Modifications {
   private final Horizon.Limits limits;
 
-  /** Those of the order IDs in (horizon, lastOrder]. */
+  /** The writes of the order IDs in (horizon, lastOrder]. */
   private final ModificationLog log = new ModificationLog();
 
   /** What the keys in the log take, as {@link Horizon.Limits#bytesOf} counts it. */

@@ -16,16 +16,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present as the transaction at hand would leave it so far. What an alternative wrote is undone
- * if it is refused half-way, and kept for the groups after it if it is taken.
+ * The uncommitted writes of one transaction, overlaid on the current state. The writes of an
+ * alternative are rolled back if it is refused. If it is taken, later groups see them.
  */
 final class Draft {
-  private final Present present;
+  private final CurrentState present;
   private final int keysMax;
   private final NavigableMap<Key, Write> writes = new TreeMap<>();
   private final Attachments attachments;
 
-  /** What the writes since the last {@link #keep} replaced, oldest first. */
+  /** The undo log since the last {@link #keep}, oldest first. */
   private final List<Replaced> replaced = new ArrayList<>();
 
   /** Null: the draft had no write of the key. */
@@ -34,9 +34,9 @@ final class Draft {
   /**
    * The draft of one transaction.
    *
-   * @param keysMax how many keys a delete-range may bring the draft to
+   * @param keysMax the most keys that the draft may write after a range deletion
    */
-  Draft(Present present, int keysMax) {
+  Draft(CurrentState present, int keysMax) {
     this.present = present;
     this.keysMax = keysMax;
     this.attachments = new Attachments(present.leases());
@@ -120,12 +120,12 @@ final class Draft {
     return refusal != null ? refusal : write(key, put);
   }
 
-  /** What the lease has claimed before does not stand in its own way: it ends as one. */
+  /** The lease's own earlier claim does not limit this one, because both are released together. */
   private @Nullable Refusal claim(Operation.Claim claim, KeyState.Counter counter) {
     Key key = claim.key();
     long lease = claim.lease();
     Claims claims = claims(key);
-    long stored = claims.anew() ? 0 : present.leases().claimOf(lease, key);
+    long stored = claims.reset() ? 0 : present.leases().claimOf(lease, key);
     long before = claims.changed().getOrDefault(lease, stored);
     Refusal refusal = before == 0 ? attachments.check(key, new Tenure.Leased(lease)) : null;
     if (refusal != null) {
@@ -144,7 +144,9 @@ final class Draft {
     return written != null ? written.claims() : Claims.unchanged(present.leases().claimed(key));
   }
 
-  /** Leaves room for {@code others} to go back. */
+  /**
+   * Adds {@code delta}, if the claims of {@code others} can still be released within the bounds.
+   */
   private @Nullable Refusal move(
       Key key, KeyState.Counter counter, long delta, Claimed others, Claims after) {
     Bounds room = others.within(counter.bounds());
@@ -200,7 +202,7 @@ final class Draft {
     return null;
   }
 
-  /** Answers the write before. Null, for both: the draft has no write of the key. */
+  /** Replaces the write of {@code key} and returns the previous one. Null means "no write". */
   private @Nullable Write set(Key key, @Nullable Write next) {
     Write before = next == null ? writes.remove(key) : writes.put(key, next);
     if (before != null) {

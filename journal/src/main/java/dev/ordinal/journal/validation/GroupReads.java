@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a group says it read, for looking up. */
+/** The read set of a group, for lookups. */
 final class GroupReads {
   private final List<ReadRange> ranges;
   private final Set<Key> keys;

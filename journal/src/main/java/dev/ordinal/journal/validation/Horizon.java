@@ -1,14 +1,14 @@
 package dev.ordinal.journal.validation;
 
 /**
- * What verdicts can be given for.
+ * The start of the conflict window. A transaction that read before it is too old to validate.
  *
  * @param order the oldest order ID that a transaction may have read; it only rises
  */
 public record Horizon(long order, Limits limits) {
   /**
-   * How far the horizon may trail the last order ID, whichever is less: the same on every replica,
-   * since verdicts depend on it.
+   * How far the horizon may trail the last order ID; the tighter limit applies. Outcomes depend on
+   * the limits, so they are equal on all replicas.
    *
    * @param ordersMax order IDs after the horizon
    * @param bytesMax of the keys written after the horizon, each at {@link #bytesOf}
@@ -17,7 +17,7 @@ public record Horizon(long order, Limits limits) {
     public static final Limits STANDARD = new Limits(1 << 20, 256L << 20);
     public static final Limits SMALL = new Limits(1 << 16, 16L << 20);
 
-    /** What an index needs beside the bytes of a key, rounded; part of the contract. */
+    /** The index's overhead for a key, rounded. Outcomes depend on it, so it must not change. */
     private static final int KEY_OVERHEAD_BYTES = 128;
 
     public Limits {

@@ -2,7 +2,7 @@ package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.transaction.Key;
 
-/** The leases that operations and guards meet: as they were before the transaction. */
+/** A read-only view of the leases as they were before the transaction. */
 public interface LeasePresence {
   /** What a lease without keys counts towards the bound on the heap. Verdicts depend on it. */
   long LEASE_BYTES = 200;
@@ -14,7 +14,7 @@ public interface LeasePresence {
 
   boolean isAlive(long lease);
 
-  /** Whether {@code key} ends with {@code lease}, or is a counter of which that has claimed. */
+  /** Whether {@code key} is attached to {@code lease}, or is a counter on which it has a claim. */
   boolean isAttached(long lease, Key key);
 
   /** The sum of what {@code lease} has claimed of {@code counter}; 0: nothing. */
@@ -29,9 +29,9 @@ public interface LeasePresence {
   /** What may still be attached to all leases together, and how many more there may be. */
   StoreRoom room();
 
-  /** Room of one lease. */
+  /** The remaining capacity of one lease. */
   record LeaseRoom(int keys, long keyBytes) {}
 
-  /** Room of all. */
+  /** The remaining capacity of all leases together. */
   record StoreRoom(int keys, int leases, long bytes) {}
 }

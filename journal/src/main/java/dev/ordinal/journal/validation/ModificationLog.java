@@ -8,22 +8,21 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Modifications in the order in which they were made, and an index of the last one of each key.
+ * A log of writes in commit order, with a hash index of the last write of each key.
  *
- * <p>They lie in blocks of {@value #BLOCK}, numbered through. A full block that is asked about
- * ranges again and again is sorted by key; so a question about a range costs a binary search for
- * each block that is newer than the reader's snapshot, and a look at some of the newest
- * modifications. Blocks are flat arrays that are used again: hundreds of thousands of modifications
- * come and go, and leave no garbage.
+ * <p>Entries are numbered consecutively and stored in blocks of {@value #BLOCK}. A full block is
+ * sorted by key after a few range queries. A range query then costs a binary search in each block
+ * newer than the reader's snapshot, and a linear scan of the newest block. Blocks are reusable
+ * primitive arrays, so the log creates no garbage.
  */
 final class ModificationLog {
   private static final int BLOCK_BITS = 10;
   static final int BLOCK = 1 << BLOCK_BITS;
 
-  /** Blocks by their number, modulo the length, which is a power of two. */
+  /** A ring, indexed by block number. Its length is a power of two. */
   private @Nullable Block[] blocks = new Block[4];
 
-  /** The number of the oldest modification: never 0, which an index takes for nothing. */
+  /** The number of the oldest entry. Never 0, which {@link KeyIndex} reserves. */
   private long first = BLOCK;
 
   /** The number of the next one. */
@@ -32,8 +31,8 @@ final class ModificationLog {
   private final KeyIndex last =
       new KeyIndex() {
         @Override
-        protected boolean isOf(long number, byte[] bytes, int from, int length) {
-          return block(number).isOf(at(number), bytes, from, length);
+        protected boolean matches(long number, byte[] bytes, int from, int length) {
+          return block(number).matches(at(number), bytes, from, length);
         }
       };
 
@@ -84,7 +83,7 @@ final class ModificationLog {
     return (int) number & (BLOCK - 1);
   }
 
-  /** Forgets the modifications through {@code order}; answers how much room they took. */
+  /** Drops the entries through {@code order}, and returns their size. */
   long drop(long order) {
     long bytes = 0;
     while (first < next && block(first).order(at(first)) <= order) {
@@ -120,11 +119,11 @@ final class ModificationLog {
     return null;
   }
 
-  /** Neighbouring modifications. */
+  /** Consecutive entries. */
   private static final class Block {
     private static final int KEY_BYTES = 32 * BLOCK;
 
-    /** So many walks cost less than to sort. */
+    /** Up to this many linear scans are cheaper than sorting. */
     private static final int WALKS_MAX = 4;
 
     /** Ascending. */
@@ -139,10 +138,10 @@ final class ModificationLog {
 
     private int size;
 
-    /** Questions about a range since it is full. */
+    /** The number of range queries since the block became full. */
     private int walks;
 
-    /** The places by key; null until it is sorted. */
+    /** The entries' indexes in key order; null until the block is sorted. */
     private int @Nullable [] byKey;
 
     void clear() {
@@ -192,7 +191,7 @@ final class ModificationLog {
       return orders[size - 1];
     }
 
-    boolean isOf(int at, byte[] bytes, int from, int length) {
+    boolean matches(int at, byte[] bytes, int from, int length) {
       return Arrays.equals(keys, start(at), ends[at], bytes, from, from + length);
     }
 

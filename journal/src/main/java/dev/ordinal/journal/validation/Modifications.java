@@ -4,7 +4,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import org.jspecify.annotations.Nullable;
 
-/** What changed when, as far back as the horizon. Verdicts on versions depend on nothing else. */
+/** The writes after the horizon. Conflict detection depends on nothing else. */
 public interface Modifications {
   /** The oldest order ID after which modifications are known. */
   long horizon();

@@ -15,8 +15,8 @@ import dev.ordinal.journal.transaction.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether what a transaction read is unchanged. Everything it finds is final: the last modification
- * of a key, the last order ID and the horizon only rise.
+ * Detects conflicts: checks that a transaction's read set is unchanged. A conflict is final,
+ * because a key's last write, the last order ID and the horizon only rise.
  */
 final class ReadCheck {
   private final Modifications modifications;
@@ -25,7 +25,7 @@ final class ReadCheck {
     this.modifications = modifications;
   }
 
-  /** Null if verdicts can be given for everything that the transaction read. */
+  /** Returns null if all reads are between the horizon and the last order ID of this history. */
   @Nullable Outcome outside(Transaction transaction, long history) {
     Snapshot snapshot = transaction.snapshot();
     if (snapshot == null) {
@@ -60,7 +60,7 @@ final class ReadCheck {
         && snapshot.order() != modifications.lastOrder();
   }
 
-  /** What a group says it read. */
+  /** Checks the keys and ranges that a group declares as read. */
   @Nullable Refusal changedRead(Group group) {
     for (ReadKey read : group.readKeys()) {
       Refusal refusal = changed(read.key(), read.at());
@@ -78,8 +78,8 @@ final class ReadCheck {
   }
 
   /**
-   * What an alternative writes counts as read at the snapshot, unless the group itself says when it
-   * read just that key or range.
+   * Checks for write-write conflicts. A written key or range counts as read at the snapshot, unless
+   * the write is blind or the group declares its own read of exactly that key or range.
    */
   @Nullable Refusal changedWrite(
       @Nullable Snapshot snapshot, GroupReads reads, Alternative alternative) {

@@ -14,15 +14,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges one transaction. The verdict depends on the modifications since the horizon, the present
- * state and the transaction, and on nothing else.
+ * Validates one transaction (optimistic concurrency control). The verdict depends only on the
+ * transaction, the current state, and the writes since the horizon.
  *
- * <p>In this order: can its snapshot be judged at all; mode JOURNAL (AFTER_PREVIOUS is for whoever
- * knows its session); then its groups one after the other. A group's reads come first, then its
- * guards, then its alternatives; an alternative's written keys come first, then its guards, then
- * its operations. Versions are judged against the state before the transaction; guards, bounds and
- * operations see the groups accepted before. No choice is revised. All groups are judged even if
- * the policy cannot be met any more, so that one answer names everything that stands in the way.
+ * <p>It first checks that the snapshot is within the horizon, then mode JOURNAL, then the groups in
+ * order. The caller checks mode AFTER_PREVIOUS, which needs the session. In a group, reads come
+ * first, then guards, then alternatives. In an alternative, written keys come first, then guards,
+ * then operations.
+ *
+ * <p>Conflicts are checked against the state before the transaction. Guards, bounds and operations
+ * also see the groups accepted so far. There is no backtracking. All groups are validated even if
+ * the policy can no longer be met, so that one reply names every obstacle.
  */
 public final class Validator {
   private final Modifications modifications;
@@ -42,7 +44,7 @@ public final class Validator {
     this.reads = new ReadCheck(modifications);
   }
 
-  public Verdict judge(Transaction transaction, Present present) {
+  public Verdict validate(Transaction transaction, CurrentState present) {
     Outcome early = beforeGroups(transaction);
     if (early != null) {
       return new Verdict.Refuse(early);
@@ -51,7 +53,7 @@ public final class Validator {
     List<GroupOutcome> outcomes = new ArrayList<>(transaction.groups().size());
     int accepted = 0;
     for (Group group : transaction.groups()) {
-      GroupOutcome outcome = judge(group, transaction.snapshot(), draft);
+      GroupOutcome outcome = validate(group, transaction.snapshot(), draft);
       outcomes.add(outcome);
       accepted += outcome instanceof GroupOutcome.Accepted ? 1 : 0;
     }
@@ -61,11 +63,11 @@ public final class Validator {
   }
 
   /**
-   * The outcome that {@link #judge} is bound to come to from now on, whatever happens in between,
-   * as far as modifications alone tell; null if they leave it open. Guards and bounds are not
-   * asked: what refuses today may pass tomorrow (I14).
+   * Returns a refusal if conflicts already make it certain that {@link #validate} will refuse the
+   * transaction, and null otherwise. Guards and bounds are not checked, because they may hold later
+   * (I14).
    */
-  public @Nullable Outcome foregone(Transaction transaction) {
+  public @Nullable Outcome precheck(Transaction transaction) {
     Outcome early = beforeGroups(transaction);
     if (early != null) {
       return early instanceof Outcome.OutOfRange ? null : early;
@@ -73,7 +75,7 @@ public final class Validator {
     List<GroupOutcome> outcomes = new ArrayList<>(transaction.groups().size());
     int open = 0;
     for (Group group : transaction.groups()) {
-      Refusal refusal = foregone(group, transaction.snapshot());
+      Refusal refusal = precheck(group, transaction.snapshot());
       outcomes.add(
           refusal == null ? new GroupOutcome.NotJudged() : new GroupOutcome.Rejected(refusal));
       open += refusal == null ? 1 : 0;
@@ -100,7 +102,7 @@ public final class Validator {
         Collections.nCopies(transaction.groups().size(), rejected), modifications.lastOrder());
   }
 
-  private GroupOutcome judge(Group group, @Nullable Snapshot snapshot, Draft draft) {
+  private GroupOutcome validate(Group group, @Nullable Snapshot snapshot, Draft draft) {
     Refusal refusal = reads.changedRead(group);
     if (refusal == null) {
       refusal = firstFailing(group.guards(), draft);
@@ -147,7 +149,7 @@ public final class Validator {
     return null;
   }
 
-  private @Nullable Refusal foregone(Group group, @Nullable Snapshot snapshot) {
+  private @Nullable Refusal precheck(Group group, @Nullable Snapshot snapshot) {
     Refusal refusal = reads.changedRead(group);
     if (refusal != null) {
       return refusal;

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 
-/** What a transaction may do. */
+/** The result of validating a transaction. */
 public sealed interface Verdict {
   /** It commits: {@code writes} take effect, one write a key. */
   record Commit(List<GroupOutcome> groups, NavigableMap<Key, Write> writes) implements Verdict {

@@ -1,6 +1,6 @@
 /**
- * The verdict on a transaction, and nothing else: what was modified since it read, whether its
- * guards and bounds hold, which groups and alternatives are taken. PURE.
+ * Validation for optimistic concurrency control. It detects conflicts with what a transaction read,
+ * checks guards and bounds, and chooses groups and alternatives. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.validation;

@@ -225,7 +225,7 @@ class FeedTest {
     apply(journal, put("a", "1"));
     assertThatThrownBy(() -> feed.resume(2, Selection.EVERYTHING, () -> {}))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("cannot go on after order ID 2: this replica has 0 to 1");
+        .hasMessage("cannot resume after order ID 2: this replica has 0 to 1");
   }
 
   /** Subscribers join while slots are applied, and each ends with the state of the journal. */

@@ -262,7 +262,7 @@ final class JournalRun {
               && (!transaction.origin().hasSession() || onTheirWay.add(place(transaction)));
       outcomes.add(
           asked && command instanceof Command.Submit(Transaction transaction, _, _)
-              ? machine.foregone(transaction)
+              ? machine.precheck(transaction)
               : null);
     }
     return outcomes;

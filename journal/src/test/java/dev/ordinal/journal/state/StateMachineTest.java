@@ -119,7 +119,7 @@ final class StateMachineTest {
     apply(submit(new Origin(session, 1, 0), null, put("a", "1")));
 
     assertThat(
-            machine.foregone(
+            machine.precheck(
                 ((Command.Submit) afterPrevious(session, 2, put("a", "2"))).transaction()))
         .isNull();
     assertThat(apply(afterPrevious(session, 2, put("a", "2")))).isEqualTo(committed(2));
@@ -177,7 +177,7 @@ final class StateMachineTest {
     Command claim = submit(new Origin(session, 1, 0), null, new Operation.Add(NODE, -600));
 
     assertThat(apply(claim, claim)).isEqualTo(committed(2));
-    assertThat(StateMachine.open(store).foregone(((Command.Submit) claim).transaction()))
+    assertThat(StateMachine.open(store).precheck(((Command.Submit) claim).transaction()))
         .isEqualTo(committed(2));
     assertThat(apply(claim)).isEqualTo(committed(2));
     assertThat(store.head().order().order()).isEqualTo(2);
@@ -191,7 +191,7 @@ final class StateMachineTest {
     assertThat(apply(first)).isEqualTo(committed(1));
     apply(new Command.CloseSession(session));
 
-    assertThat(machine.foregone(((Command.Submit) first).transaction())).isNull();
+    assertThat(machine.precheck(((Command.Submit) first).transaction())).isNull();
     assertThat(apply(first)).isEqualTo(new Outcome.SessionUnknown(session));
   }
 
@@ -206,7 +206,7 @@ final class StateMachineTest {
             reading(0, List.of(new ReadKey(Key.of("a"), 0)), List.of()),
             reading(0, List.of(), List.of(new ReadRange(range, 1))),
             journal(1, put("d", "1")))) {
-      Outcome early = machine.foregone(((Command.Submit) doomed).transaction());
+      Outcome early = machine.precheck(((Command.Submit) doomed).transaction());
       assertThat(early).isInstanceOf(Outcome.Refused.class).isEqualTo(apply(doomed));
     }
   }

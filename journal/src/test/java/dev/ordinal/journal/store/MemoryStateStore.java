@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The twin of the store on disk: the same contract over sorted maps. It also plays what a crash
- * does, see {@link #crash}.
+ * The reference model of {@link StateStore}, on sorted maps. It also simulates crashes, see {@link
+ * #crash}.
  */
 public final class MemoryStateStore implements StateStore {
   /** What a crash cannot take away. */

@@ -2,6 +2,7 @@ package dev.ordinal.journal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.record.Digest;
@@ -248,7 +249,8 @@ class StateDirectoryTest {
       }
     }
     assertThat(openFiles()).isLessThanOrEqualTo(before);
-    assertThat(Thread.activeCount()).isLessThanOrEqualTo(threads);
+    // An executor counts as terminated a moment before its thread has exited.
+    await().until(() -> Thread.activeCount() <= threads);
   }
 
   /** Of this process, under {@code dir}. */

@@ -70,7 +70,7 @@ class UnreadableBlockTest {
 
     Path values = largest(dir, ".blob");
     spoil(values);
-    assertThat(TableFile.damage(values)).startsWith(values + ": the checksum of large value ");
+    assertThat(TableFile.damage(values)).startsWith(values + ": checksum mismatch in blob record ");
     assertThatThrownBy(() -> RocksStateStore.inspect(dir, RandomSlots.OWNER))
         .isInstanceOf(StorageFailure.class)
         .hasMessageContaining(values.toString());

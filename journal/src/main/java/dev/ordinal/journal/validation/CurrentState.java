@@ -5,8 +5,8 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.List;
 
-/** The state that guards, bounds and operations meet: the one before the transaction. */
-public interface Present {
+/** The state before the transaction, on which its guards, bounds and operations are evaluated. */
+public interface CurrentState {
   /** What {@code key} holds; {@link KeyState#DELETED} if it does not exist. */
   KeyState state(Key key);
 

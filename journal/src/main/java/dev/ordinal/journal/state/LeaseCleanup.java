@@ -10,20 +10,18 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * What the end of leases does: keys are deleted, and what was claimed of counters is given back.
- */
-final class Ending {
+/** The writes that end some leases: their keys are deleted, and their claims released. */
+final class LeaseCleanup {
   private final NavigableSet<Key> deleted = new TreeSet<>();
 
-  /** By counter the sum of what the leases had claimed, never of one that is gone. */
+  /** The sum of the released claims on each counter. All these counters exist. */
   private final NavigableMap<Key, Long> claimed = new TreeMap<>();
 
   void delete(Key key) {
     deleted.add(key);
   }
 
-  void takeBack(Key counter, long claim) {
+  void releaseClaim(Key counter, long claim) {
     claimed.merge(counter, claim, Long::sum);
   }
 
@@ -37,7 +35,7 @@ final class Ending {
     deleted.forEach(key -> writes.put(key, Write.DELETED));
     claimed.forEach((key, claim) -> {
       if (!(present.state(key) instanceof KeyState.Counter(long value, var bounds))) {
-        throw new IllegalStateException("%s is claimed, and no counter".formatted(key));
+        throw new IllegalStateException("%s has a claim, but is not a counter".formatted(key));
       }
       Claims others = Claims.unchanged(present.leases().claimed(key));
       KeyState counter = new KeyState.Counter(value - claim, bounds);
