@@ -1,0 +1,106 @@
+# Starts and stops the programs of a Kubernetes control plane on loopback. The other two scripts source this file.
+set -euo pipefail
+
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+PORT=${PORT:-33001} # best odd, or below 32768: Linux gives the even ones above to outgoing connections first
+declare -A running=() # process IDs by name
+
+refuse() {
+  echo "$*" >&2
+  exit 2
+}
+
+# start NAME COMMAND...
+start() {
+  local name=$1
+  shift
+  "$@" >>"$work/$name.log" 2>&1 </dev/null &
+  running[$name]=$!
+}
+
+# Kills, since nothing here is worth saving, and an apiserver that is asked to end waits for its watches.
+stop() {
+  if [[ " $(jobs -pr | xargs) " == *" ${running[$1]} "* ]]; then
+    kill -KILL "${running[$1]}"
+  fi
+  wait "${running[$1]}" || true
+  unset "running[$1]"
+} 2>/dev/null
+
+stop_all() {
+  local name
+  for name in "${!running[@]}"; do stop "$name"; done
+}
+
+finish() {
+  local code=$?
+  stop_all
+  if ((code == 0)) && [[ -z ${KEEP:-} ]]; then rm -rf "$work"; fi
+}
+
+# In the background, so that a signal ends the run at once.
+kube() {
+  python3 -B "$here/kube.py" "$@" &
+  running[kube]=$!
+  local code=0
+  wait "${running[kube]}" || code=$?
+  unset 'running[kube]'
+  return "$code"
+}
+
+require_free() {
+  python3 -c "import socket; socket.create_server(('127.0.0.1', $1))" 2>/dev/null || refuse "port $1 is taken; set PORT"
+}
+
+# Makes the folder of this run, with a certificate and a token for everybody.
+prepare() {
+  local program token
+  for program in kube-apiserver kube-controller-manager kube-scheduler; do
+    [[ -x ${K8S_BIN:-}/$program ]] || refuse "K8S_BIN must name a folder with $program"
+  done
+  require_free "$PORT"
+  work=$(mktemp -d "${TMPDIR:-/tmp}/kubernetes.XXXXXX")
+  export KUBE_WORK=$work KUBE_PORT=$PORT
+  trap finish EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM
+  echo "logs: $work" >&2
+  openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 \
+    -keyout "$work/key.pem" -out "$work/certificate.pem" 2>"$work/openssl.log"
+  token=$(openssl rand -hex 16)
+  echo "$token,admin,admin,system:masters" >"$work/tokens.csv"
+  cat >"$work/kubeconfig" <<END
+apiVersion: v1
+kind: Config
+current-context: test
+contexts: [{name: test, context: {cluster: test, user: admin}}]
+clusters: [{name: test, cluster: {server: "https://127.0.0.1:$PORT", certificate-authority: certificate.pem}}]
+users: [{name: admin, user: {token: "$token"}}]
+END
+}
+
+# start_apiserver ENDPOINTS OPTION...
+# The reconciler of endpoints refuses a loopback address. No kubelet would take the taint off a new node.
+start_apiserver() {
+  start apiserver "$K8S_BIN/kube-apiserver" --etcd-servers="$1" --etcd-prefix="/registry-${work##*.}" \
+    --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port="$PORT" --endpoint-reconciler-type=none \
+    --cert-dir="$work" --tls-cert-file="$work/certificate.pem" --tls-private-key-file="$work/key.pem" \
+    --token-auth-file="$work/tokens.csv" --authorization-mode=RBAC \
+    --service-account-issuer="https://127.0.0.1:$PORT" --service-account-key-file="$work/key.pem" \
+    --service-account-signing-key-file="$work/key.pem" --service-cluster-ip-range=10.0.0.0/24 \
+    --disable-admission-plugins=TaintNodesByCondition "${@:2}"
+}
+
+# start_controllers OPTION...
+# Without the two controllers that look after kubelets.
+start_controllers() {
+  start controllers "$K8S_BIN/kube-controller-manager" --kubeconfig="$work/kubeconfig" \
+    --bind-address=127.0.0.1 --secure-port=0 --flex-volume-plugin-dir="$work/volumes" \
+    --controllers='*,-node-lifecycle-controller,-ttl-controller' \
+    --root-ca-file="$work/certificate.pem" --service-account-private-key-file="$work/key.pem" "$@"
+}
+
+# start_scheduler NAME OPTION...
+start_scheduler() {
+  start "$1" "$K8S_BIN/kube-scheduler" --bind-address=127.0.0.1 --secure-port=0 "${@:2}"
+}
