@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,14 +20,14 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of "Start a store" in docs/operate/operations.md, typed on three hosts: network
- * namespaces with the addresses of the page, on a bridge in a fourth.
+ * The commands of docs/operate/start-a-store.md, typed on three hosts: network namespaces with the
+ * addresses of the page, on a bridge in a fourth.
  */
 @Tag("long")
 class SecuredStoreTest {
-  private static final Path PAGE = Path.of("..", "docs", "operate", "operations.md");
+  private static final Path PAGE = Path.of("..", "docs", "operate", "start-a-store.md");
   private static final Pattern BLOCK =
-      Pattern.compile("^```\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+      Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final int HOSTS = 3;
 
   private final String name = "ordinal-%d-".formatted(ProcessHandle.current().pid());
@@ -42,9 +41,14 @@ class SecuredStoreTest {
     assumeTrue(
         "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/usr/sbin/ip")),
         "skipped: only root with the program ip makes network namespaces");
-    String page = Files.readString(PAGE);
-    Matcher section = BLOCK.matcher(page.substring(page.indexOf("\n## Start a store\n")));
-    List<String> blocks = section.results().map(block -> block.group(1)).toList();
+    // A block with a language shows output.
+    List<String> blocks =
+        BLOCK
+            .matcher(Files.readString(PAGE))
+            .results()
+            .filter(block -> block.group(1).isEmpty())
+            .map(block -> block.group(2))
+            .toList();
     writeProgram();
     try {
       connectHosts();

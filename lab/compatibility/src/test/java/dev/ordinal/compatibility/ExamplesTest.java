@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every example of the documentation that needs nothing but a store does what it is there for.
- * Those of a page run in its order, as they stand, on a store that is new.
+ * Those of a page run in its order, as they stand, on a store that is new. {@link TutorialsTest}
+ * runs the tutorials.
  */
 class ExamplesTest {
   /** Where {@code ./ordinal up} has its first replica. */
@@ -33,6 +34,7 @@ class ExamplesTest {
 
   static List<Page> pages() throws IOException {
     return Page.all().stream()
+        .filter(page -> !page.path().startsWith(TutorialsTest.TUTORIALS))
         .filter(page -> page.blocks().stream().anyMatch(ExamplesTest::canRun))
         .toList();
   }

@@ -44,7 +44,7 @@ class RestartRuleTest {
                 .flatMap(line -> Stream.of(line.substring(prefix.length()).split(" ", -1))))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(CODES.stream().map(String::valueOf), SIGNALS.keySet().stream()).toList());
-    assertThat(read("docs/operate/operations.md")).contains("codes 3, 70, 74 and 75");
+    assertThat(read("docs/operate/restarts.md")).contains("codes 3, 70, 74 and 75");
   }
 
   @Test

@@ -1,0 +1,123 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Follows a tutorial in an empty folder, with the real launcher, and checks every output. */
+final class Reader implements AutoCloseable {
+  private static final String SHOWN_FOLDER = "/home/you/ordinal";
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration GLANCE = Duration.ofMillis(200);
+
+  /** These keep running, in a terminal of their own. */
+  private static final Pattern STAYS = Pattern.compile("^\\./ordinal (cloud )?up\\b");
+
+  /** These change nothing and show something under way, so a reader repeats them. */
+  private static final Pattern LOOKS =
+      Pattern.compile("^(\\./ordinal status|aws ecs (describe|list)-)");
+
+  private static final Pattern WORD = Pattern.compile("[\\w-]{4,}");
+
+  private final Path folder;
+  private final TutorialPorts ports;
+  private final List<Process> started = new ArrayList<>();
+
+  /** IDs of the page, and those of this run, which later commands get in their place. */
+  private final Map<String, String> ids = new HashMap<>();
+
+  Reader(Path folder, TutorialPorts ports) throws IOException {
+    this.folder = folder.toRealPath();
+    this.ports = ports;
+    Files.createFile(folder.resolve(".env"));
+    Program.script(
+        folder.resolve("ordinal"), "exec '%s' \"$@\"".formatted(Page.PROJECT.resolve("ordinal")));
+  }
+
+  void follow(String page) throws IOException, InterruptedException {
+    String here = ports.moved(page).replace(SHOWN_FOLDER, folder.toString());
+    for (Tutorial.Step step : Tutorial.of(here).steps()) {
+      switch (step) {
+        case Tutorial.Save(String name, String text) ->
+            Files.writeString(folder.resolve(name), text);
+        case Tutorial.Type(String command, Transcript shown) -> type(command, shown);
+      }
+    }
+  }
+
+  private void type(String command, Transcript shown) throws IOException, InterruptedException {
+    Instant deadline = Instant.now().plus(PATIENCE);
+    boolean stays = STAYS.matcher(command).find();
+    Process process = start(command);
+    while (true) {
+      boolean ended = process.waitFor(stays ? GLANCE : PATIENCE);
+      String output = TutorialPorts.withoutAdvice(Files.readString(outputOf(process)));
+      Optional<Map<String, String>> found = shown.match(output);
+      if (found.isPresent() && ended != stays) {
+        ids.putAll(found.get());
+        break;
+      }
+      if (Instant.now().isAfter(deadline) || (ended && !LOOKS.matcher(command).find())) {
+        fail("$ %s%nThe page shows:%n%s%nIt printed:%n%s", command, shown.text(), output);
+      }
+      if (ended) {
+        process = start(command);
+      }
+    }
+  }
+
+  private Process start(String command) throws IOException {
+    String typed =
+        WORD.matcher(ports.withOptions(command))
+            .replaceAll(word -> Matcher.quoteReplacement(idOfThisRun(word.group())));
+    // Each command has a shell of its own, so a file carries the variables to the next.
+    String script = STAYS.matcher(command).find() ? "exec " + typed : typed + "\nexport -p >.env";
+    ProcessBuilder shell = Program.of(folder, "bash", "-c", ". ./.env\n" + script);
+    Map<String, String> environment = shell.environment();
+    environment.putAll(ports.variables());
+    environment.put("PATH", System.getenv("PATH"));
+    environment.put("JAVA25_HOME", System.getProperty("java.home"));
+    environment.put("ORDINAL_BUILT", "1");
+    environment.put("AWS_EC2_METADATA_DISABLED", "true");
+    environment.put("AWS_CONFIG_FILE", folder.resolve("no-aws-config").toString());
+    Process process = shell.redirectOutput(outputOf(started.size()).toFile()).start();
+    started.add(process);
+    return process;
+  }
+
+  private String idOfThisRun(String word) {
+    return ids.getOrDefault(word, word);
+  }
+
+  private Path outputOf(Process process) {
+    return outputOf(started.indexOf(process));
+  }
+
+  private Path outputOf(int number) {
+    return folder.resolve("output-" + number);
+  }
+
+  @Override
+  public void close() {
+    for (Process process : started.reversed()) {
+      // Asked to end, 'up' stops its replicas itself and does not start them again.
+      List<ProcessHandle> children = process.descendants().toList();
+      process.destroy();
+      Process _ = process.onExit().completeOnTimeout(process, 1, TimeUnit.MINUTES).join();
+      process.destroyForcibly();
+      children.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordinal.compatibility;
+
+import dev.ordinal.local.Ports;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Moves the default ports that tutorials show to free ones, all by the same distance, so that a
+ * tutorial can run beside other tests and beside a store of the developer.
+ *
+ * @param first stands for 7411, the first port of {@code ordinal up}
+ */
+record TutorialPorts(int first) {
+  private static final int STORE = 7411;
+  private static final int MANAGER = 7500;
+
+  /** Three ports for clients, peers and metrics each, 100 apart. The manager's lies between. */
+  private static final int SPAN = 203;
+
+  private static final int ATTEMPTS = 20;
+  private static final Pattern SHOWN = Pattern.compile("(?<=127\\.0\\.0\\.1:)7[4-6]\\d\\d\\b");
+
+  static TutorialPorts reserve() {
+    for (int i = 0; i < ATTEMPTS; i++) {
+      List<Integer> free = Ports.free(SPAN);
+      if (free.getLast() - free.getFirst() == SPAN - 1) {
+        return new TutorialPorts(free.getFirst());
+      }
+    }
+    throw new IllegalStateException("found no %d free ports in a row".formatted(SPAN));
+  }
+
+  String moved(String page) {
+    return SHOWN
+        .matcher(page)
+        .replaceAll(port -> Integer.toString(moved(Integer.parseInt(port.group()))))
+        .replace("127.0.0.1:2000", "127.0.0.1:" + blox());
+  }
+
+  private int moved(int port) {
+    return first + port - STORE;
+  }
+
+  private int blox() {
+    return moved(MANAGER) + 1;
+  }
+
+  /** The command, with the options that make it listen on these ports. */
+  String withOptions(String command) {
+    return command
+        .replace("./ordinal up", "./ordinal up --port " + first)
+        .replace(
+            "./ordinal cloud up",
+            "./ordinal cloud up --store-port %d --port %d --blox-port %d"
+                .formatted(first, moved(MANAGER), blox()));
+  }
+
+  /** What makes other commands find these ports. */
+  Map<String, String> variables() {
+    return Map.of(
+        "ORDINAL_ADDRESSES",
+        moved("127.0.0.1:7411,127.0.0.1:7412,127.0.0.1:7413"),
+        "BLOX_HOST",
+        "127.0.0.1:" + blox());
+  }
+
+  /** Without the line that {@code up} prints only on other ports than the default. */
+  static String withoutAdvice(String output) {
+    return output.replaceAll("(?m)^ *export ORDINAL_ADDRESSES=.*\n", "");
+  }
+}

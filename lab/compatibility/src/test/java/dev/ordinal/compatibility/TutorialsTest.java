@@ -1,0 +1,127 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The commands of the tutorials and recipes print what their pages show. */
+@Execution(ExecutionMode.SAME_THREAD) // They share their ports.
+class TutorialsTest {
+  static final Path TUTORIALS = Page.PROJECT.resolve("docs/start");
+
+  private static final TutorialPorts PORTS = TutorialPorts.reserve();
+  private static final String CLOUD = "./ordinal cloud up";
+  private static final String STORE =
+      """
+      ```console
+      $ ./ordinal up --replicas 1
+      …
+      end with Ctrl-C; the data stays in .ordinal/up
+      ```
+      """;
+
+  @TempDir private Path folder;
+
+  static List<Page> ofTheStore() throws IOException {
+    return pagesIn(TUTORIALS).filter(page -> !page.text().contains(CLOUD)).toList();
+  }
+
+  static List<Page> ofAClusterWithTheAwsCli() throws IOException {
+    return pagesIn(TUTORIALS).filter(page -> page.text().contains(CLOUD)).toList();
+  }
+
+  static List<Page> recipes() throws IOException {
+    return pagesIn(Page.PROJECT.resolve("docs/develop/recipes")).toList();
+  }
+
+  private static Stream<Page> pagesIn(Path folder) throws IOException {
+    return Page.all().stream().filter(page -> page.path().startsWith(folder));
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofTheStore")
+  void aTutorialPrintsWhatItShows(Page page) throws Exception {
+    follow("", page);
+  }
+
+  /** {@link ExamplesTest} runs their programs too, without comparing the output. */
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("recipes")
+  void aRecipePrintsWhatItShows(Page page) throws Exception {
+    follow(STORE, page);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("ofAClusterWithTheAwsCli")
+  void aTutorialOfAClusterPrintsWhatItShows(Page page) throws Exception {
+    assumeTrue(
+        "required".equals(System.getenv("ORDINAL_AWS")) || isInstalled("aws", "python3", "curl"),
+        "skipped: needs the programs aws, python3 and curl");
+    follow("", page);
+  }
+
+  private static boolean isInstalled(String... programs) {
+    List<String> path = List.of(System.getenv("PATH").split(":", -1));
+    return Stream.of(programs)
+        .allMatch(name -> path.stream().anyMatch(each -> Files.isExecutable(Path.of(each, name))));
+  }
+
+  private void follow(String preparation, Page page) throws Exception {
+    assumeTrue(
+        Files.isDirectory(Page.PROJECT.resolve("packaging/distribution/target/ordinal/lib")),
+        "skipped: 'mvn package' has not made the programs");
+    assertThat(Tutorial.of(page.text()).steps()).hasAtLeastOneElementOfType(Tutorial.Type.class);
+    try (Reader reader = new Reader(folder, PORTS)) {
+      reader.follow(preparation + page.text());
+    }
+  }
+
+  @Test
+  void aPageThatShowsOtherOutputFails() throws Exception {
+    String page =
+        """
+        Save this as `note`:
+
+        ```text
+        committed at order ID 1
+        ```
+
+        ```console
+        $ cat note
+        committed at order ID %d
+        ```
+        """;
+    try (Reader reader = new Reader(folder, PORTS)) {
+      reader.follow(page.formatted(1));
+      assertThatThrownBy(() -> reader.follow(page.formatted(2)))
+          .isInstanceOf(AssertionError.class)
+          .hasMessageContainingAll("$ cat note", "order ID 1", "order ID 2");
+    }
+  }
+
+  @Test
+  void onlyIdsAndWhatIsLeftOutMayDiffer() {
+    Transcript shown = new Transcript("node 1  pid 11555\n…\nready\n");
+    assertThat(shown.match("node 1 pid 7\nany\nlines\nready\n").orElseThrow())
+        .containsEntry("11555", "7");
+    assertThat(shown.match("node 2 pid 7\nready\n")).isEmpty();
+    assertThat(shown.match("node 1 pid none\nready\n")).isEmpty();
+    assertThat(shown.match("node 1 pid 7\nnot ready\n")).isEmpty();
+    assertThat(shown.match("node 1 pid 7\nready\nerror\n")).isEmpty();
+  }
+}
