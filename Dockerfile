@@ -5,6 +5,8 @@ FROM ${ORDINAL_BASE} AS production
 
 RUN mkdir /data && chown 10001:10001 /data
 COPY packaging/scripts/find-jdk packaging/scripts/help.txt packaging/scripts/supervise /ordinal/config/
+COPY packaging/scripts/launcher /ordinal/config/launcher
+COPY packaging/scripts/jvm /ordinal/config/jvm
 COPY ordinal /ordinal/
 COPY packaging/distribution/target/ordinal/lib /ordinal/lib
 COPY packaging/distribution/target/ordinal/native /ordinal/native
@@ -23,6 +25,7 @@ ENTRYPOINT ["/ordinal/ordinal"]
 # `docker build --target lab` adds what tests the store, for `./ordinal chaos --image`.
 FROM production AS lab
 COPY packaging/scripts/lab /ordinal/config/
+COPY packaging/scripts/lab-jvm /ordinal/config/lab-jvm
 COPY packaging/distribution/target/ordinal/lab /ordinal/lab
 USER 0
 RUN find /ordinal ! -perm -o=r -exec chmod a+rX {} +

@@ -58,7 +58,7 @@
     <tar destfile="${out}/${name}.tar.gz" compression="gzip" longfile="posix">
       <tarfileset dir="${root}" prefix="${name}" filemode="755" username="root" group="root" includes="ordinal"/>
       <tarfileset dir="${root}" prefix="${name}" username="root" group="root" includes="LICENSE"/>
-      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="help.txt"/>
+      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="help.txt,launcher/*,jvm/*"/>
       <tarfileset dir="${basedir}" prefix="${name}/release" username="root" group="root" includes="kubernetes/*.yaml"/>
       <tarfileset dir="${root}/proto/src/main/protobuf" prefix="${name}/protobuf" username="root" group="root"
                   includes="ordinal/store/**,ordinal/admin/**"/>
@@ -71,7 +71,7 @@
 
     <!-- Unpacked over the other, it adds the verbs that test and measure the store. -->
     <tar destfile="${out}/ordinal-lab-${package.version}.tar.gz" compression="gzip" longfile="posix">
-      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab"/>
+      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab,lab-jvm/*"/>
       <tarfileset dir="${root}/packaging/distribution/target/ordinal" prefix="${name}" username="root" group="root"
                   includes="lab/*,bench/*"/>
     </tar>

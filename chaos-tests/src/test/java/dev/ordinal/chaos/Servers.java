@@ -11,15 +11,11 @@ import dev.ordinal.local.Launcher;
 import dev.ordinal.local.Leaders;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.server.ServerMain;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Three replicas, each a process of its own, started from the classes under test. */
 public final class Servers {
@@ -51,25 +47,17 @@ public final class Servers {
     return LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, NODES), false);
   }
 
-  /** From the array {@code replica} of the script, with the least memory of the small profile. */
+  /** The launcher's argument files for a small replica, with the smallest heap of that profile. */
   private static List<String> usualOptions() {
-    try {
-      Matcher replica =
-          Pattern.compile("^replica=\\((.*)\\)$", Pattern.MULTILINE)
-              .matcher(Files.readString(Path.of("..", "ordinal")));
-      if (!replica.find()) {
-        throw new IllegalStateException("the launcher has no flags for a replica");
-      }
-      List<String> options = new ArrayList<>(List.of(replica.group(1).split(" ")));
-      options.addAll(List.of("-Xms192m", HEAP, "-XX:MaxDirectMemorySize=48m"));
-      options.add("--enable-native-access=ALL-UNNAMED");
-      options.add("--sun-misc-unsafe-memory-access=allow");
-      options.add("-XX:+UseCompactObjectHeaders");
-      options.add("-XX:+ExitOnOutOfMemoryError");
-      return options;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    List<String> files =
+        new ArrayList<>(List.of("common", "replica", "replica-small", "replica-jit"));
+    if (Runtime.version().feature() == 25) {
+      files.addAll(List.of("replica.java25", "replica-jit.java25"));
     }
+    Path folder = Path.of("..", "packaging", "scripts", "jvm").toAbsolutePath();
+    return Stream.concat(
+            files.stream().map(name -> "@" + folder.resolve(name + ".args")), Stream.of(HEAP))
+        .toList();
   }
 
   /** The classes under test, on disks that can be made to fail. */

@@ -30,7 +30,10 @@ final class PresentImage {
             "ordinal",
             "packaging/scripts/find-jdk",
             "packaging/scripts/help.txt",
+            "packaging/scripts/jvm",
             "packaging/scripts/lab",
+            "packaging/scripts/lab-jvm",
+            "packaging/scripts/launcher",
             "packaging/scripts/supervise")) {
       image.withFileFromPath(file, PROJECT.resolve(file));
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,18 +15,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code ./ordinal} gives to the JVM. A script that prints its arguments stands for that. */
 class LauncherTest {
+  private static final Path SCRIPTS = Page.PROJECT.resolve("packaging/scripts").toAbsolutePath();
+
   @TempDir Path folder;
 
   @BeforeEach
   void install() throws IOException {
-    for (String inner : List.of("lib", "config")) {
-      Files.createDirectories(folder.resolve(inner));
-    }
+    Files.createDirectory(folder.resolve("lib"));
     Files.copy(Page.PROJECT.resolve("ordinal"), folder.resolve("ordinal"));
-    for (String file : List.of("lab", "help.txt")) {
-      Files.copy(
-          Page.PROJECT.resolve("packaging/scripts/" + file), folder.resolve("config/" + file));
-    }
+    Files.createSymbolicLink(folder.resolve("config"), SCRIPTS);
     jdk("runtime", "25.0.1");
     Files.createFile(folder.resolve("server.aot"));
   }
@@ -36,6 +34,22 @@ class LauncherTest {
   void aReplicaWithPlantedClassesRunsWithoutTheCacheOfClasses(String verb) throws Exception {
     assertThat(arguments("", verb)).contains("-XX:AOTCache=");
     assertThat(arguments("planted", verb)).contains("-cp planted:").doesNotContain("-XX:AOTCache=");
+  }
+
+  /** Tests start replicas with {@code java @FILE}, so both must read a file in the same way. */
+  @Test
+  void theLauncherReadsArgumentFilesAsJavaDoes() throws Exception {
+    List<String> files;
+    try (Stream<Path> all = Files.walk(SCRIPTS)) {
+      files = all.map(Path::toString).filter(name -> name.endsWith(".args")).toList();
+    }
+    assertThat(files).isNotEmpty();
+    for (String file : files) {
+      assertThat(Files.readAllLines(Path.of(file)))
+          .as("%s has one flag per line, quoted if it has blanks", file)
+          .allMatch(line -> line.matches("|#.*|-[^\\s\"'#\\\\]+|\"-[^\"\\\\]+\""));
+    }
+    assertThat(shell("bash ordinal get")).contains(" -XX:OnOutOfMemoryError=echo ", "KILL %p -");
   }
 
   private Path jdk(String name, String version) throws IOException {

@@ -1,0 +1,129 @@
+# shellcheck shell=bash
+# Sourced by ./ordinal: collects JVM flags in the array `flags` and starts Java. Reads `scripts`, `dist`, `java_home` and
+# `class_path`.
+#
+# The files *.args are Java argument files with one flag per line, so `java @FILE` reads them too. This script expands them
+# itself, because it must drop single flags in favour of the operator's.
+flags=()
+
+# add_flags NAME: adds the flags of NAME.args. On Java 25 it also adds NAME.java25.args, if there is one: such a file tunes
+# JVM internals, whose flags later versions rename or remove, and then refuse.
+add_flags() {
+  local line
+  while read -r line || [ -n "$line" ]; do
+    case "$line" in
+      '' | '#'*) ;;
+      \"*\") flags+=("${line:1:${#line}-2}") ;;
+      *) flags+=("$line") ;;
+    esac
+  done <"$scripts/$1.args"
+  if [ -f "$scripts/$1.java25.args" ] && is_java_25; then add_flags "$1.java25"; fi
+}
+
+is_java_25() {
+  local line
+  while IFS= read -r line; do
+    if [[ $line == JAVA_VERSION=\"25[.\"]* ]]; then return 0; fi
+  done <"$java_home/release"
+  return 1
+} 2>/dev/null
+
+# add_aot_cache NAME VERB: adds the AOT cache NAME, if the script `learn` has made it. During that script's training run, the
+# first program of each NAME and VERB records its classes and method profiles instead.
+add_aot_cache() {
+  if [ -n "${ORDINAL_LEARN:-}" ]; then
+    if mkdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
+      flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.$2.conf")
+    fi
+  elif [ -f "$dist/$1.aot" ] && [[ $class_path == "$dist"/* ]]; then
+    # Not with a patched class path: the cached classes would win over the patch.
+    flags+=("-XX:AOTCache=$dist/$1.aot" -Xlog:aot=off)
+  fi
+}
+
+# run_java MAIN ARGUMENT...: replaces this shell with the JVM.
+run_java() {
+  flags+=("-Djava.library.path=$dist/native")
+  yield_to_operator
+  # Few malloc arenas keep native memory small. ORDINAL_JAVA_OPTS is split into words on purpose.
+  # shellcheck disable=SC2086
+  MALLOC_ARENA_MAX=2 exec "$java_home/bin/java" "${flags[@]}" ${ORDINAL_JAVA_OPTS:-} -cp "$class_path" "$@"
+}
+
+# run_client NAME MAIN ARGUMENT...: runs a program that is not a replica, with the flags of NAME.args.
+run_client() {
+  add_flags jvm/client
+  add_flags "$1"
+  run_java "${@:2}"
+}
+
+# Sets `given` to the JVM options of the operator, including those in argument files that they name.
+read_given() {
+  local word words
+  given=()
+  read -r -d '' -a words <<<"${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${ORDINAL_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}" || true
+  for word in ${words[@]+"${words[@]}"}; do
+    word=${word//[\"\']/}
+    case "$word" in
+      @* | -XX:VMOptionsFile=*)
+        word=${word#@}
+        read -r -d '' -a words < <(sed "s/#.*//; s/[\"']//g" "${word#-XX:VMOptionsFile=}" 2>/dev/null) || true
+        given+=(${words[@]+"${words[@]}"})
+        ;;
+      *) given+=("$word") ;;
+    esac
+  done
+}
+
+# Sets `subject` to the setting that a JVM option controls. Options with the same subject override or contradict each other.
+subject_of() {
+  case "$1" in
+    -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAM=* | -XX:MaxRAMPercentage=* | -XX:MinRAMPercentage=*) subject=largest-heap ;;
+    -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:InitialRAMPercentage=*) subject=first-heap ;;
+    -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseShenandoahGC) subject=collector ;;
+    -XX:[+-]*) subject=${1:5} ;;
+    -XX:*) subject=${1:4} ;;
+    *) subject=$1 ;;
+  esac
+  subject=${subject%%=*}
+}
+
+# Sets `bytes` to the size that an option such as -Xmx2g gives; to the largest number if it gives a percentage.
+bytes_of() {
+  bytes=$(((1 << 62) - 1))
+  [[ $1 =~ ^(-Xm[sx]|.*Size=)([0-9]+)([kKmMgGtT]?)$ ]] || return 0
+  bytes=$((10#${BASH_REMATCH[2]}))
+  case "${BASH_REMATCH[3]}" in
+    [kK]) bytes=$((bytes << 10)) ;;
+    [mM]) bytes=$((bytes << 20)) ;;
+    [gG]) bytes=$((bytes << 30)) ;;
+    [tT]) bytes=$((bytes << 40)) ;;
+  esac
+}
+
+# contradicts OURS THEIRS: whether our flag would override the operator's option, or keep the JVM from starting with it.
+contradicts() {
+  local ours limit
+  subject_of "$1" && ours=$subject
+  subject_of "$2"
+  case "$ours/$subject" in
+    Unlock*) false ;;
+    first-heap/largest-heap | GCTimeRatio/largest-heap) true ;;
+    largest-heap/first-heap) bytes_of "$1" && limit=$bytes && bytes_of "$2" && [ "$bytes" -gt "$limit" ] ;;
+    G1*/collector | InitiatingHeap*/collector | MaxGCPause*/collector | MaxTenuring*/collector | GCTimeRatio/collector) [ "$2" != -XX:+UseG1GC ] ;;
+    *) [ "$ours" = "$subject" ] ;;
+  esac
+}
+
+# Removes from `flags` those that contradict the operator's options. The JVM would prefer its command line to its variables.
+yield_to_operator() {
+  local flag option kept=()
+  read_given
+  for flag in "${flags[@]}"; do
+    for option in ${given[@]+"${given[@]}"}; do
+      if contradicts "$flag" "$option"; then continue 2; fi
+    done
+    kept+=("$flag")
+  done
+  flags=("${kept[@]}")
+}
