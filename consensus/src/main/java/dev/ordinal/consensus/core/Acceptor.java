@@ -6,11 +6,11 @@ import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.List;
 
 /**
- * What this replica has promised and accepted, and the log that came of it. Every change goes to
- * the disk through {@link Groups}; what the disk already says is {@link #durable}.
+ * The Paxos acceptor: this replica's promised and accepted ballots, and its log. Every change goes
+ * to disk through {@link GroupCommit}. {@link #durable} is the part that is already on disk.
  *
  * <p>Invariants: accepted ≤ promised, and promised never decreases (I4, I5); verified ≤ length;
- * while accepted stays the same, the log is cut only where a decided entry differs (I5).
+ * within one accepted ballot, the log is truncated only where a decided entry differs (I5).
  */
 final class Acceptor {
   /** The log has not been compared with any leader's since this replica started. */
@@ -22,7 +22,7 @@ final class Acceptor {
   private Ballot promised;
   private Ballot accepted;
 
-  /** The log equals that of the leader of {@code accepted} through here. */
+  /** The log matches that of the leader of {@code accepted} through this slot. */
   private long verified = UNVERIFIED;
 
   private Durable durable;
@@ -57,7 +57,7 @@ final class Acceptor {
     return durable;
   }
 
-  /** What the disk says once everything so far is on it. */
+  /** The durable state once all changes so far are written. */
   Durable mark(long decided) {
     return new Durable(promised, accepted, verified, decided);
   }
@@ -66,30 +66,34 @@ final class Acceptor {
     durable = reached;
   }
 
-  /** How far the disk is known to equal the log of {@code ballot}'s leader. */
+  /**
+   * The last slot through which the durable log is known to match that of {@code ballot}'s leader.
+   */
   long durablyVerified(Ballot ballot) {
     boolean inBallot = accepted.equals(ballot) && durable.accepted().equals(ballot);
     return inBallot ? Math.min(durable.verified(), verified) : UNVERIFIED;
   }
 
-  /** Whether entries of {@code ballot}'s leader may be taken one by one (rule R4). */
+  /**
+   * Whether this log is synced with {@code ballot}'s leader and may accept its entries (rule R4).
+   */
   boolean isSynced(Ballot ballot) {
     return promised.equals(ballot) && accepted.equals(ballot) && verified != UNVERIFIED;
   }
 
-  /** Rule R1: from now on, nothing below {@code ballot}. */
+  /** Rule R1: promises to reject every ballot below {@code ballot}. */
   void promise(Ballot ballot) {
     setBallots(ballot, accepted);
   }
 
-  /** What is left after {@code decided}, as an answer to {@code ballot}'s candidate. */
+  /** The phase 1b reply to {@code ballot}'s candidate, with the entries after {@code decided}. */
   Message.Promise report(Ballot ballot, long decided) {
     return new Message.Promise(ballot, accepted, decided, log.entries(decided + 1, log.length()));
   }
 
   /**
-   * Rules R2 and R3(a): in one group, makes {@code entries} (which end at {@code length}) all there
-   * is after {@code decided}, as accepted in {@code ballot}.
+   * Rules R2 and R3: atomically replaces the log after {@code decided} with {@code entries}, which
+   * end at {@code length}, and marks them as accepted in {@code ballot}.
    */
   void replaceTail(Ballot ballot, long decided, long length, List<LoggedEntry> entries) {
     setBallots(ballot, ballot);
@@ -104,7 +108,7 @@ final class Acceptor {
   }
 
   /**
-   * Rule R3(b): more of the same leader's log, through {@code length}; never shrinks what is here.
+   * Rule R3: appends more of the same leader's log, through {@code length}. Never shortens the log.
    */
   void extendTail(long decided, long length, List<LoggedEntry> entries) {
     for (LoggedEntry entry : entries) {
@@ -115,7 +119,7 @@ final class Acceptor {
     verified = Math.max(verified, length);
   }
 
-  /** Rule R4 for the next slot of the leader's log: verified + 1, or one verified before. */
+  /** Rule R4: accepts the leader's entry for slot verified + 1, or one that is verified already. */
   void take(LoggedEntry entry) {
     if (entry.slot() > log.length()) {
       enterNew(entry);
@@ -126,7 +130,7 @@ final class Acceptor {
     verified = Math.max(verified, entry.slot());
   }
 
-  /** A leader's own entry: the next slot, hashed once. */
+  /** Appends a leader's own entry at the next slot, and computes its hash. */
   LoggedEntry propose(Entry entry) {
     requireOpen();
     long slot = log.length() + 1;
@@ -137,7 +141,7 @@ final class Acceptor {
     return logged;
   }
 
-  /** Whether the log ends in the stop-sign of its configuration: nothing may be proposed then. */
+  /** Whether the log ends in the stop-sign of its configuration. Nothing may be proposed then. */
   boolean isClosing() {
     long length = log.length();
     return length > log.base()
@@ -146,9 +150,9 @@ final class Acceptor {
   }
 
   /**
-   * The stop-sign at the end of the log is decided. In one group with that decision, the next
-   * configuration begins, in the ballot of its first leader: so no lower one of it can exist, and
-   * the log, which ends here, is that leader's.
+   * Enters the next configuration after the stop-sign at the end of the log is decided. The same
+   * write records the decision and accepts the first leader's ballot. So no lower ballot of that
+   * configuration can exist, and this log equals that leader's.
    */
   void enterStretch(Stretch next) {
     InvariantViolation.check(
@@ -164,12 +168,14 @@ final class Acceptor {
     return entries.stream().anyMatch(entry -> entry.slot() > decided && !log.holds(entry));
   }
 
-  /** Whether the log through {@code point} is what stands here; it must be decided, and later. */
+  /**
+   * Whether this log matches {@code point}, which must be decided and beyond the decided slot here.
+   */
   boolean holds(LogPoint point) {
     return point.slot() <= log.length() && log.hash(point.slot()).equals(point.hash());
   }
 
-  /** The log begins later from now on, if it can. */
+  /** Compacts the log: drops its prefix, if {@link Truncation} allows it. */
   void truncate() {
     LogPoint base = truncation.raise();
     if (base != null) {
@@ -178,7 +184,7 @@ final class Acceptor {
     }
   }
 
-  /** Rule R6: these are decided; a tail that differs gives way. */
+  /** Rule R6: stores decided entries, and discards a tail that conflicts with them. */
   void learn(long decided, List<LoggedEntry> entries) {
     for (LoggedEntry entry : entries) {
       if (entry.slot() > decided && !log.holds(entry)) {
@@ -189,8 +195,8 @@ final class Acceptor {
   }
 
   /**
-   * Has the log read for {@code member} what it holds of the decided entries after that slot; tells
-   * it if they are gone.
+   * Sends {@code member} the decided entries after slot {@code after} from the durable log, or
+   * tells it that they were compacted.
    */
   void serveDecided(int member, long after) {
     if (after < truncation.base().slot()) {

@@ -4,19 +4,21 @@ import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.List;
 
 /**
- * Everything a replica can ask of the world. Effects are values: no futures, no callbacks; a caller
- * is a ticket number. They are to be carried out in their order; the one {@link Persist} of a step
- * comes last, so that even a shell that writes before it goes on has sent its messages by then.
+ * The outputs of the consensus state machine. Actions are plain values without futures or
+ * callbacks; a ticket number identifies a caller. The driver must run them in order. The single
+ * {@link Persist} of a step comes last, so even a driver that writes synchronously sends its
+ * messages first.
  *
- * <p>The one rule behind the groups: <em>a message may claim only what the disk already says</em>.
+ * <p>A <em>group</em> is one atomic write of group commit. Actions wait for groups because <em>a
+ * message may claim only what is already durable</em>.
  */
 public sealed interface Action {
-  /** Stands for no group: nothing has to be waited for. Real groups start at 1. */
+  /** No write has to be awaited. Real groups start at 1. */
   long NO_GROUP = 0;
 
   /**
-   * Starts one atomic, synced write; {@link Event.Persisted} reports it. Groups ascend by one, at
-   * most {@link Settings#GROUPS_MAX} are open.
+   * Starts one atomic, synced write; {@link Event.Persisted} reports its completion. Groups are
+   * numbered consecutively, and at most {@link Settings#GROUPS_MAX} are in flight.
    */
   record Persist(long group, List<LogChange> changes) implements Action {
     public Persist {
@@ -25,33 +27,32 @@ public sealed interface Action {
   }
 
   /**
-   * Leaves when {@code after} is durable, at once if that is {@link #NO_GROUP}. The group may be
-   * one whose {@link Persist} is still to come, in this step or a later one.
+   * Sends a message once group {@code after} is durable, or at once for {@link #NO_GROUP}. That
+   * group's {@link Persist} may come later in this step, or in a later step.
    */
   record Send(int to, Message message, long after) implements Action {}
 
   /**
-   * Read decided entries from slot {@code from} on (through {@code through} at most, at least one
-   * and as many as fit into one message) from the log, and send them as {@link Message.CatchUp}
-   * with {@code decidedThrough = through}. All of them are durable. The shell reads; the core never
-   * does.
+   * Reads decided entries from slots {@code from} through {@code through} and sends them as one
+   * {@link Message.CatchUp} with {@code decidedThrough = through}: at least one entry, and as many
+   * as fit. All of them are durable. The driver reads the log; the core never does.
    */
   record SendDecided(int to, long from, long through) implements Action {}
 
   /**
-   * Send {@link Message.ReadAnswer} with how far the state machine has come <em>by now</em>. The
-   * core hears of that later than callers do.
+   * Sends a {@link Message.ReadAnswer} with the state machine's <em>current</em> position. The
+   * driver fills that in, because the core learns of it later than clients do.
    */
   record SendReadAnswer(int to, Nonce nonce, long slot) implements Action {}
 
   /**
-   * {@code logged} is decided; slots come in order and without gaps, the first after a start being
-   * the one after {@link Image#decided}. {@code tickets} names the proposals that it consists of,
-   * in order, and is empty if this replica did not propose it.
+   * Applies a decided entry. Slots come in order and without gaps; after a start, the first is the
+   * one after {@link Image#decided}. {@code tickets} identifies the entry's proposals in order, and
+   * is empty if this replica did not propose it.
    *
-   * <p>The state machine gets it when {@code after}, the group that holds it, is durable here: so
-   * whatever becomes of the process, its state is never ahead of its log. Others may have decided
-   * the slot before; the groups of successive slots never descend.
+   * <p>The state machine gets the entry once group {@code after}, which contains it, is durable
+   * here. So after a crash the state is never ahead of the log, even if a quorum of others decided
+   * the slot first. {@code after} never decreases from slot to slot.
    */
   record Apply(LoggedEntry logged, List<Long> tickets, long after) implements Action {
     public Apply {
@@ -60,15 +61,15 @@ public sealed interface Action {
   }
 
   /**
-   * This replica lacks decided entries that {@code from} has no more: fetch a snapshot there, at
-   * {@code slot} or later. It is asked for again as long as nothing comes of it. Once the snapshot
-   * is complete, verified and durable, the process starts again with it: {@link Installation}.
+   * Fetches a snapshot at {@code slot} or later from node {@code from}, which has compacted entries
+   * that this replica lacks. The action repeats while the entries are missing. Once the snapshot is
+   * complete, verified and durable, the replica restarts with it: see {@link Installation}.
    */
   record FetchSnapshot(int from, long slot) implements Action {}
 
-  /** The last word to a caller, unless {@link Apply} carries its ticket. */
+  /** The final answer to a caller whose ticket no {@link Apply} carries. */
   record Answer(long ticket, RequestAnswer verdict) implements Action {}
 
-  /** Something an operator or a test would want to know. */
+  /** Reports an event for logs, metrics and tests. */
   record Observe(Observation observation) implements Action {}
 }

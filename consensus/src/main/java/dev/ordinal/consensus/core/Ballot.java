@@ -3,8 +3,8 @@ package dev.ordinal.consensus.core;
 import java.util.Comparator;
 
 /**
- * The name of one leadership: compared by configuration, then round, then node, so no two nodes
- * share one (Lamport, "Paxos Made Simple", §2.2).
+ * A Paxos ballot, the equivalent of a Raft term. Ballots are ordered by configuration, round and
+ * node, so no two nodes share one (Lamport, "Paxos Made Simple", §2.2).
  */
 public record Ballot(long configuration, long round, int node) implements Comparable<Ballot> {
   /** Below every ballot that a node can lead. */

@@ -8,9 +8,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Phase 1 of one ballot (rule R2): collect promises from an electing quorum, learn everything that
- * any of them knows to be decided, adopt the tail of the greatest (accepted, length), make it
- * durable. Whatever any lower ballot may have decided is then in this replica's log (I7).
+ * Paxos phase 1 for one ballot (rule R2). The candidate collects promises from an electing quorum,
+ * learns every entry that one of them knows to be decided, adopts the tail with the greatest
+ * (accepted ballot, length), and makes it durable. Its log then contains everything that a lower
+ * ballot may have decided (I7).
  */
 final class Candidacy {
   private static final long NOT_ADOPTED = 0;
@@ -25,7 +26,7 @@ final class Candidacy {
   private long adoptedGroup = NOT_ADOPTED;
   private long askedTick;
 
-  /** {@code predecessor} is who asked for it, {@link Ballot#NONE} if nobody did. */
+  /** {@code predecessor} is the ballot that transferred leadership, or {@link Ballot#NONE}. */
   Candidacy(Local local, Acceptor acceptor, Learner learner, Ballot ballot, Ballot predecessor) {
     this.local = local;
     this.acceptor = acceptor;
@@ -39,18 +40,18 @@ final class Candidacy {
     return ballot;
   }
 
-  /** What the other members promised. */
+  /** The promises of the other members. */
   Map<Integer, Message.Promise> promises() {
     return promises;
   }
 
-  /** The own promise is durable before the first Prepare leaves (rule R1). */
+  /** The candidate's own promise is durable before the first Prepare is sent (rule R1). */
   void start() {
     acceptor.promise(ballot);
     askOthers();
   }
 
-  /** Messages get lost: ask again those who have not answered. */
+  /** Resends Prepare to the members that have not answered. */
   void onTick() {
     if (local.ticks().now() - askedTick >= local.timing().retryTicks()) {
       askOthers();
@@ -65,7 +66,7 @@ final class Candidacy {
     }
   }
 
-  /** Goes on if it can: after a promise, a write or news of decided entries. */
+  /** Makes progress after a promise, a completed write or newly decided entries. */
   void advance() {
     if (hasAdopted() || !hasQuorum()) {
       return;

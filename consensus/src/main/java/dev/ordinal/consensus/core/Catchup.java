@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes what others know to be decided, from whoever tells it: entries, or where their log begins.
- * One answer at a time is under way; each asks for the next, until nothing is missing.
+ * Catches up from any peer: handles pages of decided entries, and notices that a peer has compacted
+ * its log. One request is in flight at a time, and each answer triggers the next until nothing is
+ * missing.
  */
 final class Catchup {
   private static final int NOBODY = Role.NOBODY;
@@ -26,9 +27,9 @@ final class Catchup {
   }
 
   /**
-   * A page may reach over a stop-sign: what follows is taken in the configuration it begins.
-   * Whoever learns of that from a page has missed what its leader sent at the beginning, which may
-   * be waiting for this very vote.
+   * A page may span a stop-sign; later entries belong to the next configuration. A replica that
+   * learns of the stop-sign this way has missed the new leader's first messages. It asks for them
+   * at once, because the leader may need its vote.
    */
   void onEntries(int from, Message.CatchUp catchUp) {
     long through = catchUp.decidedThrough();
@@ -40,7 +41,7 @@ final class Catchup {
       if (logged.entry().kind() == Entry.Kind.STOP_SIGN) {
         onDecided(from, entries, through);
         changed |= !roles.isCurrent();
-        roles.changeOver();
+        roles.endRoleIfReconfigured();
         entries.clear();
       }
     }
@@ -65,14 +66,14 @@ final class Catchup {
     }
     learner.decideThrough(entries.getLast().slot());
     if (roles.isCurrent()) {
-      goOn(from, decidedThrough);
+      requestNextPage(from, decidedThrough);
     }
   }
 
   /**
-   * The log of {@code from} begins behind {@code base}. Equal hash, equal log: whoever holds that
-   * entry learns that everything through it is decided, others need a snapshot. It can be the
-   * stop-sign that ends a log, then more is to be had in the configuration that it begins.
+   * Node {@code from} has compacted its log through {@code base}. If the hash matches here, the
+   * logs are equal and everything through {@code base} is decided. Otherwise this replica needs a
+   * snapshot. If {@code base} is a stop-sign, catching up continues in the next configuration.
    */
   void onBehind(int from, LogPoint base) {
     learner.hear(base.slot());
@@ -83,7 +84,7 @@ final class Catchup {
       roles.abandonOwnTail();
       if (roles.now() instanceof Role.Campaigning) {
         roles.follow(NOBODY);
-        election.giveWay();
+        election.resetTimeout();
       }
       learner.lack(from, base);
     } else if (learner.isBacklogged()) {
@@ -91,19 +92,19 @@ final class Catchup {
     } else {
       learner.decideThrough(base.slot());
       if (roles.isCurrent()) {
-        goOn(from, base.slot());
+        requestNextPage(from, base.slot());
       } else {
-        roles.changeOver();
+        roles.endRoleIfReconfigured();
         learner.wantAtOnce(from);
       }
     }
   }
 
-  /** {@code from} knows everything through {@code decidedThrough} to be decided. */
-  private void goOn(int from, long decidedThrough) {
+  /** Requests the next page. {@code from} has decided everything through {@code decidedThrough}. */
+  private void requestNextPage(int from, long decidedThrough) {
     if (roles.now() instanceof Role.Campaigning(Candidacy candidacy)) {
       candidacy.advance();
-      election.giveWay();
+      election.resetTimeout();
     } else if (decidedThrough > learner.decided()) {
       learner.want(from);
     } else if (roles.now() instanceof Role.Following(int leader) && leader != NOBODY) {

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Proposals that wait to be logged. Batches form by themselves: whatever waits when a write may
- * start becomes one entry, so an idle group logs single proposals and a busy one large batches,
- * without any lingering. A proposal is never split.
+ * The leader's queue of proposals. Batching is opportunistic: whatever is queued when a write can
+ * start becomes one entry. An idle leader logs single proposals and a busy one large batches, with
+ * no batching delay. A proposal is never split.
  */
 final class CommandQueue {
   /** One entry, and the tickets of its proposals in their order. */
@@ -27,7 +27,7 @@ final class CommandQueue {
     this.batchBounds = batchBounds;
   }
 
-  /** How many commands wait. */
+  /** The number of queued commands. */
   int size() {
     return commands;
   }
@@ -36,7 +36,7 @@ final class CommandQueue {
     return waiting.isEmpty();
   }
 
-  /** False if the queue has no room; an empty one takes anything. */
+  /** Returns false if the queue is full. An empty queue accepts a proposal of any size. */
   boolean offer(Event.Proposed proposed) {
     int count = commands + proposed.commands().size();
     long length = bytes + proposed.bytes();
@@ -49,14 +49,14 @@ final class CommandQueue {
     return true;
   }
 
-  /** The next entry may be this large: a full batch, or one proposal that is larger than that. */
+  /** An upper bound for the next entry's size: a full batch, or one larger proposal. */
   long nextBytesMax() {
     Event.Proposed first = waiting.getFirst();
     long alone = Batch.encodedLength(first.commands().size(), first.bytes());
     return Math.max(batchBounds.bytesMax(), alone);
   }
 
-  /** Takes the next entry off: at least one proposal, then as many as a batch has room for. */
+  /** Removes the next batch: at least one proposal, and as many more as fit. */
   Cut cut() {
     List<Long> tickets = new ArrayList<>();
     List<Payload> cut = new ArrayList<>();
@@ -77,7 +77,7 @@ final class CommandQueue {
     return batchBounds.admit(total, Batch.encodedLength(total, length + next.bytes()));
   }
 
-  /** Empties the queue of those who waited, in their order. */
+  /** Removes and returns all queued proposals, in order. */
   List<Event.Proposed> drain() {
     List<Event.Proposed> drained = List.copyOf(waiting);
     waiting.clear();

@@ -1,9 +1,9 @@
 package dev.ordinal.consensus.core;
 
 /**
- * What the disk says of this replica.
+ * The part of this replica's state that is known to be on disk.
  *
- * @param verified how far the log there is known to be that of the leader of {@code accepted}
- * @param decided everything through this slot is there and decided, so it never changes again
+ * @param verified the durable log matches that of the leader of {@code accepted} through this slot
+ * @param decided everything through this slot is durable and decided, so it never changes
  */
 record Durable(Ballot promised, Ballot accepted, long verified, long decided) {}

@@ -3,55 +3,55 @@ package dev.ordinal.consensus.core;
 import java.util.random.RandomGenerator;
 
 /**
- * Whether a live leader is known, and when this replica loses patience. All of it is volatile,
- * which is why a replica that has just started neither votes nor campaigns for one electionTicksMin
- * (rule R9): it may have let a leader believe in it moments before it stopped.
+ * The election timer, and whether a live leader is known. This state is not persisted. So after a
+ * start, a replica neither votes nor campaigns for electionTicksMin (rule R9): it may have
+ * confirmed a leader just before it stopped.
  */
 final class Election {
   private final Timing timing;
   private final Ticks ticks;
-  private final RandomGenerator chance;
+  private final RandomGenerator random;
 
-  /** The highest ballot whose leader was heard. */
+  /** The highest ballot from which a leader's message arrived. */
   private Ballot heard = Ballot.NONE;
 
-  /** A leader that was last heard before this is not live. */
+  /** The leader counts as live until this tick. */
   private long liveUntil;
 
   private long deadline;
   private long roundSeen;
 
-  Election(Timing timing, Ticks ticks, RandomGenerator chance) {
+  Election(Timing timing, Ticks ticks, RandomGenerator random) {
     this.timing = timing;
     this.ticks = ticks;
-    this.chance = chance;
+    this.random = random;
     this.liveUntil = timing.electionTicksMin();
     this.deadline = drawTimeout();
   }
 
-  /** Rule R9: for one timeout after the start, no Probe is granted, no Prepare promised. */
+  /** Rule R9: for one timeout after the start, no pre-vote is granted and no ballot promised. */
   boolean abstains() {
     return ticks.now() < timing.electionTicksMin();
   }
 
   /**
-   * Whether {@code ballot} is that of the leader who was heard last: what one said in a ballot
-   * before, however late it comes, is not its word any more.
+   * Whether {@code ballot} is the most recent leader's, or higher. A delayed message of an earlier
+   * ballot is stale.
    */
   boolean isLatest(Ballot ballot) {
     return ballot.compareTo(heard) >= 0;
   }
 
   /**
-   * With leases: whether a leader may still count on this replica to let nobody else lead. One that
-   * handed over to the candidate, being its {@code predecessor}, does not.
+   * With leader leases: whether a leader may still rely on this replica to elect nobody else. A
+   * leader that transferred leadership to the candidate, its {@code predecessor}, does not.
    */
   boolean isHeld(Ballot predecessor) {
     boolean released = !predecessor.equals(Ballot.NONE) && isLatest(predecessor);
     return timing.hasLeases() && !grants() && !released;
   }
 
-  /** Whether a probe would be granted: no live leader is known. */
+  /** Whether a pre-vote would be granted: no live leader is known. */
   boolean grants() {
     return ticks.now() >= liveUntil && !abstains();
   }
@@ -69,42 +69,42 @@ final class Election {
     roundSeen = Math.max(roundSeen, round);
   }
 
-  /** {@code ballot}'s leader spoke. Who lacks {@code lag} entries lets others campaign first. */
+  /** Resets the timer on a leader's message. A replica that lags waits longer, so others win. */
   void heardLeader(Ballot ballot, long lag) {
     heard = isLatest(ballot) ? ballot : heard;
     liveUntil = ticks.now() + timing.electionTicksMin();
     deadline = drawTimeout() + Math.min(lag, timing.electionTicksMax());
   }
 
-  /** Whoever campaigns now gets a whole timeout to succeed. */
-  void giveWay() {
+  /** Restarts the election timeout, which gives the current candidate time to win. */
+  void resetTimeout() {
     deadline = drawTimeout();
   }
 
-  /** The connection to the leader broke. By that alone nobody may be robbed of a lease. */
+  /** The connection to the leader broke. With leases this is ignored: the lease still holds. */
   void suspectLeader(long lag) {
     if (!timing.hasLeases()) {
       lostLeader(lag);
     }
   }
 
-  /** The leader is gone: others may be granted a probe at once, and one is due here soon. */
+  /** The leader is gone: grants pre-votes from now on, and starts its own soon. */
   void lostLeader(long lag) {
     liveUntil = ticks.now();
     deadline =
         ticks.now()
             + 1
-            + chance.nextInt(timing.heartbeatTicks())
+            + random.nextInt(timing.heartbeatTicks())
             + Math.min(lag, timing.electionTicksMin());
   }
 
-  /** A probe was sent: if too few answer, ask again before long. */
+  /** A pre-vote was sent: schedules a retry in case too few grant it. */
   void awaitGrants() {
-    deadline = ticks.now() + timing.retryTicks() + chance.nextInt(timing.retryTicks());
+    deadline = ticks.now() + timing.retryTicks() + random.nextInt(timing.retryTicks());
   }
 
   private long drawTimeout() {
     int spread = timing.electionTicksMax() - timing.electionTicksMin();
-    return ticks.now() + timing.electionTicksMin() + chance.nextInt(spread + 1);
+    return ticks.now() + timing.electionTicksMin() + random.nextInt(spread + 1);
   }
 }

@@ -4,17 +4,17 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
-/** Everything that can happen to a replica. */
+/** The inputs of the consensus state machine. */
 public sealed interface Event {
   /**
-   * One unit of time has passed while this replica was awake. A shell that was paused does not make
-   * up for the ticks it missed: patience is about what a replica could have heard.
+   * One tick has passed while this replica was running. The driver does not replay ticks missed in
+   * a pause, because the replica could not have heard its leader during that time.
    */
   record Tick() implements Event {}
 
   /**
-   * {@code message} came from node {@code from}, whatever that is to this replica; it may be late,
-   * repeated or out of order.
+   * {@code message} arrived from node {@code from}, which need not be a member. It may be delayed,
+   * duplicated or reordered.
    */
   record Received(int from, Message message) implements Event {}
 
@@ -22,21 +22,21 @@ public sealed interface Event {
   record PeerLost(int member) implements Event {}
 
   /**
-   * There is a connection to {@code node} now. Whoever knows no configuration yet has nobody else
-   * to ask.
+   * A connection to {@code node} was established. A new node, which knows no configuration yet, can
+   * only ask such peers.
    */
   record PeerMet(int node) implements Event {}
 
   /**
-   * A client wants {@code commands} in the log, all in one slot; {@code ticket} is how the shell
-   * knows them.
+   * A client proposes {@code commands} for one slot. {@code ticket} identifies the request for the
+   * driver.
    */
   record Proposed(long ticket, List<Payload> commands) implements Event {
     public Proposed {
       commands = List.copyOf(commands);
     }
 
-    /** Of all commands together. */
+    /** The total size of the commands. */
     public long bytes() {
       long bytes = 0;
       for (Payload command : commands) {
@@ -47,36 +47,35 @@ public sealed interface Event {
   }
 
   /**
-   * A client wants to read what is decided now, at this replica, whatever its role; answered by
-   * {@link RequestAnswer.ReadableAt}, or by {@link RequestAnswer.Unconfirmed} once {@code deadline}
-   * has come.
+   * A client asks for a linearizable read at this replica, in any role. The answer is {@link
+   * RequestAnswer.ReadableAt}, or {@link RequestAnswer.Unconfirmed} at {@code deadline}.
    */
   record ReadRequested(long ticket, long deadline) implements Event {}
 
   /**
-   * It is {@code now}, by the clock that deadlines are meant by. Ticks would not do: callers go on
-   * losing patience while this replica sleeps.
+   * The clock of read deadlines shows {@code now}. Deadlines cannot use ticks, because a caller's
+   * timeout keeps running while this replica is paused.
    */
   record DeadlinesCame(long now) implements Event {}
 
   /**
-   * By a look at the clock that came after all events before this one: whatever this replica sent
-   * in {@code tick} or later, it sent less than a lease ago. Comes where {@link Timing#heldMicros}
-   * is not 0 and somebody wants to read. Ticks themselves say little of time that has passed: this
-   * process may have slept.
+   * A clock reading, taken after all earlier events: every message that this replica sent in {@code
+   * tick} or later is younger than a lease. The driver adds this event for reads if {@link
+   * Timing#heldMicros} is not 0. Counting ticks would be unsafe, because the process may have been
+   * paused.
    */
   record LeaseLooked(long tick) implements Event {}
 
   /**
-   * Someone wants {@code next} to follow the present configuration. Answered by {@link
-   * Verdict.Reconfigured} once that is decided, or by a refusal; {@code dryRun}: by {@link
-   * Verdict.Permitted} or the same refusal, and nothing is proposed.
+   * Requests {@code next} as the next configuration. The answer is {@link
+   * RequestAnswer.Reconfigured} once that is decided, or a refusal. A {@code dryRun} proposes
+   * nothing, and gets {@link RequestAnswer.Permitted} or the same refusal.
    */
   record Reconfigure(long ticket, Configuration next, boolean dryRun) implements Event {}
 
   /**
-   * Someone wants the voter {@code target} to lead. Answered by {@link RequestAnswer.Transferred}
-   * once {@code target} has been promised a ballot, or by a refusal.
+   * Requests a leadership transfer to the voter {@code target}. The answer is {@link
+   * RequestAnswer.Transferred} once {@code target} has been promised a ballot, or a refusal.
    */
   record TransferRequested(long ticket, int target) implements Event {}
 
@@ -84,15 +83,15 @@ public sealed interface Event {
   record Persisted(long group) implements Event {}
 
   /**
-   * The state machine has applied everything through {@code slot}. Each {@link Action.Apply} must
-   * be followed by this sooner or later, one event may stand for many: {@link
-   * Settings#unappliedBytesMax}.
+   * The state machine has applied everything through {@code slot}. Every {@link Action.Apply} must
+   * eventually be reported, or backpressure ({@link Settings#unappliedBytesMax}) stops the replica.
+   * One event may cover many slots.
    */
   record Applied(long slot) implements Event {}
 
   /**
-   * The state machine survives without the log through {@code slot}, and nothing that is under way
-   * from here needs it: the log may begin there.
+   * The log may be compacted through {@code slot}: the state machine is durable that far, and no
+   * outgoing snapshot needs those entries.
    */
   record Droppable(long slot) implements Event {}
 }

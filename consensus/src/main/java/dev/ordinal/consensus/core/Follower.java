@@ -3,21 +3,21 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.entry.LoggedEntry;
 
 /**
- * Takes what a leader sends (rules R3, R4, R6), once Replica has made sure that its ballot is not
- * below the promise. Everything taken in one step is acknowledged by one cumulative message.
+ * Handles the leader's messages at a voter (rules R3, R4, R6). {@link Replica} has already rejected
+ * ballots below the promise. One cumulative message acknowledges all entries of a step.
  */
 final class Follower {
   private final Local local;
   private final Acceptor acceptor;
   private final Learner learner;
 
-  /** Something was taken since the last acknowledgement. */
+  /** Entries were accepted since the last acknowledgement. */
   private boolean acknowledgementDue;
 
-  /** The greatest ballot in which a leader said what is decided. */
+  /** The highest ballot whose leader announced a commit index. */
   private Ballot told = Ballot.NONE;
 
-  /** The most that it said. Entries travel apart from this, so they may still be on their way. */
+  /** That leader's highest commit index. It can arrive before the entries that it covers. */
   private long toldCommit;
 
   Follower(Local local, Acceptor acceptor, Learner learner) {
@@ -66,7 +66,9 @@ final class Follower {
     }
   }
 
-  /** Rule R6: what is verified in the leader's ballot is decided as far as the leader says so. */
+  /**
+   * Rule R6: decides up to the leader's commit index, as far as the log is verified in its ballot.
+   */
   private void onCommit(Ballot ballot, long commit) {
     learner.hear(commit);
     long known = mostTold(ballot, commit);
@@ -76,8 +78,8 @@ final class Follower {
   }
 
   /**
-   * The most that the leader of {@code ballot} has said is decided. What a later leader says does
-   * not count for it: their logs may differ there.
+   * The highest commit index from the leader of {@code ballot}. A later leader's index does not
+   * count for this ballot, because their logs may differ.
    */
   private long mostTold(Ballot ballot, long commit) {
     int order = ballot.compareTo(told);
@@ -105,7 +107,7 @@ final class Follower {
     local.outbox().send(from, reply);
   }
 
-  /** At the end of a step in which this replica follows {@code leader}. */
+  /** Sends the cumulative acknowledgement to {@code leader} at the end of a step. */
   void finish(int leader) {
     Ballot ballot = acceptor.accepted();
     boolean votes = local.membership().votes();
@@ -116,7 +118,7 @@ final class Follower {
     acknowledgementDue = false;
   }
 
-  /** Something is missing here; what is not may be decided all the same. */
+  /** Asks for missing entries, and decides those that are already here. */
   private void want(int from, Ballot ballot, long commit) {
     onCommit(ballot, commit);
     learner.want(from);
@@ -127,7 +129,7 @@ final class Follower {
     onCommit(acceptor.accepted(), commit);
   }
 
-  /** Whether something else is decided here: the sender is deposed. Equal hash, equal log. */
+  /** Whether the sender's log conflicts with a decided entry, which means that it was deposed. */
   private boolean contradicts(Message.Sync sync) {
     long decided = learner.decided();
     return !sync.hashThrough(decided).equals(acceptor.log().hash(decided));

@@ -7,16 +7,16 @@ import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
 /**
- * What a replica finds on its disk when it starts.
+ * The persistent state that a replica starts from.
  *
  * @param group the last durable group; 0 on a fresh disk
  * @param promised no lower ballot may be promised or accepted
- * @param accepted the ballot of the leader that the tail comes from
- * @param stretch who votes now; it began at or before {@code decided}
- * @param extent what of the log is there through {@code decided}
- * @param decided everything through this slot is decided: the hint on disk, or more if the state
- *     machine has applied more. The state machine is brought here before it takes what {@link
- *     Effect.Apply} adds
+ * @param accepted the ballot in which the tail was accepted
+ * @param stretch the current configuration; it began at or before {@code decided}
+ * @param extent the base and the size of the log
+ * @param decided everything through this slot is decided: the slot recorded on disk, or the applied
+ *     slot if that is higher. The state machine is replayed to here before the first {@link
+ *     Action.Apply}
  * @param decidedHash the hash of the log through {@code decided}
  * @param tail the entries after {@code decided}, without gaps
  */
@@ -39,19 +39,19 @@ public record Image(
     }
     if (stretch.since() > decided) {
       throw new IllegalArgumentException(
-          "the stretch since %d begins after what is decided, %d"
+          "the configuration starts after slot %d, beyond the decided slot %d"
               .formatted(stretch.since(), decided));
     }
   }
 
   /**
-   * How far back a log reaches.
+   * The base and the size of a log.
    *
-   * @param base nothing at or below it is there
-   * @param bytes about what the entries take on the disk
+   * @param base the log is compacted through this point
+   * @param bytes the approximate size of the entries on disk
    */
   public record Extent(LogPoint base, long bytes) {
-    /** Of a log from the first slot on, of which nothing is decided. */
+    /** The extent of a new log. */
     public static final Extent NONE = new Extent(LogPoint.START, 0);
   }
 

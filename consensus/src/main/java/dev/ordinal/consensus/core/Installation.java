@@ -6,31 +6,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rule R11: what has to be done, before a replica starts, with a snapshot that lies complete,
- * verified and durable beside its log. Asked again after each step, whatever ended the process in
- * between, it comes to the end; log and state never belong to different snapshots.
+ * Rule R11: the next step in installing a snapshot that is complete, verified and durable. The
+ * caller asks again after each step, before the replica starts. Installation resumes after a crash
+ * at any point, and log and state never belong to different snapshots.
  */
 public sealed interface Installation {
-  /** The log is past it: the snapshot can go. */
+  /** The log is already past the snapshot, which can be deleted. */
   record Needless() implements Installation {}
 
-  /** First the log, in one group: it begins behind the snapshot from now on. Ballots never fall. */
+  /** Step 1: atomically moves the log's base to the snapshot. Ballots never decrease. */
   record LogFirst(List<LogChange> changes) implements Installation {
     public LogFirst {
       changes = List.copyOf(changes);
     }
   }
 
-  /** The log goes on from the snapshot, and not from the state, which gives way to it now. */
+  /** Step 2: the log already continues from the snapshot, so the snapshot replaces the state. */
   record StateNext() implements Installation {}
 
   /**
-   * What comes next.
+   * Returns the next step.
    *
    * @param image what the log holds now
-   * @param applied the slot through which the state has applied it; 0 if there is none to speak of
+   * @param applied the state machine's applied slot; 0 if there is no usable state
    * @param snapshot the last slot in the snapshot, with the hash of the log through it
-   * @param stretch who votes behind the snapshot
+   * @param stretch the configuration in force after the snapshot
    */
   static Installation of(Image image, long applied, LogPoint snapshot, Stretch stretch) {
     if (image.decided() >= snapshot.slot()) {
@@ -50,14 +50,14 @@ public sealed interface Installation {
     return new LogFirst(changes);
   }
 
-  /** The ballots of a node that would have learned of the configuration by its stop-sign. */
+  /** Raises both ballots to {@code first}, as deciding the stop-sign would have done. */
   private static LogChange atLeast(Ballot first, Image image) {
     Ballot promised = image.promised().compareTo(first) >= 0 ? image.promised() : first;
     Ballot accepted = image.accepted().compareTo(first) >= 0 ? image.accepted() : first;
     return new LogChange.SetBallots(promised, accepted);
   }
 
-  /** Accepted entries behind the snapshot stay only if they continue it. */
+  /** Whether the tail matches the snapshot. Only then are the entries after the snapshot kept. */
   private static boolean holds(Image image, LogPoint snapshot) {
     long index = snapshot.slot() - image.decided() - 1;
     LoggedEntry logged = image.tail().get(Math.toIntExact(index));

@@ -3,8 +3,8 @@ package dev.ordinal.consensus.core;
 import java.util.Arrays;
 
 /**
- * Something that the protocol rules out has happened: a bug here or in a peer, or memory that lies.
- * The only safe answer is to stop this process; its disk is as the last durable group left it.
+ * An invariant of the protocol is violated, by a bug here or in a peer, or by faulty memory. The
+ * process must stop. Its disk stays as the last durable write left it.
  */
 public final class InvariantViolation extends IllegalStateException {
   private static final long serialVersionUID = 1;
@@ -16,7 +16,7 @@ public final class InvariantViolation extends IllegalStateException {
     this.claim = claim;
   }
 
-  /** What should have held, without the values that contradict it. */
+  /** The violated invariant, without the values. */
   public String claim() {
     return claim;
   }

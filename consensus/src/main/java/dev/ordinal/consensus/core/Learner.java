@@ -9,12 +9,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * What is decided: hands it to the state machine in slot order, with the callers who wait for it,
- * and asks others for what is missing. Invariants: applied ≤ decided (I11); what is applied is
- * durable here (I22); decided never decreases.
+ * The Paxos learner, which every replica has. It tracks the decided slot, passes decided entries
+ * and their tickets to the state machine in slot order, and asks peers for missing entries.
+ *
+ * <p>Invariants: applied ≤ decided (I11); applied entries are durable here (I22); decided never
+ * decreases.
  */
 final class Learner {
-  /** The callers of an own entry that is not decided yet. */
+  /** The callers that wait for an undecided entry proposed by this replica. */
   private record Awaited(long slot, List<Long> tickets) {}
 
   private static final int NOBODY = 0;
@@ -27,17 +29,17 @@ final class Learner {
   private long decided;
   private long applied;
 
-  /** The most that any leader or peer said is decided; how late this replica is. */
+  /** The highest decided slot that any peer has announced. */
   private long heard;
 
   private int askedMember = NOBODY;
   private long askedAfter = -1;
   private long askedTick;
 
-  /** Whom to ask once the state machine has caught up. */
+  /** The peer to ask once the state machine has caught up. */
   private int deferredMember = NOBODY;
 
-  /** Others begin behind this, and it is not here; 0 if that is not known. */
+  /** A peer's log base that this log does not reach; 0 if none is known. */
   private long lackedBase;
 
   Learner(Local local, Acceptor acceptor, Truncation truncation, long decided) {
@@ -58,7 +60,7 @@ final class Learner {
     return applied;
   }
 
-  /** The most that any member said is decided. */
+  /** The highest decided slot that any peer has announced. */
   long heard() {
     return heard;
   }
@@ -68,7 +70,7 @@ final class Learner {
     return Math.max(0, heard - decided);
   }
 
-  /** Whether the state machine is so far behind that nothing more should be taken on. */
+  /** Backpressure: whether the state machine lags too far to accept more entries. */
   boolean isBacklogged() {
     return unappliedBytes() >= local.settings().unappliedBytesMax();
   }
@@ -81,7 +83,10 @@ final class Learner {
     heard = Math.max(heard, othersDecided);
   }
 
-  /** {@code from} begins behind {@code base}, which is not here: only a snapshot helps. */
+  /**
+   * Requests a snapshot, because {@code from} is compacted through {@code base} and this log lacks
+   * that.
+   */
   void lack(int from, LogPoint base) {
     lackedBase = Math.max(lackedBase, base.slot());
     local.outbox().observe(new Observation.OutOfLog(from, base.slot()));
@@ -89,8 +94,8 @@ final class Learner {
   }
 
   /**
-   * Whether this replica is known to need a snapshot. It lets others lead: a quorum that has
-   * decided what is missing here meets every other one.
+   * Whether this replica is known to need a snapshot. It then does not campaign. Others can lead,
+   * because the quorum that decided the missing entries intersects every electing quorum.
    */
   boolean isOutOfLog() {
     return log.length() < lackedBase;
@@ -102,8 +107,8 @@ final class Learner {
   }
 
   /**
-   * Rules R5 and R6: everything through {@code through}, as it stands in the log, is decided. A
-   * stop-sign can only be the last of it: what follows belongs to the next configuration.
+   * Rules R5 and R6: marks the log through {@code through} as decided. Only the last of these
+   * entries can be a stop-sign, because later slots belong to the next configuration.
    */
   void decideThrough(long through) {
     InvariantViolation.check(through <= log.length(), "decided ≤ length", through, log.length());
@@ -122,7 +127,7 @@ final class Learner {
     }
   }
 
-  /** A state that has applied the stop-sign must find the next configuration on its disk. */
+  /** Writes the next configuration before the stop-sign is applied, so a restart finds both. */
   private void enterNext(LoggedEntry logged, List<Long> tickets) {
     Configuration next = ConfigurationCodec.decode(logged.entry().payload().bytes());
     acceptor.enterStretch(new Stretch(logged.slot(), next));
@@ -130,7 +135,7 @@ final class Learner {
     tickets.forEach(ticket -> local.outbox().answer(ticket, new RequestAnswer.Reconfigured(next)));
   }
 
-  /** Leadership is over: nobody here can tell what becomes of the undecided entries. */
+  /** Leadership has ended: tells the callers of undecided entries that the outcome is unknown. */
   void abandonCallers() {
     RequestAnswer undetermined = new RequestAnswer.Undetermined();
     for (Awaited entry : awaited) {
@@ -165,10 +170,10 @@ final class Learner {
   }
 
   /**
-   * Asks {@code member} for what comes after {@link #decided}, once what is here is durable: so one
-   * answer at a time is under way, and the disk sets the pace. The same question is repeated only
-   * after a while. With a backlog it waits until the state machine has worked off half of what it
-   * may be behind.
+   * Asks {@code member} for the entries after {@link #decided}, once all pending writes are
+   * durable. So one page is in flight at a time, and the disk sets the pace. An identical request
+   * is repeated only after the retry interval. Under backpressure, the request waits until the
+   * apply backlog has fallen to half its limit.
    */
   void want(int member) {
     boolean asked = member == askedMember && decided == askedAfter;
@@ -179,7 +184,7 @@ final class Learner {
     }
   }
 
-  /** Asks {@code member} to feed this replica, even if it has just sent what got lost here. */
+  /** As {@link #want}, but bypasses the retry interval here and at {@code member}. */
   void wantAtOnce(int member) {
     if (isBacklogged()) {
       deferredMember = member;

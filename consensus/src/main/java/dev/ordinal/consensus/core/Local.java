@@ -3,9 +3,14 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
-/** What the parts of one replica share: who it is, its bounds, and its ways out. */
+/** The context that the parts of one replica share: its identity, settings, clock and outputs. */
 record Local(
-    int self, Membership membership, Settings settings, Ticks ticks, Outbox outbox, Groups groups) {
+    int self,
+    Membership membership,
+    Settings settings,
+    Ticks ticks,
+    Outbox outbox,
+    GroupCommit groups) {
   /** The other voters, ascending. */
   List<Integer> others() {
     return membership.otherVoters();

@@ -24,21 +24,21 @@ public sealed interface LogChange {
   }
 
   /**
-   * The log begins behind {@code base} from now on: everything through it is decided, and told by a
-   * state instead. Its entries may go; those after it stay. A log that ends before {@code base}
-   * becomes empty there; one that reaches it must hold it.
+   * Compacts the log through {@code base}: those entries are decided and covered by a state, and
+   * may be deleted. Later entries stay. A log that ends before {@code base} becomes empty. A log
+   * that reaches it must match its hash.
    */
   record RaiseBase(LogPoint base) implements LogChange {}
 
   /**
-   * The stop-sign that begins {@code stretch} is decided: from now on its configuration votes. In
-   * the group that says so, and nothing of the configuration before follows.
+   * Switches to the configuration of {@code stretch}, whose stop-sign is decided. It is in the same
+   * group as that decision, and no change of the previous configuration follows.
    */
   record SetStretch(Stretch stretch) implements LogChange {}
 
   /**
-   * A hint, never more than the truth and never beyond the log: everything through {@code slot} is
-   * decided. At most one in a group, its last change.
+   * Records a lower bound of the decided slot, never beyond the log. A group has at most one, as
+   * its last change.
    */
   record SetDecided(long slot) implements LogChange {}
 }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class LogWindow {
   private static final int CAPACITY_MIN = 64;
 
-  /** What an entry takes in memory beside its payload, about. */
+  /** The approximate memory of an entry, without its payload. */
   private static final long OVERHEAD_BYTES = 128;
 
   /*
-   * Two rings, indexed by the low bits of the slot. bytesThrough holds running totals, so that the
-   * bytes between two slots cost one subtraction.
+   * Two ring buffers, indexed by the low bits of the slot. bytesThrough holds prefix sums, so the
+   * size of a range of slots costs one subtraction.
    */
   private @Nullable LoggedEntry[] entries = new @Nullable LoggedEntry[CAPACITY_MIN];
   private long[] bytesThrough = new long[CAPACITY_MIN];
@@ -57,7 +57,7 @@ final class LogWindow {
     return slot == base ? baseHash : get(slot).hash();
   }
 
-  /** Whether {@code entry} is what stands at its slot; it must be above the base. */
+  /** Whether the log has {@code entry} at its slot, which must be above the base. */
   boolean holds(LoggedEntry entry) {
     return entry.slot() <= length && get(entry.slot()).hash().equals(entry.hash());
   }
@@ -71,17 +71,17 @@ final class LogWindow {
     return copy;
   }
 
-  /** What {@code logged} takes in memory. */
+  /** The memory that {@code logged} takes. */
   static long bytes(LoggedEntry logged) {
     return OVERHEAD_BYTES + logged.entry().payload().length();
   }
 
-  /** What the entries after {@code after} through {@code through} take in memory. */
+  /** The memory of the entries after slot {@code after}, through slot {@code through}. */
   long bytesBetween(long after, long through) {
     return through <= after ? 0 : totalThrough(through) - totalThrough(after);
   }
 
-  /** {@code logged} must stand right after the end, and its hash must follow. */
+  /** Appends {@code logged}, which must have the next slot and continue the hash chain. */
   void append(LoggedEntry logged) {
     InvariantViolation.check(
         logged.slot() == length + 1, "appended slot = length + 1", logged.slot(), length);
@@ -104,9 +104,8 @@ final class LogWindow {
   }
 
   /**
-   * Keeps all entries after {@code applied}. Of those before, it keeps the newest that are after
-   * {@code heldByAll}, so that the entries through {@code decided} take {@code bytesMax} if
-   * possible.
+   * Evicts applied entries that every member has. It evicts more applied entries, oldest first,
+   * while the decided entries in memory exceed {@code bytesMax}.
    */
   void trim(long applied, long heldByAll, long decided, long bytesMax) {
     while (base < applied && (base < heldByAll || bytesBetween(base, decided) > bytesMax)) {

@@ -5,9 +5,9 @@ import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.List;
 
 /**
- * Which configuration this replica is in, and as what. A node that the configuration does not name
- * with this very disk is a <em>guest</em>: like a learner it takes what is decided, and no vote of
- * it counts anywhere.
+ * The current configuration, and this replica's role in it. A node that the configuration does not
+ * list with this disk is a <em>guest</em>. Like a learner, it fetches decided entries and has no
+ * vote.
  */
 final class Membership {
   private final int self;
@@ -23,7 +23,7 @@ final class Membership {
     look();
   }
 
-  /** {@code next} is decided to follow. */
+  /** Switches to {@code next}, whose stop-sign is decided. */
   void enter(Stretch next) {
     long now = configuration().number();
     long then = next.configuration().number();
@@ -45,12 +45,12 @@ final class Membership {
     return stretch.configuration();
   }
 
-  /** Whether this very disk is a voter's. */
+  /** Whether the configuration lists this node, with this disk, as a voter. */
   boolean votes() {
     return votes;
   }
 
-  /** In a Want: the configuration in which this replica may be sent a Sync. */
+  /** The configuration in which this replica votes and may be sent a Sync; 0 if none. */
   long votesIn() {
     return votes ? configuration().number() : 0;
   }

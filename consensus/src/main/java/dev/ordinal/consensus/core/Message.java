@@ -7,19 +7,18 @@ import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.List;
 
 /**
- * What replicas say to each other. {@code docs/internals/protocol.md} has the table: from, to,
- * when, answer. Cluster and history are the transport's business, checked before a message gets
- * here; the configuration is not: whatever was said in another one is taken as news of that, and no
- * more.
+ * The messages between replicas; {@code docs/internals/protocol.md} explains them. The transport
+ * checks the cluster and history IDs, but not the configuration. A message from another
+ * configuration only reveals that one side has missed a stop-sign.
  */
 public sealed interface Message {
-  /** Stands for no configuration: what means the same in every one. */
+  /** The configuration of a message that is valid in all of them. */
   long ANY = -1;
 
-  /** The configuration in which this was said, or {@link #ANY}. */
+  /** The sender's configuration, or {@link #ANY}. */
   long configuration();
 
-  /** Said in a ballot, and so in its configuration. */
+  /** A message that belongs to a ballot, and so to that ballot's configuration. */
   sealed interface InBallot extends Message {
     Ballot ballot();
 
@@ -29,16 +28,16 @@ public sealed interface Message {
     }
   }
 
-  /** What the leader of a ballot sends to keep the others' logs like its own. */
+  /** A replication message from the leader of a ballot. */
   sealed interface FromLeader extends InBallot {
-    /** Everything through this slot is decided. */
+    /** The commit index: everything through this slot is decided. */
     long commit();
   }
 
   /** Phase 2a: the leader of a ballot proposes entries. */
   sealed interface Proposal extends FromLeader, WithEntries {}
 
-  /** What is decided, and questions for it: these mean the same in every configuration. */
+  /** Requests and answers about decided entries. They are valid in every configuration. */
   sealed interface Learning extends Message {
     @Override
     default long configuration() {
@@ -51,27 +50,25 @@ public sealed interface Message {
     List<LoggedEntry> entries();
   }
 
-  /** Would you let me lead in {@code round} of {@code configuration}? Changes nothing there. */
+  /** A pre-vote request for {@code round} of {@code configuration}. It changes no ballot. */
   record Probe(long configuration, long round) implements Message {}
 
   /**
-   * {@code granted}: no live leader is known here. {@code promised} (durable) lets the asker pick a
-   * round that can win.
+   * The pre-vote is {@code granted} if the sender knows no live leader. Its durable {@code
+   * promised} ballot lets the candidate pick a round that can win.
    */
   record ProbeReply(long configuration, long round, boolean granted, Ballot promised)
       implements Message {}
 
   /**
-   * Phase 1a. {@code decided} is how far the candidate knows the log to be decided. {@code
-   * predecessor} is the ballot whose leader told it to campaign, if one did: nobody has to wait
-   * until that is forgotten.
+   * Phase 1a. {@code decided} is the candidate's decided slot. In a leadership transfer, {@code
+   * predecessor} is the old leader's ballot, and receivers need not wait for its lease to expire.
    */
   record Prepare(Ballot ballot, long decided, Ballot predecessor) implements InBallot {}
 
   /**
-   * Phase 1b: the sender accepts nothing below {@code ballot} any more. It reports what it has
-   * accepted: the tail (the undecided entries after {@code decided}) comes from the leader of
-   * {@code accepted}.
+   * Phase 1b: the sender will accept nothing below {@code ballot}. It reports its tail, the
+   * undecided entries after {@code decided}, and the ballot in which it {@code accepted} them.
    */
   record Promise(Ballot ballot, Ballot accepted, long decided, List<LoggedEntry> tail)
       implements InBallot, WithEntries {
@@ -90,14 +87,14 @@ public sealed interface Message {
     }
   }
 
-  /** {@code ballot} comes too late: the higher {@code promised} was promised here. */
+  /** Rejects {@code ballot}, because the sender has promised the higher ballot {@code promised}. */
   record Reject(Ballot ballot, Ballot promised) implements InBallot {}
 
   /**
-   * "Your log from {@code decided + 1} on is this, in my ballot": replaces the receiver's tail in
-   * one atomic write, or, within one ballot, extends it and never shrinks it (design rule R3).
-   * {@code decidedHash} is the hash of the sender's log through {@code decided}: what the receiver
-   * has there may be decided and something else, and the sender deposed.
+   * The leader's log after slot {@code decided}. It atomically replaces a tail of another ballot.
+   * It extends a tail of the same ballot and never shortens it (rule R3). {@code decidedHash} is
+   * the hash of the sender's log through {@code decided}: a receiver that has decided something
+   * else knows that the sender is deposed.
    */
   record Sync(
       Ballot ballot, long decided, EntryHash decidedHash, List<LoggedEntry> entries, long commit)
@@ -106,7 +103,10 @@ public sealed interface Message {
       entries = LoggedEntry.copyOfRun(decided + 1, entries);
     }
 
-    /** The hash of the sender's log through {@code slot}, {@code decided} through the length. */
+    /**
+     * The hash of the sender's log through {@code slot}, which is between {@code decided} and the
+     * length.
+     */
     EntryHash hashThrough(long slot) {
       return slot == decided
           ? decidedHash
@@ -128,25 +128,26 @@ public sealed interface Message {
   }
 
   /**
-   * Phase 2b, cumulative: everything through {@code verified} is durable here as {@code ballot}'s
-   * leader has it.
+   * Phase 2b, cumulative: the sender's durable log matches that of {@code ballot}'s leader through
+   * {@code verified}.
    */
   record Accepted(Ballot ballot, long verified, long applied) implements InBallot {}
 
-  /** Everything through {@code commit} is decided; sent when no Accept is there to say so. */
+  /** Announces the commit index when there is no Accept to carry it. */
   record Commit(Ballot ballot, long commit) implements FromLeader {}
 
   /**
-   * The leader lives; {@code commit} is decided; {@code readSequence} asks to be confirmed for
-   * reads. Every member said that it knows everything through {@code heldByAll}.
+   * The leader's heartbeat, with its commit index. Echoing {@code readSequence} confirms the
+   * leadership for reads. Every member has decided the slots through {@code heldByAll}.
    */
   record Heartbeat(Ballot ballot, long commit, long readSequence, long sentTick, long heldByAll)
       implements FromLeader {}
 
   /**
-   * Echoes a heartbeat: nothing above {@code ballot} was promised here. {@code verified} is durable
-   * in {@code ballot}, -1 if the sender needs a Sync; it needs what comes after {@code decided}.
-   * From when the heartbeat came the sender lets nobody else lead for {@code heldMicros}.
+   * Echoes a heartbeat, which confirms that the sender has promised nothing above {@code ballot}.
+   * {@code verified} is its durable match index in {@code ballot}, or -1 if it needs a Sync. {@code
+   * decided} is its decided slot. It will elect no other leader for {@code heldMicros} after
+   * receiving the heartbeat.
    */
   record HeartbeatReply(
       Ballot ballot,
@@ -159,27 +160,30 @@ public sealed interface Message {
       implements InBallot {}
 
   /**
-   * Answers a heartbeat where there is no vote to give: disk {@code incarnation} of a learner, or
-   * of a guest, has decided and applied so much. Confirms nothing.
+   * A learner's or guest's reply to a heartbeat: its disk, and its decided and applied slots. It
+   * does not count towards any quorum.
    */
   record Report(Ballot ballot, Incarnation incarnation, long decided, long applied)
       implements InBallot {}
 
   /**
-   * I lack what comes after {@code decided}: send decided entries, or, if you lead, a Sync. {@code
-   * resumes}: what came before was left, because the state machine lagged or the sender was in the
-   * configuration before; send it again at once. {@code votesIn}: the configuration in which the
-   * sender votes, 0 if in none; the leader of another one has decided entries for it, and no Sync.
+   * Requests the entries after {@code decided}. Any peer answers with decided entries; a leader may
+   * answer with a Sync.
+   *
+   * @param resumes the sender dropped earlier messages, under backpressure or while in the previous
+   *     configuration, so they should be resent at once
+   * @param votesIn the configuration in which the sender votes, or 0. The leader of another
+   *     configuration sends decided entries, not a Sync
    */
   record Want(long decided, boolean resumes, long votesIn) implements Learning {}
 
   /**
-   * You lack what I have no more: my log begins behind {@code base}, through which everything is
-   * decided.
+   * The requested entries are compacted: the sender's log starts after {@code base}, and everything
+   * through {@code base} is decided.
    */
   record Behind(LogPoint base) implements Learning {}
 
-  /** Decided entries, in order; {@code decidedThrough} is how far the sender could go on. */
+  /** A page of decided entries, in order. The sender has more, through {@code decidedThrough}. */
   record CatchUp(List<LoggedEntry> entries, long decidedThrough) implements Learning, WithEntries {
     public CatchUp {
       entries = LoggedEntry.copyOfRun(entries);
@@ -187,31 +191,30 @@ public sealed interface Message {
   }
 
   /**
-   * How far is the log decided now? Reads wait for that at the sender, which need not have a vote.
-   * Only a leader answers, once a quorum has confirmed that it leads; whoever hears nothing asks
-   * again, by another nonce.
+   * A ReadIndex request, from a voter or non-voter with waiting reads. Only a leader answers, after
+   * a quorum has confirmed its leadership. Without an answer the sender retries with a new nonce.
    */
   record ReadQuestion(Nonce nonce) implements Learning {}
 
   /**
-   * Whatever was decided when {@code nonce} was asked stands in the slots through {@code slot};
-   * whatever was acknowledged then, within the first {@code reached} by the count of the state
-   * machine.
+   * The read index for {@code nonce}. Everything decided before that request is at or below {@code
+   * slot}. Everything acknowledged before it is at or below {@code reached}, the position of the
+   * leader's state machine.
    */
   record ReadAnswer(Nonce nonce, long slot, long reached) implements Learning {}
 
   /**
-   * The leader hands over: campaign now, without a Probe, unless the receiver's log is shorter than
-   * {@code length}.
+   * Leadership transfer, like Raft's TimeoutNow: the receiver campaigns without a pre-vote, unless
+   * its log is shorter than {@code length}.
    */
   record Transfer(Ballot ballot, long length) implements InBallot {}
 
-  /** {@code ballot}'s leader has stepped down: whoever followed it may elect another at once. */
+  /** {@code ballot}'s leader has stepped down. Its followers may start an election at once. */
   record Resigned(Ballot ballot) implements InBallot {}
 
   /**
-   * Everything below configuration {@code successor} is over: ask me for the stop-sign, which is
-   * among what is decided through {@code decided}.
+   * All configurations before {@code successor} have ended. The sender can supply the stop-sign,
+   * which is at or below slot {@code decided}.
    */
   record Closed(long successor, long decided) implements Message {
     @Override

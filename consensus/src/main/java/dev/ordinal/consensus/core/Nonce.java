@@ -3,10 +3,9 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.quorum.Incarnation;
 
 /**
- * The name of one question. No other question ever has it: not one of another disk, nor of the next
- * process on this disk, nor the same question asked again.
+ * The ID of one ReadIndex request. It is unique across disks, restarts and retries.
  *
- * @param boot how often the disk was started, that time included
- * @param count the questions of that process, from 1
+ * @param boot the number of starts from this disk, including the current one
+ * @param count the request's number within that process, from 1
  */
 public record Nonce(Incarnation incarnation, long boot, long count) {}

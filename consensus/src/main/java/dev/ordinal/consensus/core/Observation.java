@@ -3,12 +3,11 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.quorum.Configuration;
 
 /**
- * What a replica reports of itself. The shell turns observations into logs and metrics; the
- * simulator counts them and fails a sweep in which some kind never occurred, so that rare paths are
- * proven reached.
+ * Notable events of a replica. The driver turns them into logs and metrics. The simulator counts
+ * them and fails a sweep in which one kind never occurred, which shows that rare paths are tested.
  */
 public sealed interface Observation {
-  /** This replica asks for promises in {@code ballot}; enough members would let it lead. */
+  /** This replica starts phase 1 in {@code ballot}, after a pre-vote or a leadership transfer. */
   record Campaigned(Ballot ballot) implements Observation {}
 
   /** This replica leads, in {@code ballot}; phase 1 is over. */
@@ -20,28 +19,28 @@ public sealed interface Observation {
   /** The leader is now {@code node}; 0 if none is known. */
   record LeaderChanged(int node) implements Observation {}
 
-  /** Undecided entries from {@code slot} on gave way to those of the leader or to decided ones. */
+  /** Undecided entries from {@code slot} on were replaced by the leader's or by decided ones. */
   record TailReplaced(long slot) implements Observation {}
 
   /** {@code now} is in force; {@code votes}: this replica has a vote in it. */
   record ConfigurationChanged(Configuration now, boolean votes) implements Observation {}
 
-  /** This replica leads and hands over to {@code target}. */
+  /** This leader has started a leadership transfer to {@code target}. */
   record HandingOver(int target) implements Observation {}
 
-  /** Seen by the leader: {@code member} lost messages and is sent the undecided log once more. */
+  /** The leader resends its undecided entries to {@code member}, which lost messages. */
   record Resynced(int member) implements Observation {}
 
-  /** Seen by the leader: {@code member} is too far behind for memory, the log feeds it. */
+  /** {@code member} lags beyond the leader's memory, so it catches up from the log on disk. */
   record FellBehind(int member, long decided) implements Observation {}
 
-  /** The log begins behind {@code slot} from now on. */
+  /** The log was compacted through {@code slot}. */
   record Truncated(long slot) implements Observation {}
 
-  /** Others have no log any more that this one could go on with: it needs a snapshot. */
+  /** This replica needs a snapshot, because a peer has compacted entries that it lacks. */
   record OutOfLog(int from, long base) implements Observation {}
 
-  /** Why a leader stopped. */
+  /** Why a leader stepped down. */
   enum Reason {
     /** Someone promised, leads or campaigns in a higher ballot. */
     HIGHER_BALLOT,
@@ -49,7 +48,7 @@ public sealed interface Observation {
     NO_QUORUM,
     /** A write took longer than an election timeout. */
     DISK_STALLED,
-    /** What others decided differs from its undecided entries. */
+    /** Its undecided entries conflict with entries that others decided. */
     LOG_DIFFERS,
     /** Its configuration is over. */
     RECONFIGURED

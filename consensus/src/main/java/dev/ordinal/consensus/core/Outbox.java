@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The effects of one step, in the order in which they were asked for. */
+/** Collects the actions of one step, in order. */
 final class Outbox {
   private List<Action> effects = new ArrayList<>();
 

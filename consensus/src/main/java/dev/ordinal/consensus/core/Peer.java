@@ -4,12 +4,12 @@ import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.quorum.Configuration;
 
 /**
- * One other member as a leader sees it, and what is under way to it.
+ * The leader's replication progress for one other voter.
  *
- * <p>A member is fed once (a Sync if memory reaches back far enough, decided entries from the log
- * if not), then entries stream to it within {@link Settings#pipeline}. What gets lost shows as a
- * gap in its heartbeat replies, or it says so with a Want, and it is fed again, ever less often
- * while that brings nothing.
+ * <p>The leader first synchronises the follower: with a Sync if the missing entries are in memory,
+ * or else with decided entries from the log. It then pipelines entries, up to {@link
+ * Settings#pipeline}. A lost message shows as a gap in heartbeat replies or as a Want. The leader
+ * then synchronises again, with exponential backoff while the follower makes no progress.
  */
 final class Peer {
   private static final long NEVER = -1;
@@ -20,25 +20,25 @@ final class Peer {
   private final Ballot ballot;
   private final int member;
 
-  /** Durable there, in this ballot, through here. */
+  /** The match index: the follower's log is durable in this ballot through this slot. */
   private long matched = Acceptor.UNVERIFIED;
 
   private long applied;
 
-  /** What it last said that it knows to be decided; 0 if it has not spoken. */
+  /** Its last reported decided slot; 0 before its first reply. */
   private long decided;
 
-  /** The next slot to stream; 0 while the member has to be fed first. */
+  /** The next slot to send; 0 while the follower needs to be synchronised. */
   private long next;
 
-  /** Memory does not reach back to what the member lacks: the log feeds it. */
+  /** The entries that it lacks are no longer in memory, so it catches up from the log. */
   private boolean behind;
 
   private long toldCommit;
   private long echoedTick;
   private long echoedRound;
 
-  /** Since it heard a heartbeat of this tick it lets nobody else lead for a lease. */
+  /** The send tick of the newest heartbeat for which it granted a lease. */
   private long heldTick = NEVER;
 
   private long fedAfter = NEVER;
@@ -80,7 +80,7 @@ final class Peer {
     return echoedRound;
   }
 
-  /** Whether it lives and has, in this ballot, the log through {@code least}. */
+  /** Whether it is live and has the log through {@code least} in this ballot. */
   boolean isReady(long least) {
     long silent = local.ticks().now() - echoedTick;
     return matched != Acceptor.UNVERIFIED
@@ -120,7 +120,7 @@ final class Peer {
     }
   }
 
-  /** The member says that it lacks what comes after {@code want.decided}. */
+  /** The follower requests the entries after {@code want.decided}. */
   void onWant(Message.Want want, long commit) {
     if (want.resumes()) {
       fedAfter = NEVER;
@@ -128,7 +128,9 @@ final class Peer {
     feed(want.decided(), commit);
   }
 
-  /** The member lacks what comes after {@code decided}. */
+  /**
+   * Sends the entries after {@code decided}, unless the backoff for the same request still runs.
+   */
   void feed(long decided, long commit) {
     long now = local.ticks().now();
     boolean again = decided == fedAfter;
@@ -166,7 +168,7 @@ final class Peer {
     toldCommit = commit;
   }
 
-  /** Sends what is new, as far as the pipeline admits it. */
+  /** Sends new entries, up to the pipeline limit. */
   void stream(long commit) {
     if (next <= log.base()) {
       next = 0;

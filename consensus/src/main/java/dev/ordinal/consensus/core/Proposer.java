@@ -16,15 +16,15 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One leadership, from the end of phase 1 until it steps down: what waits to be logged, how far
- * each member is, what a quorum has accepted, and who waits to hear how far that is. It exists only
- * while this replica leads; a deposed leader has none of this.
+ * The Paxos proposer: the leader's state for one ballot, from the end of phase 1 until it steps
+ * down. It holds the proposal queue, each follower's progress and the pending ReadIndex requests. A
+ * deposed leader discards all of it.
  */
 final class Proposer {
   private static final long NOT_PROPOSED = 0;
 
-  /** After a voter of higher priority failed to take over, in longest election timeouts. */
-  private static final int REST_TIMEOUTS = 8;
+  /** The pause after a failed leadership transfer, in maximum election timeouts. */
+  private static final int TRANSFER_PAUSE_TIMEOUTS = 8;
 
   private final Local local;
   private final Acceptor acceptor;
@@ -32,30 +32,30 @@ final class Proposer {
   private final Ballot ballot;
   private final Configuration configuration;
   private final Map<Integer, Peer> peers = new TreeMap<>();
-  private final Audience audience;
+  private final NonVoters nonVoters;
   private final CommandQueue queue;
   private final ReadIndex reads;
 
-  /** The slot of this leader's first own entry (rule R8). */
+  /** The slot of this leader's first own entry, a no-op (rule R8). */
   private long barrier = NOT_PROPOSED;
 
   private long heartbeatTick;
 
-  /** The change that will be proposed as soon as there is room. */
+  /** The membership change to propose as soon as the window has room. */
   private Event.@Nullable Reconfigure change;
 
-  private @Nullable Handover handover;
+  private @Nullable LeaderTransfer transfer;
 
-  /** Who waits for the handover to succeed. */
-  private @Nullable Long handoverTicket;
+  /** The caller that requested the leadership transfer. */
+  private @Nullable Long transferTicket;
 
-  /** Before this, nobody is asked to lead because of its priority. */
-  private long restUntil;
+  /** No transfer to a voter of higher priority starts before this tick. */
+  private long noTransferUntil;
 
-  /** Somebody was told to take over, and need not wait for a lease to end: there is none now. */
+  /** A Transfer was sent. Its target need not wait for the lease, so the lease is void. */
   private boolean toldToTakeOver;
 
-  /** In this step nobody else can have been elected, whatever rounds say. */
+  /** The lease is valid in this step, so reads need no heartbeat round. */
   private boolean leased;
 
   /** {@code own} are the reads that wait at this replica. */
@@ -65,8 +65,8 @@ final class Proposer {
     this.learner = learner;
     this.ballot = ballot;
     this.configuration = local.configuration();
-    this.audience = new Audience(local, acceptor);
-    this.restUntil = local.ticks().now() + local.timing().electionTicksMax();
+    this.nonVoters = new NonVoters(local, acceptor);
+    this.noTransferUntil = local.ticks().now() + local.timing().electionTicksMax();
     this.queue = new CommandQueue(local.settings().queue(), local.settings().batch());
     this.reads = new ReadIndex(local, own);
     for (int member : local.others()) {
@@ -83,25 +83,28 @@ final class Proposer {
   }
 
   List<ReplicaView.Peer> peers() {
-    List<ReplicaView.Peer> views = new ArrayList<>(audience.views());
+    List<ReplicaView.Peer> views = new ArrayList<>(nonVoters.views());
     peers.values().forEach(peer -> views.add(peer.view()));
     views.sort(Comparator.comparingInt(ReplicaView.Peer::member));
     return views;
   }
 
   List<ReplicaView.Guest> guests() {
-    return audience.guests();
+    return nonVoters.guests();
   }
 
-  /** Takes over what waits at {@code before}, the leadership of the configuration before. */
+  /**
+   * Takes over the queued requests of {@code before}, this replica's leadership in the previous
+   * configuration.
+   */
   void inherit(Proposer before) {
     before.queue.drain().forEach(queue::offer);
     before.reads.drain().forEach(question -> onReadQuestion(question.from(), question.nonce()));
   }
 
   /**
-   * Leads the first ballot of its configuration: nobody can have promised or accepted a lower one,
-   * and what is decided is all there is, so there is nothing to be asked in a phase 1.
+   * Starts leading the first ballot of a configuration, without phase 1. No lower ballot can exist,
+   * and the whole log is decided.
    */
   void startFirst() {
     long since = local.membership().stretch().since();
@@ -111,7 +114,7 @@ final class Proposer {
     decide();
   }
 
-  /** Syncs those who promised; the others say what they need when they echo the heartbeat. */
+  /** Starts leading. Members that promised get a Sync now, the others after a heartbeat reply. */
   void start(Map<Integer, Message.Promise> promises) {
     proposeBarrier();
     promises.forEach((member, promise) -> feed(member, promise.decided()));
@@ -134,49 +137,51 @@ final class Proposer {
   }
 
   /**
-   * Whoever echoed a heartbeat lets nobody else lead for a while from when it came, so later than
-   * it was sent (Gray and Cheriton, "Leases", 1989); a deciding quorum of them meets every electing
-   * one. This replica itself lets others lead only by stepping down.
+   * Checks the leader lease (Gray and Cheriton, "Leases", 1989). A follower's promise starts when
+   * it receives a heartbeat, so it is safe to count from the send time. A deciding quorum of
+   * promises intersects every electing quorum. The leader itself always counts, because it must
+   * step down to vote.
    */
   void onLeaseLooked(long tick) {
-    leased = agreed(Peer::heldTick, local.ticks().now()) >= tick;
+    leased = quorumValue(Peer::heldTick, local.ticks().now()) >= tick;
   }
 
-  /** The reason to step down, if there is one. */
+  /** Runs the leader's timers. Returns the reason to step down, or null. */
   Observation.@Nullable Reason onTick() {
     long now = local.ticks().now();
-    int patience = local.timing().electionTicksMax();
-    if (local.groups().oldestAge() > patience) {
+    int timeout = local.timing().electionTicksMax();
+    if (local.groups().oldestAge() > timeout) {
       return Observation.Reason.DISK_STALLED;
     }
-    if (now - agreed(Peer::echoedTick, now) > patience) {
+    if (now - quorumValue(Peer::echoedTick, now) > timeout) {
       return Observation.Reason.NO_QUORUM;
     }
     if (now - heartbeatTick >= local.timing().heartbeatTicks()) {
       sendHeartbeats();
     }
-    if (handover != null && handover.isOverdue()) {
-      giveUpHandover(handover.target());
-    } else if (now >= restUntil && !isChanging() && barrier != NOT_PROPOSED) {
+    if (transfer != null && transfer.isOverdue()) {
+      abortTransfer(transfer.target());
+    } else if (now >= noTransferUntil && !isChanging() && barrier != NOT_PROPOSED) {
       preferHigherPriority();
     }
     return null;
   }
 
-  private void giveUpHandover(int target) {
-    endHandover(new RequestAnswer.NotTransferred(target));
-    restUntil = local.ticks().now() + (long) REST_TIMEOUTS * local.timing().electionTicksMax();
+  private void abortTransfer(int target) {
+    endTransfer(new RequestAnswer.NotTransferred(target));
+    noTransferUntil =
+        local.ticks().now() + (long) TRANSFER_PAUSE_TIMEOUTS * local.timing().electionTicksMax();
   }
 
-  private void endHandover(RequestAnswer verdict) {
-    if (handoverTicket != null) {
-      local.outbox().answer(handoverTicket, verdict);
+  private void endTransfer(RequestAnswer verdict) {
+    if (transferTicket != null) {
+      local.outbox().answer(transferTicket, verdict);
     }
-    handoverTicket = null;
-    handover = null;
+    transferTicket = null;
+    transfer = null;
   }
 
-  /** Hands over to the voter of the highest priority above the own one that is in sync. */
+  /** Transfers leadership to the up-to-date voter with the highest priority above this one's. */
   private void preferHigherPriority() {
     Configuration.Member best = configuration.member(local.self());
     for (Configuration.Member member : configuration.members()) {
@@ -187,7 +192,7 @@ final class Proposer {
       }
     }
     if (best != null && best.node() != local.self()) {
-      handover = new Handover(local, ballot, best.node());
+      transfer = new LeaderTransfer(local, ballot, best.node());
     }
   }
 
@@ -198,31 +203,34 @@ final class Proposer {
     }
   }
 
-  /** Whoever knows more to be decided than its leader has heard of a higher ballot. */
+  /** A follower that has decided more than its leader has heard from a higher ballot. */
   void onHeartbeatReply(int from, Message.HeartbeatReply reply) {
     if (reply.ballot().equals(ballot)) {
       if (reply.decided() > learner.decided()) {
         learner.want(from);
       }
       peer(from).onEcho(reply, learner.decided());
-      reads.confirm(agreed(Peer::echoedRound, reads.startedRound()));
+      reads.confirm(quorumValue(Peer::echoedRound, reads.startedRound()));
       decide();
     }
   }
 
   void onReport(int from, Message.Report report) {
     if (report.ballot().equals(ballot)) {
-      audience.onReport(from, report);
+      nonVoters.onReport(from, report);
     }
   }
 
-  /** Rules of {@link Succession}, and one change at a time. */
+  /**
+   * Accepts a membership change if {@link ReconfigurationCheck} allows it and no other is in
+   * progress.
+   */
   void onReconfigure(Event.Reconfigure asked) {
     Configuration next = asked.next();
     RequestAnswer refusal =
         isChanging()
             ? new RequestAnswer.ChangeInProgress()
-            : Succession.refusal(configuration, next, ready(next));
+            : ReconfigurationCheck.refusal(configuration, next, ready(next));
     if (refusal != null) {
       local.outbox().answer(asked.ticket(), refusal);
     } else if (asked.dryRun()) {
@@ -240,16 +248,16 @@ final class Proposer {
     } else if (isChanging()) {
       local.outbox().answer(ticket, new RequestAnswer.ChangeInProgress());
     } else {
-      handover = new Handover(local, ballot, target);
-      handoverTicket = ticket;
+      transfer = new LeaderTransfer(local, ballot, target);
+      transferTicket = ticket;
     }
   }
 
   private boolean isChanging() {
-    return change != null || handover != null || acceptor.isClosing();
+    return change != null || transfer != null || acceptor.isClosing();
   }
 
-  /** The voters of {@code next} who live and are within a window of what is decided. */
+  /** The voters of {@code next} that are live and lag by at most one window. */
   private Set<Integer> ready(Configuration next) {
     TreeSet<Integer> ready = new TreeSet<>();
     for (Configuration.Member member : next.members()) {
@@ -269,12 +277,12 @@ final class Proposer {
     if (peer != null && configuration.names(member.node(), member.incarnation())) {
       return peer.isReady(least);
     }
-    return audience.isReady(member, least);
+    return nonVoters.isReady(member, least);
   }
 
-  /** Every member, learners included, has everything through here. */
+  /** The lowest decided slot among all members, including learners. */
   long heldByAll() {
-    long held = Math.min(learner.decided(), audience.heldByLearners());
+    long held = Math.min(learner.decided(), nonVoters.heldByLearners());
     for (Peer peer : peers.values()) {
       held = Math.min(held, peer.decided());
     }
@@ -290,33 +298,33 @@ final class Proposer {
     if (peer != null && want.votesIn() == ballot.configuration()) {
       peer.onWant(want, learner.decided());
     } else {
-      audience.onWant(from, want.decided());
+      nonVoters.onWant(from, want.decided());
     }
   }
 
   /**
-   * Rule R5: a slot is decided when a quorum has it durable in this very ballot, this replica's own
-   * disk being one vote among others.
+   * Rule R5: a slot is decided when a quorum has it durable in this ballot. The leader's own disk
+   * is one vote like any other.
    */
   void decide() {
     if (acceptor.log().length() == learner.decided()) {
       return;
     }
-    long accepted = agreed(Peer::matched, acceptor.durablyVerified(ballot));
+    long accepted = quorumValue(Peer::matched, acceptor.durablyVerified(ballot));
     if (accepted > learner.decided()) {
       learner.decideThrough(accepted);
     }
   }
 
-  /** At the end of a step: logs what waits, sends what is new, answers what is settled. */
+  /** Ends a step: logs queued proposals, sends new entries and answers confirmed reads. */
   void finish() {
     propose();
     for (Peer peer : peers.values()) {
       peer.stream(learner.decided());
     }
-    if (handover != null) {
-      handover.advance(peer(handover.target()).matched(), acceptor.log().length());
-      toldToTakeOver |= handover.isTold();
+    if (transfer != null) {
+      transfer.advance(peer(transfer.target()).matched(), acceptor.log().length());
+      toldToTakeOver |= transfer.isTold();
     }
     boolean settled = barrier != NOT_PROPOSED && learner.applied() >= barrier;
     if (settled && leased && !acceptor.isClosing() && !toldToTakeOver) {
@@ -331,32 +339,34 @@ final class Proposer {
     }
   }
 
-  /** After a step: shows those without a vote what the disk has by now. */
-  void serveAudience() {
-    audience.serve();
+  /** After a step, sends newly durable decided entries to the non-voters that wait for them. */
+  void serveNonVoters() {
+    nonVoters.serve();
   }
 
-  /** Leadership is over; {@code leader} is who may lead now, 0 if unknown. */
+  /**
+   * Fails all pending requests when leadership ends. {@code leader} is the likely successor, or 0.
+   */
   void close(int leader) {
     RequestAnswer refusal = new RequestAnswer.NotLeader(leader);
     queue.drain().forEach(waiting -> local.outbox().answer(waiting.ticket(), refusal));
     if (change != null) {
       local.outbox().answer(change.ticket(), refusal);
     }
-    if (handover != null) {
+    if (transfer != null) {
       int successor = leader == 0 ? acceptor.promised().node() : leader;
-      boolean asked = successor == handover.target();
-      endHandover(asked ? new RequestAnswer.Transferred(successor) : refusal);
+      boolean asked = successor == transfer.target();
+      endTransfer(asked ? new RequestAnswer.Transferred(successor) : refusal);
     }
     learner.abandonCallers();
   }
 
   /**
-   * Its last words: the stop-sign is decided, so this leadership and its configuration are over.
-   * Whoever has the log learns it from a Commit at once; all members of both configurations are
-   * told where to ask, once the disk here can answer.
+   * Announces that the stop-sign is decided, which ends this ballot and its configuration.
+   * Followers that have the log get a Commit at once. All members of both configurations get a
+   * Closed once the decision is durable here.
    */
-  void farewell(Configuration next) {
+  void announceStopSign(Configuration next) {
     for (Peer peer : peers.values()) {
       peer.stream(learner.decided());
     }
@@ -373,7 +383,7 @@ final class Proposer {
     peers.keySet().forEach(to -> local.outbox().send(to, new Message.Resigned(ballot)));
   }
 
-  /** Asks the member that has most to take over. */
+  /** Asks the most up-to-date follower to take over. */
   void transfer() {
     Peer best = null;
     for (Peer peer : peers.values()) {
@@ -441,16 +451,17 @@ final class Proposer {
     Message heartbeat =
         new Message.Heartbeat(ballot, learner.decided(), round, heartbeatTick, heldByAll());
     peers.keySet().forEach(to -> local.outbox().send(to, heartbeat));
-    audience.forgetSilent();
-    audience.learners().forEach(to -> local.outbox().send(to, heartbeat));
-    reads.confirm(agreed(Peer::echoedRound, round));
+    nonVoters.forgetSilent();
+    nonVoters.learners().forEach(to -> local.outbox().send(to, heartbeat));
+    reads.confirm(quorumValue(Peer::echoedRound, round));
   }
 
   /**
-   * The highest value that a deciding quorum has reached, where {@code own} is this replica's. Such
-   * a quorum meets every electing one, so it also shows that nobody else was elected.
+   * The highest value of {@code measure} that a deciding quorum has reached; {@code own} is this
+   * replica's value. Such a quorum intersects every electing quorum, so it also shows that no other
+   * leader was elected.
    */
-  private long agreed(ToLongFunction<Peer> measure, long own) {
+  private long quorumValue(ToLongFunction<Peer> measure, long own) {
     List<Long> values = new ArrayList<>();
     values.add(own);
     peers.values().forEach(peer -> values.add(measure.applyAsLong(peer)));

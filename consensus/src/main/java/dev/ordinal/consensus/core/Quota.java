@@ -1,6 +1,6 @@
 package dev.ordinal.consensus.core;
 
-/** How much of something there may be: pieces, and their bytes. */
+/** A limit on the number of items and on their total size. */
 public record Quota(int countMax, long bytesMax) {
   public Quota {
     if (countMax < 1 || bytesMax < 1) {
@@ -9,7 +9,7 @@ public record Quota(int countMax, long bytesMax) {
     }
   }
 
-  /** Whether so many pieces, of so many bytes together, are within the bounds. */
+  /** Whether {@code count} items of {@code bytes} in total are within the limit. */
   public boolean admit(int count, long bytes) {
     return count <= countMax && bytes <= bytesMax;
   }

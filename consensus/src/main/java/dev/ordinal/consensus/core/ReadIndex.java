@@ -4,19 +4,21 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Linearizable reads without a log entry: a leader that is asked notes what is decided, then a
- * round of heartbeats that <em>started afterwards</em> shows that it still led (Ongaro, "Consensus:
- * Bridging Theory and Practice", §6.4). Rounds are numbered, never reused, and one confirms every
- * question that came before it.
+ * The leader's side of ReadIndex, which serves linearizable reads without a log entry (Ongaro,
+ * "Consensus: Bridging Theory and Practice", §6.4). The leader records its decided slot, then
+ * confirms its leadership with a heartbeat round that <em>starts afterwards</em>. Round numbers are
+ * never reused. One round confirms all earlier requests.
  */
 final class ReadIndex {
-  /** {@code nonce}, asked by node {@code from}, this one perhaps, when {@code slot} was decided. */
+  /**
+   * A request from node {@code from}, possibly this one, received when {@code slot} was decided.
+   */
   record Question(int from, Nonce nonce, long slot, long round) {}
 
-  /** Each replica has one question under way, and asks anew now and then while none is answered. */
+  /** A generous limit: each replica has one request in flight, plus its retries. */
   private static final int QUESTIONS_MAX = 4_096;
 
-  /** The state machine here is the leader's. */
+  /** For a local read: this state machine is the leader's, so no other is ahead of it. */
   private static final long NOBODY_IS_AHEAD = 0;
 
   private final Local local;
@@ -37,8 +39,8 @@ final class ReadIndex {
   }
 
   /**
-   * Whoever asks must see everything through {@code slot}; the next round will confirm it. With too
-   * many questions this one is dropped: whoever asked asks again.
+   * Queues a request with read index {@code slot} for the next round. If the queue is full, the
+   * request is dropped and the sender retries.
    */
   void ask(int from, Nonce nonce, long slot) {
     if (waiting.size() < QUESTIONS_MAX) {
@@ -47,8 +49,8 @@ final class ReadIndex {
   }
 
   /**
-   * Whether some question waits for a round that has not started. One round is under way at a time,
-   * or a new one each tick while messages get lost.
+   * Whether a request needs a new round. One round is in flight at a time; if it is not confirmed,
+   * a new one starts with each tick.
    */
   boolean isRoundDue(long now) {
     boolean wanted = !waiting.isEmpty() && waiting.getLast().round() > startedRound;
@@ -65,13 +67,13 @@ final class ReadIndex {
     confirmedRound = Math.max(confirmedRound, round);
   }
 
-  /** A lease stands for a round that starts now and is echoed at once. */
+  /** A valid lease counts as a round that is confirmed at once. */
   void confirmByLease() {
     startedRound++;
     confirm(startedRound);
   }
 
-  /** Answers what is confirmed; {@code barrier}, the leader's first entry, has been applied. */
+  /** Answers the confirmed requests. {@code barrier}, the leader's first entry, must be applied. */
   void release(long barrier) {
     while (!waiting.isEmpty() && waiting.getFirst().round() <= confirmedRound) {
       Question question = waiting.removeFirst();
@@ -84,7 +86,7 @@ final class ReadIndex {
     }
   }
 
-  /** What is not answered, in its order, for the leadership that follows at once. */
+  /** Removes and returns the unanswered requests, for this replica's next ballot. */
   List<Question> drain() {
     List<Question> left = List.copyOf(waiting);
     waiting.clear();

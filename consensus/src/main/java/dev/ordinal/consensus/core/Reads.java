@@ -4,14 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * The reads that wait at this replica, whatever its role, until a leader has said how far the log
- * was decided after they began. One question stands for all that wait. While no answer comes it is
- * asked again, under a new name; an answer, however late, settles every read that began before its
- * own question left, and no other.
+ * The requesting side of ReadIndex, on a replica in any role: reads wait here for a read index from
+ * the leader. One request covers all waiting reads. Without an answer it is retried with a new
+ * nonce. An answer, however late, releases exactly the reads that began before its request was
+ * sent.
  */
 final class Reads {
   /**
-   * @param question the count of the first question that left after the read began
+   * @param question the number of the first request sent after the read began
    */
   private record Waiting(long ticket, long question, long deadline) {}
 
@@ -19,7 +19,7 @@ final class Reads {
   private final long boot;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** How many questions have left. */
+  /** The number of requests sent. */
   private long asked;
 
   private int askedNode = Role.NOBODY;
@@ -41,7 +41,9 @@ final class Reads {
     }
   }
 
-  /** Whose time is over is told who was asked in vain, {@code leader}, or that nobody leads. */
+  /**
+   * Fails the reads whose deadline has passed. The answer names {@code leader}, or 0 if unknown.
+   */
   void onDeadlines(long now, int leader) {
     for (Iterator<Waiting> reads = waiting.iterator(); reads.hasNext(); ) {
       Waiting read = reads.next();
@@ -52,7 +54,7 @@ final class Reads {
     }
   }
 
-  /** At the end of a step: asks whoever leads, this replica itself perhaps, if it is time to. */
+  /** At the end of a step, sends a request to the leader, possibly this replica, if one is due. */
   void ask(Role role) {
     int leader = role.leader(local.self());
     if (leader == Role.NOBODY) {
@@ -70,7 +72,7 @@ final class Reads {
     }
   }
 
-  /** Others are asked one question at a time; a leader counts its own by rounds. */
+  /** A remote leader gets one request at a time. A local leader batches them by rounds. */
   private boolean isQuestionDue(int leader) {
     if (waiting.isEmpty()) {
       return false;
@@ -81,7 +83,7 @@ final class Reads {
     return leader != askedNode || overdue || (unasked && !underWay);
   }
 
-  /** As {@link Message.ReadAnswer} has it. */
+  /** See {@link Message.ReadAnswer} for the parameters. */
   void onAnswer(Nonce nonce, long slot, long reached) {
     if (nonce.boot() != boot || !nonce.incarnation().equals(local.membership().incarnation())) {
       return;

@@ -8,22 +8,21 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * One member of a group, as a machine that is told what has happened and says what it wants done.
- * Two replicas built alike and fed alike return equal lists. Not safe for use by several threads.
+ * One replica of Multi-Paxos as a deterministic state machine: events go in, actions come out.
+ * Equal initial states and equal events give equal actions. Not thread-safe.
  */
 public final class Replica {
   /*
-   * This class only routes. Each fact has one owner: Acceptor the promises and the log, Learner
-   * what is decided and applied, Election who is believed to live, Groups what is on its way to the
-   * disk; Probing, Candidacy and Proposer exist only in the role that needs them, so a follower has
-   * no votes to count and no queue to forget.
+   * This class only routes events. Acceptor owns the ballots and the log, Learner the decided and
+   * applied slots, Election the election timer, and GroupCommit the pending writes. PreVote,
+   * Candidacy and Proposer exist only in their roles, so a follower has no stale votes or queues.
    *
-   * A step handles its events one by one, then finishes once: a leader logs what has queued up, a
-   * follower acknowledges everything it took with a single cumulative message, and the changes of
-   * the whole step leave as one group. That is all there is to batching and group commit.
+   * A step handles its events one by one, and then finishes once: a leader logs its queue, a
+   * follower sends one cumulative acknowledgement, and all changes form one write. Batching and
+   * group commit need nothing more.
    *
-   * When a stop-sign is decided, whichever way, the Acceptor has entered the next configuration;
-   * the event ends with changeOver, which ends what this replica did in the one before.
+   * When an event decides a stop-sign, the Acceptor enters the next configuration.
+   * endRoleIfReconfigured then ends the role that this replica had in the previous one.
    */
   private static final int NOBODY = Role.NOBODY;
 
@@ -33,21 +32,21 @@ public final class Replica {
   private final Acceptor acceptor;
   private final Learner learner;
   private final Follower follower;
-  private final Listener listener;
+  private final NonVotingFollower nonVoter;
   private final Election election;
   private final Reads reads;
   private final Roles roles;
   private final Catchup catchup;
 
   /**
-   * A replica that starts, or starts again, from what is on its disk. It never resumes a
-   * leadership: it could propose a second value in a ballot it has already led (rule R9).
+   * Starts or restarts a replica from its persistent state. It never resumes a leadership, because
+   * it could then propose a second value for a slot in the same ballot (rule R9).
    *
    * @param self the number of this node
-   * @param incarnation its disk; without a vote where the configuration names another one
+   * @param incarnation the ID of its disk; it has no vote if the configuration lists another one
    * @param boot how often that disk was started, this time included
    * @param image what the disk holds, the configuration included
-   * @param chance spreads elections; the only source of chance
+   * @param random randomises election timeouts; the only source of randomness
    */
   public Replica(
       int self,
@@ -55,32 +54,31 @@ public final class Replica {
       long boot,
       Settings settings,
       Image image,
-      RandomGenerator chance) {
+      RandomGenerator random) {
     Ticks ticks = new Ticks();
     outbox = new Outbox();
-    Groups groups = new Groups(outbox, ticks, image.group());
+    GroupCommit groups = new GroupCommit(outbox, ticks, image.group());
     membership = new Membership(self, incarnation, image.stretch());
     local = new Local(self, membership, settings, ticks, outbox, groups);
     Truncation truncation = new Truncation(settings, image);
     acceptor = new Acceptor(local, truncation, image);
     learner = new Learner(local, acceptor, truncation, image.decided());
     follower = new Follower(local, acceptor, learner);
-    listener = new Listener(local, learner);
-    election = new Election(settings.timing(), ticks, chance);
+    nonVoter = new NonVotingFollower(local, learner);
+    election = new Election(settings.timing(), ticks, random);
     reads = new Reads(local, boot);
     roles = new Roles(local, acceptor, learner, election, reads);
     catchup = new Catchup(acceptor, learner, election, roles);
   }
 
   /**
-   * Takes what has happened, in order, and says what is to be done, in order; asks for at most one
-   * new group. Throws {@link InvariantViolation} if something happened that cannot: the process
-   * must end then.
+   * Handles {@code events} in order and returns the actions to run, in order. A step starts at most
+   * one write. If it throws {@link InvariantViolation}, the process must end.
    */
   public List<Action> step(List<Event> events) {
     for (Event event : events) {
       onEvent(event);
-      roles.changeOver();
+      roles.endRoleIfReconfigured();
       checkInvariants();
     }
     finish();
@@ -88,7 +86,7 @@ public final class Replica {
     return outbox.take();
   }
 
-  /** What this replica believes now. */
+  /** A snapshot of this replica's state. */
   public ReplicaView view() {
     return new ReplicaView(
         membership.votes() ? roles.now().shown() : ReplicaView.Role.LEARNER,
@@ -117,7 +115,7 @@ public final class Replica {
       case Event.Tick() -> onTick();
       case Event.Received(int from, Message message) -> onReceived(from, message);
       case Event.PeerLost(int member) -> roles.onPeerLost(member);
-      case Event.PeerMet(int node) -> listener.met(node);
+      case Event.PeerMet(int node) -> nonVoter.met(node);
       case Event.Proposed proposed ->
           atLeader(proposed.ticket(), proposer -> proposer.onProposed(proposed));
       case Event.ReadRequested read -> reads.onRequested(read);
@@ -142,7 +140,7 @@ public final class Replica {
     if (message instanceof Message.Learning learning) {
       onLearning(from, learning);
     } else if (said > own) {
-      listener.onLaterConfiguration(from, message);
+      nonVoter.onLaterConfiguration(from, message);
     } else if (said < own) {
       answer(from, new Message.Closed(own, learner.decided()));
     } else if (!local.others().contains(from)) {
@@ -186,7 +184,7 @@ public final class Replica {
     }
   }
 
-  /** From a learner, or from another disk than the one that votes under its number. */
+  /** Handles a message from a learner, or from a disk other than the voter's with that node ID. */
   private void onReport(int from, Message message) {
     if (message instanceof Message.Report report
         && roles.now() instanceof Role.Leading(Proposer proposer)) {
@@ -197,16 +195,16 @@ public final class Replica {
   private void onReceivedByLearner(int from, Message message) {
     switch (message) {
       case Message.Heartbeat heartbeat -> {
-        if (listener.hears(heartbeat.ballot())) {
+        if (nonVoter.hears(heartbeat.ballot())) {
           roles.follow(from);
           election.heardLeader(heartbeat.ballot(), learner.lag());
           learner.onHeldByAll(heartbeat.heldByAll());
-          listener.onHeartbeat(from, heartbeat);
+          nonVoter.onHeartbeat(from, heartbeat);
         }
       }
       case Message.FromLeader said -> {
-        if (listener.hears(said.ballot())) {
-          listener.onCommit(from, said.commit());
+        if (nonVoter.hears(said.ballot())) {
+          nonVoter.onCommit(from, said.commit());
         }
       }
       case Message.Resigned(Ballot ballot) -> roles.onResigned(ballot);
@@ -223,24 +221,24 @@ public final class Replica {
   private void onTick() {
     local.ticks().advance();
     switch (roles.now()) {
-      case Role.Leading(Proposer proposer) -> roles.leadOn(proposer);
+      case Role.Leading(Proposer proposer) -> roles.onLeaderTick(proposer);
       case Role.Campaigning(Candidacy candidacy) when !election.isDue() -> candidacy.onTick();
-      case Role.Following _, Role.Asking _, Role.Campaigning _, Role.Starting _ -> {
+      case Role.Following _, Role.PreVoting _, Role.Campaigning _, Role.Starting _ -> {
         if (election.isDue()) {
-          onPatienceLost();
+          onElectionTimeout();
         }
       }
     }
     acceptor.truncate();
   }
 
-  private void onPatienceLost() {
+  private void onElectionTimeout() {
     if (membership.votes()) {
-      roles.askToLead();
+      roles.startPreVote();
     } else {
       roles.follow(NOBODY);
-      election.giveWay();
-      listener.askAround();
+      election.resetTimeout();
+      nonVoter.pollNextPeer();
     }
   }
 
@@ -249,7 +247,8 @@ public final class Replica {
   private void onProbe(int from, long round) {
     election.sawRound(round);
     boolean granted = election.grants() && !(roles.now() instanceof Role.Leading);
-    // Nothing is put off here: a member that speaks and cannot hear would put it off forever.
+    // A pre-vote does not reset the timer. A member that can send but not receive would otherwise
+    // delay elections forever.
     Ballot promised = acceptor.durable().promised();
     outbox.send(
         from,
@@ -258,9 +257,9 @@ public final class Replica {
 
   private void onProbeReply(int from, Message.ProbeReply reply) {
     election.sawRound(reply.promised().round());
-    if (roles.now() instanceof Role.Asking(Probing probing)) {
-      probing.onReply(from, reply);
-      roles.campaignIfGranted(probing);
+    if (roles.now() instanceof Role.PreVoting(PreVote preVote)) {
+      preVote.onReply(from, reply);
+      roles.campaignIfGranted(preVote);
     }
   }
 
@@ -278,7 +277,7 @@ public final class Replica {
     if (order > 0) {
       acceptor.promise(ballot);
       roles.follow(NOBODY);
-      election.giveWay();
+      election.resetTimeout();
     }
     answer(from, acceptor.report(ballot, learner.decided()));
   }
@@ -293,11 +292,11 @@ public final class Replica {
     election.sawRound(reject.promised().round());
     if (roles.now() instanceof Role.Leading(Proposer proposer)
         && reject.ballot().equals(proposer.ballot())) {
-      roles.stepDownByOneself(proposer, Observation.Reason.HIGHER_BALLOT);
+      roles.resignAndStepDown(proposer, Observation.Reason.HIGHER_BALLOT);
     } else if (roles.now() instanceof Role.Campaigning(Candidacy candidacy)
         && reject.ballot().equals(candidacy.ballot())) {
       roles.follow(NOBODY);
-      election.giveWay();
+      election.resetTimeout();
     }
   }
 
@@ -323,7 +322,10 @@ public final class Replica {
     }
   }
 
-  /** False, with a Reject sent, if the sender of {@code ballot} is no leader any more. */
+  /**
+   * Follows the leader of {@code ballot}. If that ballot is stale, sends a Reject and returns
+   * false.
+   */
   private boolean hearLeader(int from, Ballot ballot) {
     if (ballot.compareTo(acceptor.promised()) < 0) {
       reject(from, ballot);
@@ -336,7 +338,7 @@ public final class Replica {
 
   // Clients, the disk, and the end of a step.
 
-  /** What only a leader can do, or whoever is about to lead. */
+  /** Passes a request to the proposer, or refuses it if this replica is not leading or about to. */
   private void atLeader(long ticket, Consumer<Proposer> request) {
     Proposer proposer = roles.now().proposer();
     if (proposer != null) {
@@ -374,7 +376,7 @@ public final class Replica {
       acceptor.settle(acceptor.mark(learner.decided()));
     }
     if (roles.now() instanceof Role.Leading(Proposer proposer)) {
-      proposer.serveAudience();
+      proposer.serveNonVoters();
     }
     long bytesMax = local.settings().recentBytesMax();
     acceptor.log().trim(learner.applied(), learner.heldByAll(), learner.decided(), bytesMax);
@@ -384,7 +386,7 @@ public final class Replica {
     answer(to, new Message.Reject(ballot, acceptor.promised()));
   }
 
-  /** For messages that claim what is on the disk: they leave when everything so far is. */
+  /** Sends a message that makes a claim about the disk, once all changes so far are durable. */
   private void answer(int to, Message message) {
     outbox.sendAfter(local.groups().current(), to, message);
   }

@@ -5,25 +5,24 @@ import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.List;
 
 /**
- * What a replica believes at one moment: for status pages, and for tests that compare replicas.
- * {@code applied ≤ decided ≤ length}.
+ * A snapshot of a replica's state, for status pages and tests. {@code applied ≤ decided ≤ length}.
  *
- * @param role what it does
+ * @param role its role
  * @param leader the member it follows or, leading, itself; 0 if it knows none
- * @param configuration who votes, as far as it knows
+ * @param configuration the latest configuration that it knows
  * @param promised no lower ballot will be promised or accepted
- * @param accepted the ballot of the leader that the tail comes from
+ * @param accepted the ballot in which the tail was accepted
  * @param applied everything through this slot is applied
  * @param decided everything through this slot is known to be decided
- * @param heard the most that any member said is decided: how late this replica is
+ * @param heard the highest decided slot that any peer has announced
  * @param length the last slot in the log
  * @param verified the log equals that of the leader of {@code accepted} through here; -1 before its
  *     first Sync
  * @param queuedCommands commands that wait to be logged, 0 unless leading
- * @param openGroups writes under way
+ * @param openGroups writes in flight
  * @param peers the other members, learners included, as the leader sees them; empty unless leading
- * @param guests disks that pull what is decided and that the configuration does not name, as the
- *     leader sees them; empty unless leading
+ * @param guests non-members that fetch decided entries, as the leader sees them; empty unless
+ *     leading
  */
 public record ReplicaView(
     Role role,
@@ -45,30 +44,28 @@ public record ReplicaView(
     guests = List.copyOf(guests);
   }
 
-  /** What a replica does. */
+  /** The role of a replica. */
   public enum Role {
     FOLLOWER,
     CANDIDATE,
     LEADER,
-    /** Has no vote in its configuration: a learner's disk, or a guest's. */
+    /** A learner or a guest: it has no vote. */
     LEARNER
   }
 
   /**
    * A member as the leader sees it.
    *
-   * @param member its number
-   * @param role what the configuration says of it
-   * @param matched its disk equals the leader's log through here, -1 if unknown; of a learner, what
-   *     it has decided
-   * @param applied what it last said it had applied
-   * @param silentTicks how long ago the newest echoed heartbeat was sent, or a learner's report
-   *     came
+   * @param member its node ID
+   * @param role its role in the configuration
+   * @param matched its match index, -1 if unknown; for a learner, its decided slot
+   * @param applied its last reported applied slot
+   * @param silentTicks the age of the newest echoed heartbeat, or of a learner's last report
    */
   public record Peer(
       int member, Configuration.Role role, long matched, long applied, long silentTicks) {}
 
-  /** A disk that is in no configuration, and what it last reported. */
+  /** A non-member's disk, and its last report. */
   public record Guest(
       int node, Incarnation incarnation, long decided, long applied, long silentTicks) {}
 }

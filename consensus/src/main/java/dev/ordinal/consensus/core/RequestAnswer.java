@@ -3,9 +3,9 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
-/** What consensus says to a caller when it does not carry out, or need not log, what was asked. */
+/** The answer of consensus to a request that it refused, or that needs no log entry. */
 public sealed interface RequestAnswer {
-  /** Nothing was logged: this replica does not lead. {@code leader} is who may, 0 if unknown. */
+  /** Nothing was logged: this replica is not the leader. {@code leader} is a hint, 0 if unknown. */
   record NotLeader(int leader) implements RequestAnswer {}
 
   /** Nothing was logged: {@code queued} commands (or reads, for a read) wait already. */
@@ -17,20 +17,20 @@ public sealed interface RequestAnswer {
   /** Leadership was lost while the command was in the log, undecided: it may still take effect. */
   record Undetermined() implements RequestAnswer {}
 
-  /** The answers to {@link Event.ReadRequested} alone. */
+  /** The answers specific to {@link Event.ReadRequested}. */
   sealed interface OnReads extends RequestAnswer {}
 
   /**
-   * A read is linearizable once the state machine has applied {@code slot}.
+   * The read index: a read is linearizable once the state machine has applied {@code slot}.
    *
-   * @param reached how far that of the leader had come by its own count, when it said so: whatever
-   *     had been acknowledged to anybody is in it. 0 if the leader is this replica
+   * @param reached the position of the leader's state machine when it answered, which covers every
+   *     acknowledged command; 0 if this replica is the leader
    */
   record ReadableAt(long slot, long reached) implements OnReads {
     /**
-     * Whether a state that has applied {@code applied}, and come to {@code own} by its count, lacks
-     * at most {@code missing} of what had been acknowledged. For none of it, slots are counted:
-     * then it also has what was decided, and shown to others, before it was acknowledged.
+     * Whether a state at slot {@code applied} and position {@code own} lacks at most {@code
+     * missing} acknowledged commands. If {@code missing} is 0, only slots are compared: the state
+     * must also have entries that were decided and visible to others but not yet acknowledged.
      */
     public boolean isSeenBy(long applied, long own, long missing) {
       return applied >= slot || (missing > 0 && own >= reached - missing);
@@ -38,29 +38,29 @@ public sealed interface RequestAnswer {
   }
 
   /**
-   * A read cannot be served: in its time nobody confirmed how far the log is decided. {@code
-   * leader} was asked last, this replica itself if it leads; 0 if no leader was known.
+   * No leader confirmed a read index before the deadline. {@code leader} is the node that was asked
+   * last, possibly this one; 0 if no leader was known.
    */
   record Unconfirmed(int leader) implements OnReads {}
 
-  /** The answers to {@link Event.Reconfigure} and {@link Event.TransferRequested} alone. */
+  /** The answers specific to {@link Event.Reconfigure} and {@link Event.TransferRequested}. */
   sealed interface OnMembership extends RequestAnswer {}
 
-  /** {@code configuration}, which was asked for, is decided and votes from now on. */
+  /** The requested {@code configuration} is decided and in force. */
   record Reconfigured(Configuration configuration) implements OnMembership {}
 
   /** A dry run: {@code next} would be proposed now. */
   record Permitted(Configuration next) implements OnMembership {}
 
-  /** Nothing was logged: {@code asked} does not follow {@code current}, which votes now. */
+  /** Nothing was logged: configuration {@code asked} is not the successor of {@code current}. */
   record OutOfTurn(long current, long asked) implements OnMembership {}
 
-  /** Nothing was logged: the configuration, or the leader, is being changed already. */
+  /** Nothing was logged: a membership change or leadership transfer is in progress. */
   record ChangeInProgress() implements OnMembership {}
 
   /**
-   * Nothing was logged: without {@code lacking}, voters who are silent or more than a window
-   * behind, the next configuration would have no quorum, or not its first leader.
+   * Nothing was logged: the voters in {@code lacking} are silent or lag by more than a window.
+   * Without them, the next configuration lacks a quorum or its first leader.
    */
   record NotReady(List<Integer> lacking) implements OnMembership {
     public NotReady {
@@ -68,9 +68,9 @@ public sealed interface RequestAnswer {
     }
   }
 
-  /** {@code leader} has been promised the next ballot, as was asked for. */
+  /** The requested {@code leader} has been promised the next ballot. */
   record Transferred(int leader) implements OnMembership {}
 
-  /** This replica leads on: {@code target} does not vote, or did not take over in time. */
+  /** This replica remains leader: {@code target} is not a voter, or did not take over in time. */
   record NotTransferred(int target) implements OnMembership {}
 }

@@ -2,7 +2,7 @@ package dev.ordinal.consensus.core;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a replica does now; each role has what it needs and nothing else. */
+/** The current role of a replica, with the state that only this role needs. */
 sealed interface Role {
   /** Stands for no member. */
   int NOBODY = 0;
@@ -10,25 +10,26 @@ sealed interface Role {
   /** {@code leader} is 0 if none is known. */
   record Following(int leader) implements Role {}
 
-  /** Asks whether a campaign would be welcome. */
-  record Asking(Probing probing) implements Role {}
+  /** A pre-candidate: it runs a pre-vote. */
+  record PreVoting(PreVote preVote) implements Role {}
 
   record Campaigning(Candidacy candidacy) implements Role {}
 
   /**
-   * Is the first leader of a configuration, once {@code group}, by which that began, is durable: a
-   * process that only reads it from its disk could have led before.
+   * Leads the new configuration once {@code group}, the write that installs it, is durable. Without
+   * that wait, a restarted replica could enter the configuration again and lead the same ballot
+   * twice.
    */
   record Starting(Proposer proposer, long group) implements Role {}
 
   record Leading(Proposer proposer) implements Role {}
 
-  /** Who takes what clients ask for; null if this replica does not lead, nor is about to. */
+  /** The proposer for clients' requests; null unless this replica is leading or about to. */
   default @Nullable Proposer proposer() {
     return switch (this) {
       case Starting(Proposer proposer, long _) -> proposer;
       case Leading(Proposer proposer) -> proposer;
-      case Following _, Asking _, Campaigning _ -> null;
+      case Following _, PreVoting _, Campaigning _ -> null;
     };
   }
 
@@ -37,14 +38,14 @@ sealed interface Role {
     return switch (this) {
       case Following(int leader) -> leader;
       case Leading _ -> self;
-      case Asking _, Campaigning _, Starting _ -> NOBODY;
+      case PreVoting _, Campaigning _, Starting _ -> NOBODY;
     };
   }
 
   default ReplicaView.Role shown() {
     return switch (this) {
       case Following _ -> ReplicaView.Role.FOLLOWER;
-      case Asking _, Campaigning _, Starting _ -> ReplicaView.Role.CANDIDATE;
+      case PreVoting _, Campaigning _, Starting _ -> ReplicaView.Role.CANDIDATE;
       case Leading _ -> ReplicaView.Role.LEADER;
     };
   }

@@ -2,7 +2,7 @@ package dev.ordinal.consensus.core;
 
 import dev.ordinal.consensus.quorum.Configuration;
 
-/** Which role this replica has, and every way in which it gets another one. */
+/** The current role of this replica, and all transitions between roles. */
 final class Roles {
   private static final int NOBODY = Role.NOBODY;
 
@@ -43,7 +43,9 @@ final class Roles {
     follow(leader, Observation.Reason.HIGHER_BALLOT);
   }
 
-  /** Ends whatever role this replica has; {@code reason} is why, should that be leadership. */
+  /**
+   * Becomes a follower of {@code leader}. If this replica was leading, it reports {@code reason}.
+   */
   void follow(int leader, Observation.Reason reason) {
     int before = leader();
     Proposer closed = role.proposer();
@@ -63,21 +65,21 @@ final class Roles {
 
   // Time.
 
-  void leadOn(Proposer proposer) {
+  void onLeaderTick(Proposer proposer) {
     learner.onHeldByAll(proposer.heldByAll());
     Observation.Reason reason = proposer.onTick();
     if (reason == Observation.Reason.DISK_STALLED) {
       proposer.transfer();
     }
     if (reason != null) {
-      stepDownByOneself(proposer, reason);
+      resignAndStepDown(proposer, reason);
     }
   }
 
-  void stepDownByOneself(Proposer proposer, Observation.Reason reason) {
+  void resignAndStepDown(Proposer proposer, Observation.Reason reason) {
     proposer.resign();
     follow(NOBODY, reason);
-    election.giveWay();
+    election.resetTimeout();
   }
 
   void onLeaseLooked(long tick) {
@@ -86,7 +88,7 @@ final class Roles {
     }
   }
 
-  // What becomes of leaders.
+  // Loss and transfer of leadership.
 
   void onPeerLost(int member) {
     if (member == leader()) {
@@ -95,7 +97,7 @@ final class Roles {
     }
   }
 
-  /** The news may be late: in the meantime the same node may have been elected once more. */
+  /** Ignores a delayed message: the same node may have been elected again since. */
   void onResigned(Ballot ballot) {
     boolean news = ballot.compareTo(acceptor.promised()) >= 0 && election.isLatest(ballot);
     if (news && role instanceof Role.Following(int leader) && leader == ballot.node()) {
@@ -115,38 +117,38 @@ final class Roles {
 
   // Phase 1 (rules R1 and R2).
 
-  void askToLead() {
+  void startPreVote() {
     boolean stalled = local.groups().oldestAge() > local.timing().electionTicksMax();
     if (stalled || learner.isOutOfLog()) {
-      election.giveWay();
+      election.resetTimeout();
       return;
     }
     follow(NOBODY);
-    Probing probing = new Probing(local, election.nextRound(acceptor.promised()));
-    role = new Role.Asking(probing);
+    PreVote preVote = new PreVote(local, election.nextRound(acceptor.promised()));
+    role = new Role.PreVoting(preVote);
     election.awaitGrants();
-    probing.start();
-    campaignIfGranted(probing);
+    preVote.start();
+    campaignIfGranted(preVote);
   }
 
-  void campaignIfGranted(Probing probing) {
-    if (probing.isGranted()) {
+  void campaignIfGranted(PreVote preVote) {
+    if (preVote.isGranted()) {
       campaign(Ballot.NONE);
     }
   }
 
-  /** {@code predecessor} is whose leader asked for it, {@link Ballot#NONE} if nobody did. */
+  /** {@code predecessor} is the ballot that transferred leadership, or {@link Ballot#NONE}. */
   void campaign(Ballot predecessor) {
     long round = election.nextRound(acceptor.promised());
     Ballot ballot = new Ballot(configuration, round, local.self());
     Candidacy candidacy = new Candidacy(local, acceptor, learner, ballot, predecessor);
     role = new Role.Campaigning(candidacy);
-    election.giveWay();
+    election.resetTimeout();
     local.outbox().observe(new Observation.Campaigned(ballot));
     candidacy.start();
   }
 
-  /** More is durable. */
+  /** A write has completed. */
   void onDurable() {
     switch (role) {
       case Role.Campaigning(Candidacy candidacy) -> {
@@ -164,7 +166,7 @@ final class Roles {
         }
       }
       case Role.Leading(Proposer proposer) -> proposer.decide();
-      case Role.Following _, Role.Asking _ -> {}
+      case Role.Following _, Role.PreVoting _ -> {}
     }
   }
 
@@ -174,10 +176,10 @@ final class Roles {
     local.outbox().observe(new Observation.LeaderChanged(local.self()));
   }
 
-  /** Rule R6: whoever proposes on top of a log that others have decided differently must stop. */
+  /** Rule R6: a proposer whose log conflicts with decided entries must stop proposing. */
   void abandonOwnTail() {
     if (role instanceof Role.Leading(Proposer proposer)) {
-      stepDownByOneself(proposer, Observation.Reason.LOG_DIFFERS);
+      resignAndStepDown(proposer, Observation.Reason.LOG_DIFFERS);
     } else if (role instanceof Role.Starting
         || (role instanceof Role.Campaigning(Candidacy candidacy) && candidacy.hasAdopted())) {
       follow(NOBODY, Observation.Reason.LOG_DIFFERS);
@@ -185,11 +187,11 @@ final class Roles {
   }
 
   /**
-   * If the stop-sign of the configuration that the role belongs to is decided, ends that role. The
-   * first leader of the next configuration leads as soon as that has begun on its own disk; what
-   * waited at a leader waits on there, or is sent to the one who leads now.
+   * Ends the current role if its configuration's stop-sign is decided. The first leader of the next
+   * configuration starts leading once that is durable on its disk. Queued requests stay if the
+   * leader stays; otherwise they are redirected.
    */
-  void changeOver() {
+  void endRoleIfReconfigured() {
     if (isCurrent()) {
       return;
     }
@@ -200,7 +202,7 @@ final class Roles {
     election.heardLeader(acceptor.promised(), learner.lag());
     Proposer before = role.proposer();
     if (role instanceof Role.Leading(Proposer proposer)) {
-      proposer.farewell(next);
+      proposer.announceStopSign(next);
     }
     if (votes && next.firstLeader() == local.self()) {
       Proposer first = new Proposer(local, acceptor, learner, reads, acceptor.promised());

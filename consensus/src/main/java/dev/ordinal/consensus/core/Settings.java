@@ -1,20 +1,20 @@
 package dev.ordinal.consensus.core;
 
 /**
- * Every time and bound that the core obeys. All members of a group should use the same.
+ * The timeouts and limits of the core. All members of a group should use the same.
  *
  * @param timing in ticks
  * @param commandBytesMax the commands of one proposal, together; more is refused
- * @param batch one entry of commands; a proposal that exceeds it travels alone
- * @param queue commands that wait at the leader to be logged; reads have the same count
- * @param window undecided entries at the leader (W): bounds tails, promises and Syncs
+ * @param batch the limit for one entry; a larger proposal gets an entry of its own
+ * @param queue the limit for commands queued at the leader; its count also limits waiting reads
+ * @param window the limit for undecided entries; it bounds the size of tails, promises and Syncs
  * @param recentBytesMax decided entries kept in memory while a member may lack them, so that
  *     slightly late members need no disk
- * @param pipeline entries under way to one member
- * @param unappliedBytesMax decided entries that the state machine may be behind before this replica
- *     takes no further ones; bounds what the shell must hold
- * @param logBytesMax of the log that are kept for the slowest member, besides what this member
- *     itself still needs; one that is further behind gets a snapshot
+ * @param pipeline the limit for entries in flight to one member
+ * @param unappliedBytesMax backpressure: with this many decided bytes unapplied, the replica
+ *     accepts no more entries
+ * @param logBytesMax how much log is retained for the slowest member, beyond what this replica
+ *     needs itself; a member that lags further gets a snapshot
  */
 public record Settings(
     Timing timing,
@@ -26,7 +26,7 @@ public record Settings(
     Quota pipeline,
     long unappliedBytesMax,
     long logBytesMax) {
-  /** Writes that may be under way at once: one that the disk works on and one that waits. */
+  /** The limit for writes in flight: one on the disk and one queued. */
   public static final int GROUPS_MAX = 2;
 
   public static final Settings DEFAULT =

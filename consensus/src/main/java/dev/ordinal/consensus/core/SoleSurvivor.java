@@ -11,25 +11,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The last resort when so many voters are gone for good that the others can decide nothing: one
- * disk is told that all it ever accepted is decided, and that it votes alone from there on. This is
- * unsafe by its nature. What only others had is lost, and if one of them is still there, two
- * histories go on: whoever does this must see to it that the disks of one are never heard by those
- * of the other.
+ * Disaster recovery after the permanent loss of a quorum, like etcd's {@code --force-new-cluster}.
+ * It marks everything that one disk has accepted as decided, and makes that disk the only voter.
+ *
+ * <p>This is unsafe. Entries that only other members had are lost. If one of them still runs, there
+ * are two histories, and the caller must keep the replicas of the two from ever connecting.
  */
 public final class SoleSurvivor {
   private SoleSurvivor() {}
 
   /**
-   * What to write to the disk of {@code node}, as one group.
+   * The changes to write to the log of {@code node}, as one group.
    *
-   * @param disk which disk it is; it need not be a voter's
-   * @throws IllegalArgumentException if the disk never learnt of any member
+   * @param disk the ID of its disk, which need not be a voter's
+   * @throws IllegalArgumentException if the disk knows no configuration
    */
   public static List<LogChange> changes(Image image, int node, Incarnation disk) {
     Configuration last = image.stretch().configuration();
     if (last.number() == 0) {
-      throw new IllegalArgumentException("this disk has learnt nothing from its cluster yet");
+      throw new IllegalArgumentException(
+          "this disk has not received any data from its cluster yet");
     }
     List<LogChange> changes = new ArrayList<>();
     EntryHash hash = image.decidedHash();

@@ -3,19 +3,20 @@ package dev.ordinal.consensus.core;
 import dev.ordinal.consensus.quorum.Configuration;
 
 /**
- * The slots that one configuration decides: all after {@code since}, through the stop-sign that
- * ends it.
+ * A configuration and the range of slots that it decides: those after {@code since}, through its
+ * own stop-sign.
  *
  * @param since the slot of the stop-sign that began it; 0 for the first
  */
 public record Stretch(long since, Configuration configuration) {
   public Stretch {
     if (since < 0) {
-      throw new IllegalArgumentException("a stretch begins behind slot 0 or later, was " + since);
+      throw new IllegalArgumentException(
+          "a configuration starts after slot 0 or later, was " + since);
     }
   }
 
-  /** The beginning of a log whose first configuration is {@code configuration}. */
+  /** The range at the start of a log whose first configuration is {@code configuration}. */
   public static Stretch first(Configuration configuration) {
     return new Stretch(0, configuration);
   }
@@ -25,7 +26,7 @@ public record Stretch(long since, Configuration configuration) {
     return since >= other.since && configuration.number() > other.configuration.number();
   }
 
-  /** The lowest ballot of this stretch: that of its first leader, who needs no phase 1. */
+  /** The lowest ballot of this configuration: that of its first leader, which needs no phase 1. */
   public Ballot firstBallot() {
     return new Ballot(configuration.number(), 0, configuration.firstLeader());
   }

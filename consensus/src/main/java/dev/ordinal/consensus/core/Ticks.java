@@ -1,6 +1,6 @@
 package dev.ordinal.consensus.core;
 
-/** How many ticks this replica has lived through. */
+/** The replica's logical clock: the number of ticks since it started. */
 final class Ticks {
   private long now;
 

@@ -1,19 +1,16 @@
 package dev.ordinal.consensus.core;
 
 /**
- * When a leader speaks, when others lose patience, and when something is said again; in ticks.
+ * The heartbeat interval, election timeouts and retry interval, in ticks.
  *
  * @param heartbeatTicks between two heartbeats of a leader
- * @param electionTicksMin silence after which a leader counts as lost, so that others may be
- *     granted a probe
- * @param electionTicksMax the longest silence before a follower asks to lead; the wait is drawn
- *     from {@code electionTicksMin} to this. Also how long a leader goes on without echoes, and how
- *     long a write may take before it gives up on its disk
+ * @param electionTicksMin the silence after which a leader counts as lost and pre-votes are granted
+ * @param electionTicksMax the upper end of the randomised election timeout. A leader also steps
+ *     down after this long without a quorum of heartbeat replies, or if a write takes this long
  * @param retryTicks before an unanswered request is repeated; doubles up to {@code
- *     electionTicksMax} while nothing comes of it
- * @param heldMicros for how long, by its own clock, whoever hears a leader is sure to let nobody
- *     else lead, so that the leader may answer reads by a lease; 0: elections wait for no such
- *     thing
+ *     electionTicksMax} while there is no progress
+ * @param heldMicros the leader lease: how long after a leader's message a follower elects nobody
+ *     else, by its own clock; 0 disables leases
  */
 public record Timing(
     int heartbeatTicks,
@@ -22,8 +19,8 @@ public record Timing(
     int retryTicks,
     long heldMicros) {
   /**
-   * For ticks of 10 ms: a silent leader is replaced about half a second after its last word, and a
-   * pause of 350 ms (a full collection on a small, busy machine) costs no election.
+   * For ticks of 10 ms: a silent leader is replaced after about half a second, and a pause of 350
+   * ms (a full garbage collection on a small, busy machine) causes no election.
    */
   public static final Timing DEFAULT = new Timing(5, 40, 80, 10, 0);
 
@@ -46,8 +43,8 @@ public record Timing(
   }
 
   /**
-   * With leases, where a tick lasts {@code tickMicros}. Of the ticks that a follower waits, the
-   * first may come at once, and one after a late one too soon.
+   * Enables leader leases, for ticks of {@code tickMicros}. The lease is two ticks shorter than the
+   * election timeout: the first tick may come at once, and a tick after a late one may come early.
    */
   public Timing withLeases(long tickMicros) {
     return new Timing(

@@ -6,17 +6,17 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the log begins, and when it may begin later: behind what the state machine survives
- * without, and what every member has, or what {@link Settings#logBytesMax} leaves to members that
- * do not. Invariant I24: base ≤ what the state machine survives without.
+ * Log compaction: decides how far the log's base may advance. It never passes the durable state of
+ * the state machine (I24). It also waits for the slowest member, until the retained log exceeds
+ * {@link Settings#logBytesMax}.
  */
 final class Truncation {
-  /** The log is cut in steps of the budget's bytes over this. */
+  /** The log is compacted in steps of {@code logBytesMax} divided by this. */
   private static final int STEPS = 64;
 
   private static final long ENTRY_OVERHEAD_BYTES = 64;
 
-  /** A place where the log can be cut; {@code bytes} of it lie before. */
+  /** A point where the log can be cut, with the total size of the log before it. */
   private record Mark(LogPoint point, long bytes) {}
 
   private final long bytesMax;
@@ -28,7 +28,9 @@ final class Truncation {
   private long droppable;
   private long heldByAll;
 
-  /** Of all that was decided, and of what of it lies before the base, counted from one start. */
+  /**
+   * The total size of all decided entries. {@code bytesBefore} is the part at or below the base.
+   */
   private long bytes;
 
   private long bytesBefore;
@@ -43,7 +45,7 @@ final class Truncation {
     }
   }
 
-  /** Nothing at or below it is in the log. */
+  /** The log is compacted through this point. */
   LogPoint base() {
     return base;
   }
@@ -56,12 +58,12 @@ final class Truncation {
     }
   }
 
-  /** The state machine survives without the log through {@code slot}. */
+  /** The state machine is durable through {@code slot}. */
   void onDroppable(long slot) {
     droppable = Math.max(droppable, slot);
   }
 
-  /** The leader, or this replica as one, knows that every member has everything through there. */
+  /** The leader reports that every member has decided the slots through {@code slot}. */
   void onHeldByAll(long slot) {
     heldByAll = slot;
   }
@@ -70,7 +72,7 @@ final class Truncation {
     return heldByAll;
   }
 
-  /** The new base, if the log can be cut now. */
+  /** Advances the base and returns it; null if it cannot advance. */
   @Nullable LogPoint raise() {
     long limit = Math.min(droppable, Math.max(heldByAll, beyondBudget()));
     LogPoint before = base;

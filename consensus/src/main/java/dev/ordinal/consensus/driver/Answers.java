@@ -2,11 +2,11 @@ package dev.ordinal.consensus.driver;
 
 import dev.ordinal.consensus.core.RequestAnswer;
 
-/** Takes what consensus says to callers. Must not block: it runs on the driver's threads. */
+/** Receives the answers of consensus. It runs on the driver's threads and must not block. */
 @FunctionalInterface
 public interface Answers {
   /**
-   * The last word on {@code ticket}. It may come before {@link ReplicaDriver#propose} or {@link
+   * The final answer for {@code ticket}. It may come before {@link ReplicaDriver#propose} or {@link
    * ReplicaDriver#read} returns.
    */
   void answer(long ticket, RequestAnswer verdict);

@@ -15,14 +15,14 @@ public interface Applier {
   /**
    * Applies the next slot, without gaps. When this returns, readers see its effects.
    *
-   * @param tickets the proposals that a batch consists of, in their order; empty if this replica
-   *     did not propose it. The applier owes each of them an answer
+   * @param tickets the proposals in the batch, in order; empty if this replica did not propose it.
+   *     The applier must answer each of them
    */
   void apply(LoggedEntry logged, List<Long> tickets);
 
   /**
-   * How far it has come by a count of its own, which members compare: whatever a caller was told to
-   * have taken effect is in it. Safe from any thread.
+   * The state machine's position by its own count, comparable between members. It covers every
+   * acknowledged command. Thread-safe.
    */
   long reached();
 }

@@ -8,13 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives decided entries to the state machine once they are durable here, so that a state on the
- * disk is never ahead of the log. Delaying our own flushes would not be enough: RocksDB also
- * flushes whenever its memtables are full.
+ * Passes decided entries to the state machine once they are durable here, so the state on disk is
+ * never ahead of the log. Delaying explicit flushes would not be enough, because RocksDB also
+ * flushes when its memtables are full.
  *
- * <p>Entries are applied on a thread of its own. A small one is applied on the thread of the driver
- * if nothing else has to be: waking a thread would take longer. All other methods belong to the
- * thread of the driver.
+ * <p>A dedicated thread applies entries. If it is idle, a small entry is applied on the driver's
+ * thread instead, which is faster than waking it. All methods run on the driver's thread.
  */
 final class ApplyRunner {
   private static final int SMALL_BYTES_MAX = 1_024;
@@ -27,14 +26,16 @@ final class ApplyRunner {
   private long durable;
   private long handed;
 
-  /** To be applied on this thread: at the end of the turn, or after the write if nobody waits. */
+  /**
+   * An entry to apply on this thread: when the step ends, or after the write if no caller waits.
+   */
   private Action.@Nullable Apply small;
 
   private volatile long applied;
 
   /**
-   * @param image what the state machine has applied, and the last group on the disk
-   * @param driver runs tasks on the thread of the driver; null: nothing may be applied there
+   * @param image supplies the applied slot and the last durable group
+   * @param driver runs tasks on the driver's thread; null if entries must not be applied there
    */
   ApplyRunner(
       Applier applier,
@@ -55,7 +56,7 @@ final class ApplyRunner {
     worker.start();
   }
 
-  /** Entries come in slot order, so what is held back comes before whatever is given later. */
+  /** Queues an entry behind all earlier ones that still wait for their write. */
   void give(Action.Apply apply) {
     if (held.isEmpty() && apply.after() <= durable) {
       hand(apply);
@@ -72,7 +73,7 @@ final class ApplyRunner {
     }
   }
 
-  /** How many of the slots that could be applied are not. */
+  /** The number of slots that are ready but not yet applied. */
   long slotsBehind() {
     return handed - applied;
   }
@@ -93,12 +94,12 @@ final class ApplyRunner {
   }
 
   /**
-   * All that the turn decided has been given. Callers get their answers at once; what nobody here
-   * waits for comes after the write, and after what that lets this replica send.
+   * Ends a step. An entry that callers wait for is applied at once. Any other is applied after the
+   * write and the messages that the write releases.
    *
-   * @param writing whether the thread of the driver is about to write to the log
+   * @param writing whether the driver's thread is about to write to the log
    */
-  void turnEnded(boolean writing) {
+  void stepEnded(boolean writing) {
     if (small != null && driver != null) {
       if (!small.tickets().isEmpty()) {
         runSmall();
@@ -122,7 +123,7 @@ final class ApplyRunner {
     applied = apply.logged().slot(); // from now on another thread may apply the next one
   }
 
-  /** After the last turn. */
+  /** Called after the last step. */
   void close() throws InterruptedException {
     runSmall();
     worker.close();

@@ -4,12 +4,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Two clocks of one machine, read together. The monotonic one never jumps and stands still while
- * the machine is suspended; the wall clock goes on then, and jumps when somebody sets it. Whoever
- * must not believe that less time has passed than has takes the greater of both.
+ * The monotonic clock and the wall clock, read together. The monotonic clock never jumps, but stops
+ * while the machine is suspended. The wall clock keeps running then, but can be set. Code that must
+ * not underestimate elapsed time takes the larger of the two.
  */
 public final class Clocks {
-  /** Those of this machine. */
+  /** The clocks of this machine. */
   public static final Clocks SYSTEM = new Clocks(System::nanoTime, System::currentTimeMillis);
 
   private final LongSupplier monotonicNanos;
@@ -20,20 +20,20 @@ public final class Clocks {
     this.wallMillis = wallMillis;
   }
 
-  /** What both clocks said at one time. */
+  /** One reading of both clocks. */
   public record Moment(long monotonicNanos, long wallMillis) {
     /** By the monotonic clock. */
     boolean isAfter(Moment other) {
       return monotonicNanos - other.monotonicNanos > 0;
     }
 
-    /** How much time passed until {@code later} at the most, by the clock that says more. */
+    /** An upper bound for the time until {@code later}: the larger difference of the two clocks. */
     long nanosUntil(Moment later) {
       long wall = wallMillisUntil(later) + 1; // one that has begun counts
       return Math.max(later.monotonicNanos - monotonicNanos, TimeUnit.MILLISECONDS.toNanos(wall));
     }
 
-    /** How far the two are from agreeing on that. */
+    /** By how much the two clocks disagree about the time until {@code later}. */
     long disagreementNanos(Moment later) {
       long wall = TimeUnit.MILLISECONDS.toNanos(wallMillisUntil(later));
       return Math.abs(later.monotonicNanos - monotonicNanos - wall);

@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets messages to one peer wait a moment where no commit waits for them. The protocol allows any
- * delay, and their order stays.
+ * Delays messages to one peer briefly if no commit waits for them. The protocol tolerates any
+ * delay, and the order is preserved.
  *
  * <ul>
- *   <li>A {@link Message.Commit} waits, because mostly an {@link Message.Accept} follows and says
- *       the same.
- *   <li>Small entries that follow each other closely wait if the last decision did not need this
- *       peer. It then wakes and syncs once for several. If a quicker peer falls silent, one commit
- *       takes {@link #ACCEPT_NANOS_MAX} longer, and the two change places.
+ *   <li>A {@link Message.Commit} is delayed, because an {@link Message.Accept} usually follows and
+ *       carries the same commit index.
+ *   <li>Small entries in quick succession are batched if the peer was outside the last quorum. It
+ *       then wakes and syncs once for several. If a faster peer fails, one commit takes {@link
+ *       #ACCEPT_NANOS_MAX} longer, and this peer joins the quorum.
  * </ul>
  */
 final class Coalescer {
@@ -36,10 +36,10 @@ final class Coalescer {
   private long acknowledged;
   private long decided;
 
-  /** Enough others had acknowledged {@link #acknowledged} before. */
+  /** A quorum had acknowledged {@link #acknowledged} before this peer did. */
   private boolean late;
 
-  /** Whether {@link #decided} would have been decided as soon without the peer. */
+  /** Whether {@link #decided} was decided without this peer. */
   private boolean spare;
 
   Coalescer(Consumer<Message> peer) {
@@ -49,7 +49,7 @@ final class Coalescer {
   /**
    * The peer has the log through {@code slot} on its disk.
    *
-   * @param late whether enough others said so before it
+   * @param late whether a quorum acknowledged that slot before it
    */
   void acknowledged(long slot, boolean late) {
     this.acknowledged = slot;
@@ -108,7 +108,7 @@ final class Coalescer {
     return accepts.isEmpty() && commit == null;
   }
 
-  /** How long until what waits must be {@linkplain #flush sent}. */
+  /** The time until the delayed messages must be {@linkplain #flush sent}. */
   long nanosUntilDue(long nowNanos) {
     return isEmpty() ? Long.MAX_VALUE : Math.max(0, dueNanos - nowNanos);
   }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class DecidedReader {
   private static final Logger LOGGER = LoggerFactory.getLogger(DecidedReader.class);
 
-  /** More than that many requests mean that they are repeated faster than the disk answers. */
+  /** A longer queue means that requests are retried faster than the disk serves them. */
   private static final int WAITING_MAX = 64;
 
   private final LogStore log;
@@ -32,7 +32,7 @@ final class DecidedReader {
     worker.start();
   }
 
-  /** Drops the request if too many wait; who asked asks again. */
+  /** Drops the request if the queue is full; the peer retries. */
   void give(Action.SendDecided request) {
     if (worker.waiting() < WAITING_MAX) {
       worker.execute(() -> read(request));
@@ -47,7 +47,7 @@ final class DecidedReader {
           .addKeyValue("member", request.to())
           .addKeyValue("from", request.from())
           .addKeyValue("base", base)
-          .log("a member wants slots that this log does not reach back to");
+          .log("a member requested slots that are already compacted");
       return;
     }
     List<LoggedEntry> entries = log.read(request.from(), request.through(), bytesMax);

@@ -1,11 +1,11 @@
 package dev.ordinal.consensus.driver;
 
 /**
- * What a driver has done since it started.
+ * The counters of a driver since it started.
  *
  * @param turns steps of the core
- * @param events what they took in
- * @param turnNanos time that they took, sending included, writing and applying not
+ * @param events events handled in those steps
+ * @param turnNanos time spent in those steps, including sends but not writes or applies
  * @param messagesDropped messages of peers that found the inbox full
  * @param requestsRefused requests of clients that found the inbox full
  */

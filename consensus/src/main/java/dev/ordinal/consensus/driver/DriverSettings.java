@@ -4,12 +4,13 @@ import dev.ordinal.consensus.core.Quota;
 import java.time.Duration;
 
 /**
- * Time, threads and bounds of a driver.
+ * The tick length, threading and queue limits of a driver.
  *
  * @param tick how long the core's unit of time lasts
- * @param threading who writes and applies
- * @param messages what may wait from peers; more is dropped, the protocol repeats it
- * @param requests what may wait from clients; more is answered {@code Overloaded}
+ * @param threading which threads write the log and apply entries
+ * @param messages the queue limit for peers' messages; the excess is dropped, and the protocol
+ *     retries
+ * @param requests the queue limit for clients' requests; the excess is answered {@code Overloaded}
  * @param catchUpBytesMax payload bytes in one message of decided entries read from the log
  */
 public record DriverSettings(
@@ -32,14 +33,14 @@ public record DriverSettings(
     return new DriverSettings(tick, changed, messages, requests, catchUpBytesMax);
   }
 
-  /** Which thread decides. The core cannot tell the difference. */
+  /** Which thread runs the core. The core's behaviour does not depend on it. */
   public enum Threading {
-    /** One of its own; the log and the state machine have a thread each. */
+    /** A dedicated thread. The log and the state machine also have one each. */
     SEPARATE,
     /**
-     * The one that receives from peers, if the transport has such a thread. It also writes the log
-     * while the disk is quick, and applies small entries. That saves wake-ups: each costs tens of
-     * microseconds on a virtual machine with two processors.
+     * The transport's event loop. It also writes the log while the disk is fast, and applies small
+     * entries. That saves wake-ups, which cost tens of microseconds each on a virtual machine with
+     * two processors.
      */
     PEER_FUSED,
     /** As {@link #SEPARATE}: a name that scripts may still use. */
@@ -49,7 +50,7 @@ public record DriverSettings(
     /** As {@link #SEPARATE}: a name that scripts may still use. */
     FUSED;
 
-    /** On one or two processors a hand-over to another thread costs more than it wins. */
+    /** On one or two processors, passing work to another thread costs more than it gains. */
     public static Threading forThisMachine() {
       return Runtime.getRuntime().availableProcessors() <= 2 ? PEER_FUSED : SEPARATE;
     }

@@ -10,55 +10,54 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How old the state of a replica can be at most, by the last answer of a leader. A state that holds
- * what the leader said was decided lacks nothing that had been acknowledged when the leader was
- * asked. The age counts from before the question was sent, by the clocks of the replica that asked:
- * neither a slow message nor another machine's clock can make it look younger. Safe for use by
- * several threads.
+ * Bounds the staleness of a replica's state by recent read indexes. A state that has applied a read
+ * index has every command acknowledged before that index was requested. Age is measured from before
+ * the request, on the requester's clocks, so neither a slow message nor another machine's clock can
+ * understate it. Thread-safe.
  *
- * <p>A virtual machine that was stopped from outside may see neither clock advance (KVM guests do
- * not until their time is set). It then takes its state for younger than it is.
+ * <p>A virtual machine that is paused by its host may see neither clock advance (KVM guests do not
+ * until their time is set). It then underestimates the age of its state.
  */
 public final class Freshness {
-  /** A state that is far behind has seen none of the latest words, and perhaps an older one. */
-  private static final int WORDS_MAX = 32;
+  /** Older read indexes are kept too, because a lagging state may have reached only those. */
+  private static final int CONFIRMATIONS_MAX = 32;
 
-  private record Word(Moment asked, RequestAnswer.ReadableAt readable) {}
+  private record Confirmation(Moment asked, RequestAnswer.ReadableAt readable) {}
 
   private final Clocks clocks;
 
-  /** The youngest question last. */
-  private final Deque<Word> words = new ArrayDeque<>();
+  /** Newest last. */
+  private final Deque<Confirmation> confirmations = new ArrayDeque<>();
 
   public Freshness(Clocks clocks) {
     this.clocks = clocks;
   }
 
-  /** To be taken before a read is asked for. */
+  /** The time to record before requesting a read index. */
   public Moment now() {
     return clocks.now();
   }
 
-  /** A read that was asked for after {@code asked} was answered by {@code readable}. */
+  /** Records the read index {@code readable}, which was requested after {@code asked}. */
   public synchronized void confirmed(Moment asked, RequestAnswer.ReadableAt readable) {
-    Word last = words.peekLast();
+    Confirmation last = confirmations.peekLast();
     if (last != null && !asked.isAfter(last.asked)) {
       return;
     }
     if (last != null && last.readable.equals(readable)) {
-      words.removeLast();
+      confirmations.removeLast();
     }
-    words.addLast(new Word(asked, readable));
-    if (words.size() > WORDS_MAX) {
+    confirmations.addLast(new Confirmation(asked, readable));
+    if (confirmations.size() > CONFIRMATIONS_MAX) {
       thin();
     }
   }
 
-  /** Keeps every second word; of this odd number, the first and the last are among them. */
+  /** Drops every second read index. The count is odd, so the oldest and the newest stay. */
   private void thin() {
     boolean drop = false;
-    for (Iterator<Word> all = words.iterator(); all.hasNext(); drop = !drop) {
-      Word _ = all.next();
+    for (Iterator<Confirmation> all = confirmations.iterator(); all.hasNext(); drop = !drop) {
+      Confirmation _ = all.next();
       if (drop) {
         all.remove();
       }
@@ -66,22 +65,22 @@ public final class Freshness {
   }
 
   /**
-   * A word that is younger than {@code ageMax}: the last one of which {@code isSeen} says that the
-   * state has come so far, or else the last one. Null if all are older.
+   * Returns a read index younger than {@code ageMax}: the newest that the state has reached
+   * according to {@code isSeen}, or else the newest. Null if all are older.
    */
   public synchronized RequestAnswer.@Nullable ReadableAt within(
       Duration ageMax, Predicate<RequestAnswer.ReadableAt> isSeen) {
     Moment now = clocks.now();
     RequestAnswer.ReadableAt youngest = null;
-    for (Iterator<Word> all = words.descendingIterator(); all.hasNext(); ) {
-      Word word = all.next();
-      if (word.asked.nanosUntil(now) >= ageMax.toNanos()) {
+    for (Iterator<Confirmation> all = confirmations.descendingIterator(); all.hasNext(); ) {
+      Confirmation confirmation = all.next();
+      if (confirmation.asked.nanosUntil(now) >= ageMax.toNanos()) {
         return youngest;
       }
-      if (isSeen.test(word.readable)) {
-        return word.readable;
+      if (isSeen.test(confirmation.readable)) {
+        return confirmation.readable;
       }
-      youngest = youngest == null ? word.readable : youngest;
+      youngest = youngest == null ? confirmation.readable : youngest;
     }
     return youngest;
   }

@@ -4,25 +4,25 @@ import dev.ordinal.consensus.core.InvariantViolation;
 import dev.ordinal.consensus.log.LogFailure;
 
 /**
- * How a replica ends itself when it cannot go on safely; production calls {@link Runtime#halt},
+ * Ends the process when a replica cannot continue safely. Production calls {@link Runtime#halt},
  * which runs no shutdown hook that could still write.
  */
 @FunctionalInterface
 public interface Halt {
-  /** Called once a driver, from the thread that failed. The failure is logged already. */
+  /** Called at most once per driver, on the thread that failed. The failure is already logged. */
   void halt(Reason reason, Throwable failure);
 
-  /** Why, and what the process tells its supervisor. */
+  /** The cause, and its exit code. */
   enum Reason {
     /** The log has a file that only a newer program reads. */
     NEWER_FORMAT(13),
-    /** An exception that nobody expected. */
+    /** An unexpected exception. */
     UNEXPECTED(70),
-    /** Something happened that the protocol rules out. */
+    /** An invariant of the protocol is violated. */
     INVARIANT(71),
-    /** The disk of the log refused. */
+    /** The log's disk returned an error. */
     STORAGE(74),
-    /** The log holds what was never written. */
+    /** The log is corrupt. */
     CORRUPT_LOG(75);
 
     private final int exitCode;
@@ -44,7 +44,7 @@ public interface Halt {
               case CORRUPT -> CORRUPT_LOG;
               case NEWER_FORMAT -> NEWER_FORMAT;
             };
-        // So the JVM says that the file system refused a page of a mapped file.
+        // The JVM throws this for an I/O error on a memory-mapped file.
         case InternalError _ -> STORAGE;
         default -> UNEXPECTED;
       };

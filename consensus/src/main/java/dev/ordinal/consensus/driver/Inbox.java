@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jctools.queues.atomic.MpscAtomicArrayQueue;
 
 /**
- * What waits for the consensus thread. Peers and clients have a bounded lane each, so that a flood
- * of requests cannot starve heartbeats. What this process itself reports, durable groups and
- * applied slots, is a number that only grows: it needs no room and is never dropped.
+ * The input queues of the consensus thread. Peers and clients each have a bounded queue, so a flood
+ * of requests cannot starve heartbeats. Durable groups and applied slots are reported as monotonic
+ * counters, which need no queue and are never dropped.
  */
 final class Inbox {
   private final Lane messages;
@@ -23,9 +23,9 @@ final class Inbox {
   private long appliedTaken;
 
   /**
-   * {@code group} and {@code slot} are what the replica starts with.
+   * {@code group} and {@code slot} are the initial durable group and applied slot.
    *
-   * @param wake called, on any thread, after something came that should be taken soon
+   * @param wake called, on any thread, when there is input that needs a step soon
    */
   Inbox(Quota messages, Quota requests, long group, long slot, Runnable wake) {
     this.wake = wake;
@@ -37,12 +37,12 @@ final class Inbox {
     this.appliedTaken = slot;
   }
 
-  /** Answers false if there is no room for what a peer says. */
+  /** Returns false if the peers' queue is full. */
   boolean offerMessage(Event event, long bytes) {
     return offer(messages, event, bytes);
   }
 
-  /** Answers false if there is no room for what a client asks. */
+  /** Returns false if the clients' queue is full. */
   boolean offerRequest(Event event, long bytes) {
     return offer(requests, event, bytes);
   }
@@ -66,8 +66,8 @@ final class Inbox {
   }
 
   /**
-   * Slots are applied in their order, and reported by one thread at a time. Wakes nobody unless it
-   * is awaited: for each commit that would be one wake-up more.
+   * Reports an applied slot; calls come in order, from one thread at a time. It wakes the consensus
+   * thread only if that asked for it, which saves one wake-up per commit.
    */
   void applied(long slot) {
     applied = slot;
@@ -77,8 +77,8 @@ final class Inbox {
   }
 
   /**
-   * For the taking thread: whether it should be woken by {@link #applied}. Reports that came before
-   * the call are seen by {@link #isEmpty} after it.
+   * Consumer only: sets whether {@link #applied} wakes it. {@link #isEmpty} afterwards also sees
+   * reports that came before this call.
    */
   void awaitApplied(boolean awaited) {
     if (appliedAwaited != awaited) {
@@ -87,8 +87,8 @@ final class Inbox {
   }
 
   /**
-   * Adds what waits, at most about {@code max} events, the process's own reports first. Applied
-   * slots alone are not worth a turn, unless they are awaited.
+   * Moves up to about {@code max} events to {@code into}, local reports first. Applied slots alone
+   * cause no step unless they are awaited.
    */
   void take(List<Event> into, int max) {
     if (into.isEmpty() && isEmpty()) {
@@ -107,7 +107,7 @@ final class Inbox {
     requests.take(into, max);
   }
 
-  /** For the taking thread: whether there is nothing to take at once. */
+  /** Consumer only: whether there is no input that needs a step now. */
   boolean isEmpty() {
     return persisted == persistedTaken
         && (!appliedAwaited || applied == appliedTaken)

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the core, which knows ticks only, which of them began less than a lease ago. The order is
- * what makes it safe: first somebody asks to read, then the clock is looked at, then the core notes
- * what is decided. Whatever pause comes after the look, nobody else had been elected at the look,
- * and that is later than the question.
+ * Tells the core, which knows only ticks, which ticks began less than a lease ago. Safety depends
+ * on the order: the read arrives, then the clock is read, then the core records the decided slot.
+ * No other leader existed at the clock reading, which is after the read began, so a later pause is
+ * harmless.
  */
 public final class LeaseClock {
-  /** How much faster or slower than true the clock of a member may run. */
+  /** The assumed maximum drift of a member's clock. */
   private static final int DRIFT_PERCENT = 10;
 
   private static final long NANOS_PER_MICRO = 1_000;
@@ -23,7 +23,7 @@ public final class LeaseClock {
   private final Clocks clocks;
   private final long leaseNanos;
 
-  /** When the last ticks were given to the core at the earliest, by their number. */
+  /** A ring buffer of the times taken just before the recent ticks reached the core. */
   private final Moment[] ticks;
 
   private long lastTick;
@@ -36,16 +36,16 @@ public final class LeaseClock {
   }
 
   /**
-   * For a core that starts now; null if it has no leases. They are shorter than followers hold
-   * still, by what a fast clock there and a slow one here can differ in that time.
+   * Returns the lease clock for a starting core; null if leases are off. The leader's lease is
+   * shorter than the followers' promise, to allow for a fast clock there and a slow one here.
    */
   public static @Nullable LeaseClock of(Clocks clocks, Timing timing) {
     return timing.heldMicros() > 0 ? new LeaseClock(clocks, timing) : null;
   }
 
   /**
-   * To be called with all that the core is told next, before it is told; adds a look at the clock
-   * if somebody wants to read.
+   * Must see the events of every step before the core does. Appends a clock reading if they contain
+   * a read.
    */
   public void look(List<Event> events) {
     boolean asked = false;
@@ -67,7 +67,7 @@ public final class LeaseClock {
             && message instanceof Message.ReadQuestion);
   }
 
-  /** The tick after the last, if even that one began too long ago. */
+  /** The oldest tick within the lease; the next tick if all have expired. */
   private long firstWithinLease() {
     Moment now = clocks.now();
     long first = lastTick + 1;
@@ -79,8 +79,8 @@ public final class LeaseClock {
   }
 
   /**
-   * A machine that is suspended shows that by its wall clock. Where the clocks disagree, nobody
-   * knows what else was done to them meanwhile.
+   * A suspend shows as a gap between the two clocks. If they disagree, neither is trusted and the
+   * lease is void.
    */
   private boolean isWithinLease(Moment tick, Moment now) {
     return tick.nanosUntil(now) < leaseNanos && tick.disagreementNanos(now) < leaseNanos / 10;

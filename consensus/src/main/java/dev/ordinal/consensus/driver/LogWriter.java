@@ -8,15 +8,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes groups in their order and reports them durable: on the thread of the driver if that allows
- * it and the disk is quick, otherwise on a thread of its own. All methods belong to the thread of
- * the driver.
+ * Writes groups in order and reports them durable. It writes on the driver's thread if that is
+ * allowed and the disk is fast, and otherwise on a dedicated thread. All methods run on the
+ * driver's thread.
  */
 final class LogWriter {
-  /** A slower disk must not hold up what else the thread of the driver does. */
+  /** Slower writes would block the other work of the driver's thread. */
   private static final long QUICK_NANOS_MAX = 2_000_000;
 
-  /** The average forgets a write in about so many: one that lost its processor changes little. */
+  /** The window of the moving average, so that one preempted write has little effect. */
   private static final int AVERAGED_WRITES = 8;
 
   private final LogStore log;
@@ -25,14 +25,14 @@ final class LogWriter {
   private final @Nullable Executor driver;
   private final Worker worker;
 
-  /** Where everything is done that is not done yet. */
+  /** The executor of all pending work. It changes only when nothing is pending. */
   private Executor place;
 
   private long given;
   private volatile long done;
   private volatile long averageNanos;
 
-  /** {@code driver} runs tasks on the thread of the driver; null: that must not write. */
+  /** {@code driver} runs tasks on the driver's thread; null if that thread must not write. */
   LogWriter(
       LogStore log,
       Inbox inbox,
@@ -57,7 +57,7 @@ final class LogWriter {
     execute(() -> {
       write(persist);
       if (here) {
-        outbox.release(persist.group()); // a turn earlier than the report would
+        outbox.release(persist.group()); // one step sooner than through the inbox
       }
       inbox.persisted(persist.group());
     });
@@ -69,7 +69,7 @@ final class LogWriter {
     execute(log::settle);
   }
 
-  /** Whether the thread of the driver has a write before it. */
+  /** Whether a write is pending on the driver's thread. */
   boolean isWritingHere() {
     return done != given && Objects.equals(place, driver);
   }

@@ -3,5 +3,5 @@ package dev.ordinal.consensus.driver;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.quorum.Incarnation;
 
-/** Which node a driver runs, on which disk, and by which settings of the core. */
+/** The node ID, disk and core settings of the replica that a driver runs. */
 public record Member(int self, Incarnation incarnation, Settings settings) {}

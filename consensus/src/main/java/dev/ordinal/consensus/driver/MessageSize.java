@@ -3,7 +3,7 @@ package dev.ordinal.consensus.driver;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.entry.LoggedEntry;
 
-/** About how much memory a message holds while it waits. */
+/** Estimates the memory of a queued message. */
 final class MessageSize {
   private static final long OVERHEAD_BYTES = 128;
 

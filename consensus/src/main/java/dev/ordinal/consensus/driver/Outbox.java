@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps each message until the group that it speaks of is durable, and gives it to the {@link
+ * Holds each message until the group that it depends on is durable, then passes it to the {@link
  * Coalescer} of its receiver.
  */
 final class Outbox {
@@ -30,7 +30,7 @@ final class Outbox {
 
   void send(Action.Send send) {
     if (send.after() <= durable) {
-      leave(send.to(), send.message());
+      sendNow(send.to(), send.message());
     } else {
       held.computeIfAbsent(send.after(), _ -> new ArrayList<>()).add(send);
     }
@@ -40,20 +40,21 @@ final class Outbox {
   void release(long group) {
     durable = Math.max(durable, group);
     while (!held.isEmpty() && held.firstKey() <= group) {
-      held.pollFirstEntry().getValue().forEach(send -> leave(send.to(), send.message()));
+      held.pollFirstEntry().getValue().forEach(send -> sendNow(send.to(), send.message()));
     }
   }
 
-  /** Sends what claims nothing of the disk. */
-  void leave(int to, Message message) {
+  /** Sends a message that waits for no write. */
+  void sendNow(int to, Message message) {
     peer(to).send(message, nanoClock.getAsLong());
   }
 
   /**
-   * The peer {@code from} has the log through {@code slot} on its disk. The order of the answers
-   * tells which peers are spare, because all of them may come while the leader writes its own log.
+   * Records that peer {@code from} has the log through {@code slot} on disk. The order of
+   * acknowledgements shows which peers are outside the quorum. The time of the decision would not,
+   * because all of them may arrive during the leader's own write.
    *
-   * @param needed how many peers decide a slot together with this replica
+   * @param needed the size of a deciding quorum, without this replica
    */
   void acknowledged(int from, long slot, int needed) {
     Coalescer peer = peer(from);
@@ -81,7 +82,7 @@ final class Outbox {
     return least;
   }
 
-  /** Sends what has waited long enough. */
+  /** Sends the messages whose delay has passed. */
   void sendOverdue() {
     long now = nanoClock.getAsLong();
     for (Coalescer peer : peers.values()) {

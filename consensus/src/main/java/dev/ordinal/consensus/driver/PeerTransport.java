@@ -5,9 +5,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between members. It may lose, delay, repeat and reorder them; it must not change
- * them, and must have checked that the sender is the node it claims to be, of the same cluster and
- * history. Which configuration that node is in, and whether it is a member there, is for the core.
+ * Carries messages between nodes. It may lose, delay, duplicate and reorder them, but must not
+ * alter them. It must verify the sender's node ID, cluster and history. The core checks
+ * configuration and membership.
  */
 public interface PeerTransport {
   /**
@@ -24,20 +24,20 @@ public interface PeerTransport {
   void send(int to, Message message);
 
   /**
-   * The one thread on which {@link Inbound} is always called, as an executor that runs tasks on it
-   * in their order; null if there is no such thread. A driver may take its turns on it: what a peer
-   * sends is then answered without waking another thread.
+   * The event loop on which {@link Inbound} is always called, as an executor that runs tasks in
+   * order; null if there is none. A driver may run its steps on it, and then answers a peer without
+   * waking another thread.
    */
   default @Nullable ScheduledExecutorService loop() {
     return null;
   }
 
-  /** What a driver takes from its peers. Never blocks and never throws; safe from any thread. */
+  /** Receives the transport's events. Never blocks and never throws; thread-safe. */
   interface Inbound {
     /** {@code message} came from node {@code from}. */
     void received(int from, Message message);
 
-    /** There is a connection to {@code peer}: what is sent to it is on its way. */
+    /** A connection to {@code peer} was established. */
     void met(int peer);
 
     /** The connection to {@code peer} broke, which may mean that its process ended. */

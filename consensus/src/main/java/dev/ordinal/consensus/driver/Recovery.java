@@ -8,10 +8,10 @@ import dev.ordinal.consensus.log.LogStore;
 import java.util.List;
 
 /**
- * Brings log and state machine to one point before the core starts: the state machine may be behind
- * the log, because it flushes seldom. It is never ahead of it, because it is given only what is
- * durable here ({@link dev.ordinal.consensus.core.Action.Apply}); if it is all the same, the log
- * has lost its end.
+ * Crash recovery: replays the log into the state machine before the core starts. The state machine
+ * may lag, because it rarely flushes. It gets only durable entries ({@link
+ * dev.ordinal.consensus.core.Action.Apply}), so a state ahead of the log means that the log has
+ * lost entries.
  */
 public final class Recovery {
   private static final long CHUNK_BYTES = 4 << 20;
@@ -25,7 +25,7 @@ public final class Recovery {
   }
 
   /**
-   * What the replica starts from: everything through its decided slot is applied.
+   * Replays the log and returns the image to start from, with all decided slots applied.
    *
    * @throws StateMismatch if log and state machine do not belong together
    */
@@ -56,7 +56,7 @@ public final class Recovery {
     if (applied.slot() < base) {
       throw new StateMismatch(
           StateMismatch.Lost.STATE,
-          "the state machine is at slot %d, the log begins behind slot %d"
+          "the state machine is at slot %d, but the log is compacted through slot %d"
               .formatted(applied.slot(), base));
     }
     if (applied.slot() > last) {
@@ -85,7 +85,7 @@ public final class Recovery {
     return slot == base.slot() ? base.hash() : log.read(slot, slot, 0).getFirst().hash();
   }
 
-  /** What was applied is decided, whatever the hint on the disk says. */
+  /** Applied slots are decided, even if the decided slot on disk is lower. */
   private static Image decidedThrough(LogPoint applied, Image image) {
     List<LoggedEntry> tail =
         image.tail().stream().filter(logged -> logged.slot() > applied.slot()).toList();

@@ -22,17 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one {@link Replica}: gives it what happens and carries out what it asks for. Natural
- * batching: while the disk works on one group, what arrives gathers for the next.
+ * Runs one {@link Replica}: feeds it events and executes its actions. While the disk writes one
+ * group, new events accumulate for the next (group commit).
  *
- * <p>The first failure of any of its threads halts the process through {@link Halt}; nothing is
- * sent that would claim what the disk does not say.
+ * <p>The first failure of any of its threads halts the process through {@link Halt}. No message
+ * ever claims something that is not durable.
  */
 public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaDriver.class);
-  private static final int TURN_EVENTS_MAX = 256;
+  private static final int STEP_EVENTS_MAX = 256;
 
-  /** So far behind, the state machine may hold up proposals, and its reports are awaited. */
+  /** Beyond this lag the state machine may block proposals, so its progress wakes the driver. */
   private static final int APPLY_BEHIND_SLOTS = 8;
 
   private final Member member;
@@ -49,15 +49,15 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private final Ticker seconds;
   private long droppable;
 
-  /** How many peers decide a slot together with this replica. */
+  /** The size of a deciding quorum, without this replica. */
   private int peersNeeded;
 
-  private final Turns turns;
-  private final List<Event> taken = new ArrayList<>(TURN_EVENTS_MAX + 8);
+  private final StepRunner runner;
+  private final List<Event> taken = new ArrayList<>(STEP_EVENTS_MAX + 8);
   private final AtomicBoolean failed = new AtomicBoolean();
   private final AtomicLong messagesDropped = new AtomicLong();
   private final AtomicLong requestsRefused = new AtomicLong();
-  private final AtomicLong turnsTaken = new AtomicLong();
+  private final AtomicLong stepsTaken = new AtomicLong();
   private final AtomicLong events = new AtomicLong();
   private final AtomicLong turnNanos = new AtomicLong();
   private volatile boolean closing;
@@ -67,16 +67,16 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
       Member member, Image image, Surroundings surroundings, DriverSettings settings) {
     this.member = member;
     this.surroundings = surroundings;
-    RandomGenerator chance = RandomGenerator.of("L64X128MixRandom");
+    RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     long boot = surroundings.log().boot();
     replica =
-        new Replica(member.self(), member.incarnation(), boot, member.settings(), image, chance);
-    turns = turnsOf(surroundings.transport(), settings);
+        new Replica(member.self(), member.incarnation(), boot, member.settings(), image, random);
+    runner = runnerOf(surroundings.transport(), settings);
     inbox =
         new Inbox(
-            settings.messages(), settings.requests(), image.group(), image.decided(), turns::wake);
+            settings.messages(), settings.requests(), image.group(), image.decided(), runner::wake);
     outbox = new Outbox(surroundings.transport(), image.group(), System::nanoTime);
-    TurnLoop loop = turns instanceof TurnLoop fused ? fused : null;
+    StepLoop loop = runner instanceof StepLoop fused ? fused : null;
     writer = new LogWriter(surroundings.log(), inbox, outbox, loop, this::fail);
     applying = new ApplyRunner(surroundings.applier(), inbox, image, loop, this::fail);
     reader =
@@ -88,17 +88,17 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     view = replica.view();
   }
 
-  private Turns turnsOf(PeerTransport transport, DriverSettings settings) {
-    Turns.Turn turn = new NextTurn();
+  private StepRunner runnerOf(PeerTransport transport, DriverSettings settings) {
+    StepRunner.Step step = new NextStep();
     if (settings.threading() != DriverSettings.Threading.PEER_FUSED) {
-      return new TurnThread(turn, this::fail);
+      return new StepThread(step, this::fail);
     }
     ScheduledExecutorService loop = transport.loop();
     if (loop == null) {
       throw new IllegalArgumentException(
           settings.threading() + " needs a transport that receives on one thread");
     }
-    return new TurnLoop(loop, turn, this::fail);
+    return new StepLoop(loop, step, this::fail);
   }
 
   /**
@@ -115,15 +115,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     driver.writer.start();
     driver.applying.start();
     driver.reader.start();
-    driver.turns.start();
+    driver.runner.start();
     surroundings.transport().start(driver);
     return driver;
   }
 
   /**
-   * Asks for {@code commands} to be logged, all in one slot. {@code ticket} comes back with the
-   * applied entry, or in an answer; unless the process ends first. Never blocks; safe from any
-   * thread.
+   * Proposes {@code commands} for one slot. {@code ticket} comes back with the applied entry or in
+   * an answer, unless the process ends first. Never blocks; thread-safe.
    */
   public void propose(long ticket, List<Payload> commands) {
     Event.Proposed proposed = new Event.Proposed(ticket, commands);
@@ -131,22 +130,22 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   }
 
   /**
-   * Asks from which slot on a linearizable read may be served here, and how long it may take to
-   * find out. Never blocks; safe from any thread.
+   * Requests a read index: the slot from which a linearizable read may be served here. Never
+   * blocks; thread-safe.
    */
-  public void read(long ticket, Duration patience) {
-    request(new Event.ReadRequested(ticket, nanosSinceStart() + patience.toNanos()), ticket, 0);
+  public void read(long ticket, Duration timeout) {
+    request(new Event.ReadRequested(ticket, nanosSinceStart() + timeout.toNanos()), ticket, 0);
   }
 
   /**
-   * Asks for {@code next} to follow the present configuration, or, {@code dryRun}, whether it would
-   * be proposed. Never blocks; safe from any thread.
+   * Proposes {@code next} as the next configuration. A {@code dryRun} only checks whether it would
+   * be proposed. Never blocks; thread-safe.
    */
   public void reconfigure(long ticket, Configuration next, boolean dryRun) {
     request(new Event.Reconfigure(ticket, next, dryRun), ticket, 0);
   }
 
-  /** Asks for {@code target} to lead. Never blocks; safe from any thread. */
+  /** Requests a leadership transfer to {@code target}. Never blocks; thread-safe. */
   public void transfer(long ticket, int target) {
     request(new Event.TransferRequested(ticket, target), ticket, 0);
   }
@@ -187,21 +186,21 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
   }
 
-  /** What the replica believed a tick ago at most; newer whenever it observed something. */
+  /** The replica's state, refreshed with every tick and every observation. */
   public ReplicaView view() {
     return view;
   }
 
   public DriverFigures figures() {
     return new DriverFigures(
-        turnsTaken.get(),
+        stepsTaken.get(),
         events.get(),
         turnNanos.get(),
         messagesDropped.get(),
         requestsRefused.get());
   }
 
-  private final class NextTurn implements Turns.Turn {
+  private final class NextStep implements StepRunner.Step {
     @Override
     public boolean take() {
       if (closing) {
@@ -213,14 +212,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
         taken.add(new Event.DeadlinesCame(nanosSinceStart()));
         noteDroppable();
       }
-      inbox.take(taken, TURN_EVENTS_MAX);
+      inbox.take(taken, STEP_EVENTS_MAX);
       if (taken.isEmpty()) {
         return false;
       }
       if (lease != null) {
         lease.look(taken);
       }
-      turn();
+      step();
       taken.clear();
       return true;
     }
@@ -249,7 +248,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
   }
 
-  private void turn() {
+  private void step() {
     long began = System.nanoTime();
     boolean ticked = false;
     for (Event event : taken) {
@@ -263,17 +262,17 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
     List<Action> effects = replica.step(taken);
     if (ticked || hasObservation(effects)) {
-      view = replica.view(); // before anybody is answered: what they are told shows in it
+      view = replica.view(); // before the answers, so that callers see their effects
       peersNeeded = view.configuration().quorums().deciding() - 1;
     }
     effects.forEach(this::perform);
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);
-    applying.turnEnded(writer.isWritingHere());
+    applying.stepEnded(writer.isWritingHere());
     inbox.awaitApplied(applying.slotsBehind() > APPLY_BEHIND_SLOTS);
     if (ticked && seconds.due()) {
       writer.second();
     }
-    turnsTaken.lazySet(turnsTaken.get() + 1);
+    stepsTaken.lazySet(stepsTaken.get() + 1);
     events.lazySet(events.get() + taken.size());
   }
 
@@ -294,7 +293,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
       case Action.SendDecided request -> reader.give(request);
       case Action.FetchSnapshot(int from, long slot) -> surroundings.snapshots().fetch(from, slot);
       case Action.SendReadAnswer(int to, Nonce nonce, long slot) ->
-          outbox.leave(to, new Message.ReadAnswer(nonce, slot, surroundings.applier().reached()));
+          outbox.sendNow(to, new Message.ReadAnswer(nonce, slot, surroundings.applier().reached()));
       case Action.Answer(long ticket, RequestAnswer verdict) ->
           surroundings.answers().answer(ticket, verdict);
       case Action.Observe(var observation) -> {
@@ -314,20 +313,20 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
           .addKeyValue("reason", reason)
           .addKeyValue("exitCode", reason.exitCode())
           .setCause(failure)
-          .log("this replica cannot go on");
+          .log("fatal error: this replica is halting");
       surroundings.halt().halt(reason, failure);
     }
   }
 
   /**
-   * Stops: what was given to the log and to the state machine before is finished, requests that
-   * wait stay unanswered. The peers notice by silence.
+   * Stops the driver. Started writes and applies complete; waiting requests get no answer. Peers
+   * notice by their timeouts.
    */
   @Override
   public void close() {
     closing = true;
     try {
-      turns.close();
+      runner.close();
       writer.close();
       applying.close();
       reader.close();

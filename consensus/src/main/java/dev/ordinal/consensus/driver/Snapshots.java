@@ -1,16 +1,16 @@
 package dev.ordinal.consensus.driver;
 
-/** What stands in for the log where it is cut. Called on the thread of the driver; never blocks. */
+/** The snapshots that replace the compacted log. Called on the driver's thread; never blocks. */
 public interface Snapshots {
   /**
-   * The slot through which this process needs no log any more: its state survives a crash without,
-   * and so do the snapshots that are under way from here.
+   * The slot through which the log may be compacted: the state is durable that far, and no outgoing
+   * snapshot needs those entries.
    */
   long droppable();
 
   /**
-   * The log of {@code from} begins behind {@code slot}, which this replica has not reached: a
-   * snapshot from there is needed. Said again while that is so.
+   * Fetches a snapshot from node {@code from}, which is compacted through {@code slot}. Called
+   * repeatedly until this replica has reached that slot.
    */
   void fetch(int from, long slot);
 }

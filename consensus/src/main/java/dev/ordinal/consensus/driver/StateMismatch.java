@@ -6,11 +6,11 @@ import java.io.Serial;
 public final class StateMismatch extends RuntimeException {
   @Serial private static final long serialVersionUID = 1L;
 
-  /** Which of the two is not what it was. */
+  /** Which of the two has lost data. */
   public enum Lost {
-    /** The log has lost what was durable, and with it perhaps votes: it must not vote again. */
+    /** The log has lost durable entries, and perhaps votes. This disk must not vote again. */
     LOG,
-    /** The state machine is from before the log begins. */
+    /** The state machine is older than the log's base. */
     STATE
   }
 

@@ -5,10 +5,10 @@ import dev.ordinal.consensus.log.LogStore;
 import java.util.function.Consumer;
 
 /**
- * What a driver stands among. It owns none of them: whoever made them closes them, after the
- * driver.
+ * The dependencies of a driver. Their creator closes them, after the driver.
  *
- * @param observations told of everything the core observes, on the consensus thread; must not block
+ * @param observations receives every observation of the core, on the consensus thread; must not
+ *     block
  */
 public record Surroundings(
     LogStore log,

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Says when a tick is due. Ticks that were missed are not made up for: a process that was paused
- * could not have heard its leader meanwhile.
+ * Says when a tick is due. Missed ticks are skipped, because a paused process could not have heard
+ * its leader during the pause.
  */
 final class Ticker {
   private final long periodNanos;
@@ -18,7 +18,7 @@ final class Ticker {
     this.dueNanos = nanoClock.getAsLong() + periodNanos;
   }
 
-  /** Answers true once a period. */
+  /** Returns true once per period. */
   boolean due() {
     long now = nanoClock.getAsLong();
     if (now - dueNanos < 0) {

@@ -5,10 +5,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jctools.queues.atomic.SpscUnboundedAtomicArrayQueue;
 
-/** A thread that carries out what one other thread gives it, in order. */
+/** A single-threaded executor for one producer. */
 final class Worker implements Executor {
   private final Queue<Runnable> queue = new SpscUnboundedAtomicArrayQueue<>(256);
-  private final Bell bell = new Bell();
+  private final Wakeup wakeup = new Wakeup();
   private final Thread thread;
   private volatile boolean closing;
 
@@ -27,7 +27,7 @@ final class Worker implements Executor {
   @Override
   public void execute(Runnable work) {
     queue.add(work);
-    bell.ring();
+    wakeup.signal();
   }
 
   int waiting() {
@@ -43,14 +43,14 @@ final class Worker implements Executor {
       if (last) {
         return;
       }
-      bell.await(() -> queue.isEmpty() && !closing, Long.MAX_VALUE);
+      wakeup.await(() -> queue.isEmpty() && !closing, Long.MAX_VALUE);
     }
   }
 
-  /** Returns when everything given before is done. */
+  /** Returns when all submitted work is done. */
   void close() throws InterruptedException {
     closing = true;
-    bell.ring();
+    wakeup.signal();
     thread.join();
   }
 }

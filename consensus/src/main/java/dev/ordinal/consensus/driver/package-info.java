@@ -1,6 +1,6 @@
 /**
- * The production shell of the core: threads, time, group commit and tickets. It decides nothing
- * about the protocol; {@link dev.ordinal.consensus.driver.ReplicaDriver} is the way in.
+ * Runs the core in production: threads, clocks, group commit and tickets. It makes no protocol
+ * decisions. Start at {@link dev.ordinal.consensus.driver.ReplicaDriver}.
  */
 @NullMarked
 package dev.ordinal.consensus.driver;

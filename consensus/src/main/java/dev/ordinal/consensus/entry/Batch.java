@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The payload of a {@link Entry.Kind#BATCH} entry: a count, then each command behind its length,
- * all four bytes big-endian. Commands are opaque here.
+ * The payload of a {@link Entry.Kind#BATCH} entry: a count, then each command with a length prefix.
+ * Count and lengths are four bytes, big-endian. Commands are opaque here.
  */
 public final class Batch {
   private Batch() {}

@@ -6,7 +6,7 @@ public record Entry(Kind kind, Payload payload) {
   public enum Kind {
     /** Commands of clients, encoded by {@link Batch}. */
     BATCH(1),
-    /** The first entry of a leader's own: once it is applied, everything decided before is too. */
+    /** A new leader's no-op. Once it is applied, so is everything that earlier leaders decided. */
     BARRIER(2),
     /**
      * The last entry of its configuration; the payload is the next one, in the encoding of {@code

@@ -16,7 +16,7 @@ public final class EntryHash {
   /** The hash before the first slot. */
   public static final EntryHash START = new EntryHash(new byte[BYTES]);
 
-  /** Only copied: that is much quicker than asking the providers again. */
+  /** Only cloned, which is much faster than a provider lookup. */
   private static final MessageDigest PROTOTYPE = sha256();
 
   private final byte[] hash;

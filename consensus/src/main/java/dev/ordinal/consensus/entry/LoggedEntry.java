@@ -15,9 +15,7 @@ public record LoggedEntry(long slot, Entry entry, EntryHash hash) {
     return new LoggedEntry(slot, entry, before.next(slot, entry));
   }
 
-  /**
-   * Whether the hash is what {@code before}, the hash of the log up to here, makes of the entry.
-   */
+  /** Whether this entry continues the hash chain from {@code before}, the previous slot's hash. */
   public boolean follows(EntryHash before) {
     return before.next(slot, entry).equals(hash);
   }

@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The folder of one node: {@code identity} and its copy, {@code log/} with the consensus log, and
- * whatever the state machine keeps beside them. A folder is formatted once, by a person or a tool
- * that knows that the node is new: a wiped node that formatted itself would vote again and forget
- * what it had promised.
+ * The data directory of one node: {@code identity} and its copy, {@code log/} with the consensus
+ * log, and the state machine's files. It is formatted once and explicitly, by someone who knows
+ * that the node is new. A wiped node that formatted itself would vote again without its earlier
+ * promises.
  */
 public final class DataDirectory {
   private static final String IDENTITY = "identity";
@@ -31,12 +31,12 @@ public final class DataDirectory {
   private DataDirectory() {}
 
   /**
-   * Makes {@code dir} the data directory of a new node, whose log begins with configuration {@code
-   * first}; {@link Configuration#NONE} if it joins others. The identity is written last: a format
-   * that was cut off leaves an unformatted directory.
+   * Formats {@code dir} for a new node whose log begins with configuration {@code first}, or {@link
+   * Configuration#NONE} if it joins a cluster. The identity is written last, so an interrupted
+   * format leaves the directory unformatted.
    *
-   * @throws DirectoryRefused if something is there already
-   * @throws LogFailure if the disk refuses
+   * @throws DirectoryRefused if it already holds a node
+   * @throws LogFailure on an I/O error
    */
   public static void format(Path dir, Identity identity, Configuration first) {
     requireUnformatted(dir);
@@ -53,8 +53,8 @@ public final class DataDirectory {
   }
 
   /**
-   * Makes {@code dir}, if it is not there, for its owner alone: whoever reads the files needs no
-   * right to the keys in them.
+   * Creates {@code dir} if it is missing, accessible to its owner only: reading its files would
+   * bypass access control.
    */
   public static void create(Path dir) throws IOException {
     if (!Files.exists(dir)) {
@@ -101,7 +101,7 @@ public final class DataDirectory {
   }
 
   /**
-   * Whose directory this is. One intact copy is enough.
+   * Reads the directory's identity. One intact copy is enough.
    *
    * @throws DirectoryRefused if it is unformatted, of another version, or unreadable
    */
@@ -130,7 +130,7 @@ public final class DataDirectory {
               + " its disk, replace it by a new one instead");
     }
     if (formats.size() == 1) {
-      // A wrong byte would not have changed both copies alike.
+      // Corruption would not have changed both copies in the same way.
       requireKnown(dir, formats.iterator().next());
     }
     throw new DirectoryRefused(
@@ -142,7 +142,7 @@ public final class DataDirectory {
     if (format > 0 && format != IdentityText.FORMAT) {
       String said =
           format < IdentityText.FORMAT
-              ? "%s has format %d, this program needs format %d: format its node anew"
+              ? "%s has format %d, this program needs format %d: format the node again"
               : "%s has format %d, this program knows format %d: use the program that wrote it";
       throw new DirectoryRefused(
           Reason.OTHER_FORMAT, said.formatted(dir, format, IdentityText.FORMAT));
@@ -166,8 +166,8 @@ public final class DataDirectory {
   }
 
   /**
-   * Puts the node of {@code dir} into another history: it and the members of its former one refuse
-   * each other from now on. Cut off, it is in either; then it can be called again.
+   * Gives the node of {@code dir} a new history ID. It and the members of the old history then
+   * refuse each other. If interrupted, the node has either ID, and the call can be repeated.
    */
   public static void enterHistory(Path dir, UUID historyId) {
     String text = IdentityText.encode(identify(dir).in(historyId));
@@ -184,7 +184,7 @@ public final class DataDirectory {
     }
   }
 
-  /** Where the log lies in a data directory. */
+  /** The log's path within a data directory. */
   public static Path log(Path dir) {
     return dir.resolve(LOG);
   }

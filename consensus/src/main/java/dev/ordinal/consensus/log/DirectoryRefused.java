@@ -10,7 +10,7 @@ public final class DirectoryRefused extends RuntimeException {
   public enum Reason {
     /** There is no identity in it; a server never formats by itself. */
     UNFORMATTED,
-    /** There is something in it that a format would destroy. */
+    /** It has data that formatting would destroy. */
     NOT_EMPTY,
     /** It belongs to another cluster or another node. */
     OTHER_OWNER,

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * Everything durable about a log but its entries, and the rules by which a group may change it.
+ * The durable metadata of a log (ballots, configuration, base and end), and the checks on how a
+ * group may change it.
  *
  * @param last the last slot of the log; equals {@code base.slot()} if it holds no entry
  */
@@ -25,7 +26,7 @@ record HardState(
   HardState {
     if (stretch.since() > decided) {
       throw new IllegalArgumentException(
-          "a stretch since %d needs that to be decided, decided is %d"
+          "the configuration starts after slot %d, beyond the decided slot %d"
               .formatted(stretch.since(), decided));
     }
     if (base.slot() > decided || decided > last) {
@@ -42,7 +43,7 @@ record HardState(
   }
 
   /**
-   * The state behind {@code changes}, or an exception that says which one does not fit.
+   * Returns the state after {@code changes}, or throws an exception that names the invalid change.
    *
    * @param hashThrough the hash of the log through a slot that it holds now
    */
@@ -84,7 +85,7 @@ record HardState(
           newLast = Math.max(newLast, raised.slot());
         }
         case LogChange.SetStretch(Stretch next) -> {
-          requireOrder("a stretch after", newStretch, next, next.isAfter(newStretch));
+          requireOrder("a configuration after", newStretch, next, next.isAfter(newStretch));
           newStretch = next;
         }
         case LogChange.SetDecided(long slot) -> {

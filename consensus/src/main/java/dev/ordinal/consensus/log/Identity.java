@@ -9,13 +9,13 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * Who a data directory belongs to, for its whole life. Addresses are not part of it: they may
- * change, and the configuration in the log has them.
+ * The permanent identity of a data directory. Addresses are not part of it: they may change, and
+ * the configuration in the log has them.
  *
- * @param clusterId drawn once for the cluster
- * @param historyId drawn anew when a cluster goes on without what most members had
+ * @param clusterId generated once for the cluster
+ * @param historyId generated again when a cluster is recovered without a quorum
  * @param nodeId one of {@code members}
- * @param incarnation which disk of the node this is: one that lost its disk comes back as another
+ * @param incarnation the ID of this disk; a node that lost its disk returns with a new one
  * @param members the node IDs of the first configuration, ascending; none if the node joins later
  */
 public record Identity(
@@ -33,20 +33,20 @@ public record Identity(
   }
 
   /**
-   * A member of a new cluster's first configuration. Founders are formatted one by one and must
-   * know each other's disks: so these follow from cluster and node.
+   * The identity of a member of a new cluster's first configuration. These members are formatted
+   * separately but must know each other's disk IDs, so the IDs are derived from cluster and node.
    */
   public static Identity founder(
       UUID clusterId, UUID historyId, int nodeId, List<Integer> members) {
     return new Identity(clusterId, historyId, nodeId, foundingDisk(clusterId, nodeId), members);
   }
 
-  /** A node that joins a cluster, or comes back to it, with a disk that nobody has seen before. */
+  /** The identity of a node that joins or rejoins a cluster, with a new random disk ID. */
   public static Identity newcomer(UUID clusterId, UUID historyId, int nodeId) {
     return new Identity(clusterId, historyId, nodeId, UUID.randomUUID(), List.of());
   }
 
-  /** The same disk, from now on in another history. */
+  /** The same disk with another history ID. */
   Identity in(UUID otherHistory) {
     return new Identity(clusterId, otherHistory, nodeId, incarnation, members);
   }

@@ -8,9 +8,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The identity as a file that a person can read: a line with the format version, a line per field,
- * and a checksum over all before it. The first line never changes its shape, so that every version
- * can say that a file is newer than itself.
+ * The identity as a text file: a line with the format version, a line per field, and a checksum.
+ * The first line never changes its form, so every version can recognise a newer file.
  */
 final class IdentityText {
   /** The format of the whole data directory, not of this file alone. */

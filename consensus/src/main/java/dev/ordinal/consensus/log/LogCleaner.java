@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /**
- * The thread that drops what lies at or below the base of a log, once the base is durable. It waits
- * for reads, which began when the base was lower. At its start it merges small tables.
+ * The thread that deletes compacted entries, once the new base is durable. It waits for reads that
+ * began with a lower base. When it starts, it merges small tables.
  */
 final class LogCleaner implements AutoCloseable {
   private final LogDatabase database;
@@ -25,13 +25,13 @@ final class LogCleaner implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("consensus-clean").daemon().unstarted(this::run);
   }
 
-  /** The log begins behind {@code base}; what is left below goes again. */
+  /** Starts the thread, which first deletes leftovers at or below {@code base}. */
   void start(long base) {
     wanted = base;
     thread.start();
   }
 
-  /** Everything through {@code slot} may go. */
+  /** Allows the entries through {@code slot} to be deleted. */
   synchronized void clean(long slot) {
     wanted = slot;
     notifyAll();
@@ -65,7 +65,7 @@ final class LogCleaner implements AutoCloseable {
     }
   }
 
-  /** Waits for more than {@code done}; answers that again if there will be none. */
+  /** Waits for a slot beyond {@code done}; returns {@code done} if the cleaner is closed. */
   private synchronized long next(long done) throws InterruptedException {
     while (wanted == done && !closed) {
       wait();
@@ -82,7 +82,7 @@ final class LogCleaner implements AutoCloseable {
     }
   }
 
-  /** Returns when nothing is dropped any more. */
+  /** Returns when the thread has stopped. */
   @Override
   public void close() {
     synchronized (this) {

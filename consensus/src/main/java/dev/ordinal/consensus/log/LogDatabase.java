@@ -29,18 +29,17 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * A RocksDB set up to be a log: one family for the entries, whose files then never overlap, and one
- * for the hard state, flushed together. Write-ahead files are used again, because a sync of a file
- * that grows takes half as long again: the file system then also commits its own journal.
+ * RocksDB configured as a log. One column family holds the entries, so its files never overlap, and
+ * one holds the hard state; they are flushed atomically. WAL files are recycled, because syncing a
+ * growing file takes 50 % longer: the file system must also commit its journal.
  */
 final class LogDatabase implements AutoCloseable {
-  /** Write-ahead files kept to be used again. */
+  /** WAL files kept for recycling. */
   private static final long RECYCLED_FILES = 2;
 
   /**
-   * A write-ahead file ends here, and the memtables are flushed. So all files are about equally
-   * long, and none outgrows the file that it uses again. It is small because syncs wait while the
-   * disk takes a flushed memtable.
+   * At this WAL size the memtables are flushed. So all WAL files have about the same size, and none
+   * outgrows the file that it recycles. It is small because syncs stall during a flush.
    */
   private static final long WRITE_AHEAD_BYTES = 4L << 20;
 
@@ -49,7 +48,7 @@ final class LogDatabase implements AutoCloseable {
 
   private static final int MEMTABLES_MAX = 8;
 
-  /** A file goes to the disk in such pieces while it is written, not all at its end. */
+  /** Files are written back to disk in pieces of this size, not all at once at the end. */
   private static final long WRITTEN_BACK_BYTES = 256L << 10;
 
   /** RocksDB starts a new manifest or info log at this size; a manifest of many files later. */
@@ -71,7 +70,7 @@ final class LogDatabase implements AutoCloseable {
   private final List<ColumnFamilyHandle> families = new ArrayList<>();
   private final RocksDB database;
 
-  /** Fails with what RocksDB says; a failed open leaves nothing behind. */
+  /** Opens the database. A failed open releases its native resources. */
   LogDatabase(Path dir, boolean create) throws RocksDBException {
     options
         .setCreateIfMissing(create)
@@ -114,21 +113,21 @@ final class LogDatabase implements AutoCloseable {
     }
   }
 
-  /** The files of sorted rows that it consists of now. */
+  /** The current SST files. */
   List<Path> tables() {
     return database.getLiveFilesMetaData().stream()
         .map(file -> Path.of(file.path(), file.fileName()))
         .toList();
   }
 
-  /** Where it lies. */
+  /** The database's path. */
   String name() {
     return database.getName();
   }
 
   /**
-   * RocksDB drops options that do not go together and says so only in its own log. Answers which of
-   * those that the log relies on it did not take; empty if it took all.
+   * Returns the required options that RocksDB did not apply; empty if it applied all. RocksDB drops
+   * incompatible options and reports that only in its own log.
    */
   String optionsNotTaken(Path dir) throws RocksDBException {
     List<ColumnFamilyDescriptor> ignored = new ArrayList<>();
@@ -174,8 +173,8 @@ final class LogDatabase implements AutoCloseable {
   }
 
   /**
-   * Drops the files that hold nothing after {@code slot}. What lies in a file with later entries
-   * goes with that file, the next time. Newly written files stay: RocksDB drops none of level 0.
+   * Deletes the files that hold nothing after {@code slot}. A file with later entries stays until a
+   * later call, and so do level 0 files, which RocksDB never deletes this way.
    */
   void dropFilesThrough(long slot) throws RocksDBException {
     List<byte[]> range = List.of(EntryCodec.key(0), EntryCodec.key(slot));
@@ -205,7 +204,7 @@ final class LogDatabase implements AutoCloseable {
     }
   }
 
-  /** About what the entries take, in files and in memory. */
+  /** The approximate size of the entries, in files and in memory. */
   long entryBytes() throws RocksDBException {
     return database.getLongProperty(families.get(0), "rocksdb.total-sst-files-size")
         + database.getLongProperty(families.get(0), "rocksdb.cur-size-all-mem-tables");
@@ -220,7 +219,7 @@ final class LogDatabase implements AutoCloseable {
     }
   }
 
-  /** What to do with one entry of a {@link #scan}; answers false to stop. */
+  /** Receives the entries of a {@link #scan}; returns false to stop. */
   interface Visitor {
     boolean visit(byte[] key, byte[] value);
   }

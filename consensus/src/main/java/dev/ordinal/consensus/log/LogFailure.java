@@ -13,9 +13,9 @@ public final class LogFailure extends RuntimeException {
 
   /** What kind of failure, for the exit code. */
   public enum Kind {
-    /** The disk refused: an I/O error, no space, a file too large. */
+    /** An I/O error, such as a full disk or a file that is too large. */
     STORAGE,
-    /** The disk answered with something that was never written. */
+    /** The data on disk is corrupt. */
     CORRUPT,
     /** A file can only be read by a newer program. */
     NEWER_FORMAT

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.log;
 
 /**
- * What a log has done since it was opened.
+ * The counters of a log since it was opened.
  *
  * @param groups atomic writes that became durable
  * @param entries entries appended by them

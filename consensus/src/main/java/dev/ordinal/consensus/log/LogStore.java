@@ -26,49 +26,47 @@ public interface LogStore extends AutoCloseable {
   void write(long group, List<LogChange> changes);
 
   /**
-   * The entries from {@code from} through {@code through}, or through the last durable one if that
-   * comes first; at least one if there is any, then no more than {@code payloadBytesMax} payload
-   * bytes hold. Their hash chain is verified from the slot before. Empty if {@code from} is not
-   * above {@link #base}, which other threads may raise at any time.
+   * Reads the entries {@code from} through {@code through}, or through the last durable one if that
+   * comes first. It returns at least one entry if there is any, and more up to {@code
+   * payloadBytesMax}. It verifies their hash chain from the previous slot. The result is empty if
+   * {@code from} is at or below {@link #base}, which other threads may raise at any time.
    *
-   * <p>The caller asks only for decided slots whose group is durable: an undecided slot may be
-   * replaced between two reads, and a slot that was decided a moment ago may still hold an older
-   * proposal here until its group is written.
+   * <p>Callers must read only decided slots whose group is durable. An undecided slot may be
+   * replaced between two reads, and a newly decided slot may hold an older proposal until its group
+   * is written.
    *
-   * @throws LogFailure if an entry in between is missing or is not what was written
+   * @throws LogFailure if an entry in the range is missing or corrupt
    */
   List<LoggedEntry> read(long from, long through, long payloadBytesMax);
 
   /** Where the log begins: nothing at or below this slot can be read. */
   LogPoint base();
 
-  /** Who votes, as far as the log knows; see {@link LogChange.SetStretch}. */
+  /** The latest configuration in the log; see {@link LogChange.SetStretch}. */
   Stretch stretch();
 
-  /** About how much of the disk the entries take, those included that are still to be dropped. */
+  /** The approximate disk usage of the entries, including compacted ones not yet deleted. */
   long bytes();
 
-  /**
-   * Called when writes pause for about a second: makes what is only kept to judge damage durable.
-   */
+  /** Syncs the metadata that only serves to detect damage. Called about once a second. */
   void settle();
 
-  /** How often this directory was opened, this time included: a copy of it falls behind. */
+  /** How often this directory was opened, including this time. A stale copy has a lower count. */
   long boot();
 
   LogFigures figures();
 
-  /** The files of it that never change, for whoever reads them again; they may go at any time. */
+  /** The log's immutable files, for scrubbing. They may be deleted at any time. */
   default List<Path> tables() {
     return List.of();
   }
 
-  /** Memory outside the Java heap that it takes now, in bytes; not after {@link #close}. */
+  /** Its current off-heap memory in bytes. Must not be called after {@link #close}. */
   default long nativeBytes() {
     return 0;
   }
 
-  /** Does not throw: what is durable is durable. */
+  /** Never throws: all completed writes are already durable. */
   @Override
   void close();
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What must be in the log whatever the log itself says. It tells an unfinished last write, which is
- * nobody's loss, from a loss of what was acknowledged.
+ * Records the last synced write outside the log, to detect a truncated log. It distinguishes a torn
+ * last write, which is harmless, from the loss of acknowledged writes.
  *
  * @param boot how often the log was opened
  * @param begun the last group whose write began

@@ -9,9 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * Two slots for the {@link Mark}, a page each. Writes go to one slot until a sync, then to the
- * other: a write that tears a slot never touches the one that was synced last. A write only changes
- * memory that is mapped to the file, which outlives the process; only a sync outlives the power.
+ * Stores the {@link Mark} in two alternating slots of one page each. Writes go to one slot until a
+ * sync, then to the other, so a torn write never damages the last synced copy. The file is
+ * memory-mapped: a write survives a process crash, but only a sync survives a power loss.
  */
 final class MarkFile implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;

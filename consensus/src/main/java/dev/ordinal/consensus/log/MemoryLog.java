@@ -13,8 +13,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The twin of {@link RocksLog} in memory, for tests and simulation. It plays disk and store in one:
- * what was written is durable at once, and {@link #open} gives what a restart would find.
+ * An in-memory counterpart of {@link RocksLog}, for tests and simulation. Writes are durable at
+ * once, and {@link #open} returns what a restart would find.
  */
 public final class MemoryLog implements LogStore {
   private final NavigableMap<Long, LoggedEntry> entries = new TreeMap<>();

@@ -8,14 +8,14 @@ public sealed interface Opened {
   record Clean(LogStore log, Image image) implements Opened {}
 
   /**
-   * The write of {@code group} was cut off by the end of the process or of the power. It was never
-   * acknowledged, so nothing is lost and the node may vote.
+   * A crash or power loss interrupted the write of {@code group}. It was never acknowledged, so
+   * nothing is lost and the node may vote.
    */
   record Torn(LogStore log, Image image, long group) implements Opened {}
 
   /**
-   * Something that was durable is gone or changed: votes may be forgotten, so the node must not
-   * vote with this directory again. {@code reason} says what is missing and what to do.
+   * Durable data is missing or corrupt. Votes may be lost, so the node must not vote with this
+   * directory again. {@code reason} says what is missing and what to do.
    */
   record Damaged(String reason) implements Opened {}
 }

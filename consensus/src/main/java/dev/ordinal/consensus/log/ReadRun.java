@@ -5,7 +5,7 @@ import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A run of entries as it is read: without a gap, each hash following from the one before. */
+/** Collects entries during a read, and checks them for gaps and against the hash chain. */
 final class ReadRun {
   private final List<LoggedEntry> entries = new ArrayList<>();
   private final long payloadBytesMax;
@@ -20,7 +20,7 @@ final class ReadRun {
     this.payloadBytesMax = payloadBytesMax;
   }
 
-  /** Answers false, and takes nothing, if the run is full. */
+  /** Returns false, without adding the entry, if the size limit is reached. */
   boolean add(LoggedEntry logged) {
     if (logged.slot() != slot + 1) {
       throw new LogFailure(

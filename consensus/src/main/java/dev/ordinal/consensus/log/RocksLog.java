@@ -20,7 +20,7 @@ public final class RocksLog implements LogStore {
   private static final String DATABASE = "db";
   private static final String MARK = "mark";
 
-  /** How old the mark on the disk may be while groups are written. */
+  /** While groups are written, the mark is synced at least this often. */
   private static final long MARK_AGE_NANOS_MAX = 1_000_000_000L;
 
   private final LogDatabase database;
@@ -57,13 +57,13 @@ public final class RocksLog implements LogStore {
    * Opens the log of a data directory.
    *
    * @throws DirectoryRefused if the directory is not formatted, or is open in another process
-   * @throws LogFailure if the disk refuses
+   * @throws LogFailure on an I/O error
    */
   public static Opened open(Path dataDirectory) {
     DataDirectory.identify(dataDirectory);
     Path dir = DataDirectory.log(dataDirectory);
     if (!Files.exists(dir.resolve(DATABASE)) || !Files.exists(dir.resolve(MARK))) {
-      return damaged(dir, "the log or its mark is gone");
+      return damaged(dir, "the log or its mark file is missing");
     }
     LogDatabase database;
     try {
@@ -112,9 +112,9 @@ public final class RocksLog implements LogStore {
       }
       Optional<MarkFile> marks = MarkFile.open(dir.resolve(MARK));
       if (marks.isEmpty()) {
-        return damaged(dir, "neither slot of the mark is intact");
+        return damaged(dir, "both copies in the mark file are corrupt");
       }
-      return judge(dir, database, marks.get());
+      return verify(dir, database, marks.get());
     } catch (RocksDBException e) {
       return refused(dir, e);
     } catch (IOException e) {
@@ -122,7 +122,7 @@ public final class RocksLog implements LogStore {
     }
   }
 
-  private static Opened judge(Path dir, LogDatabase database, MarkFile marks)
+  private static Opened verify(Path dir, LogDatabase database, MarkFile marks)
       throws IOException, RocksDBException {
     Mark mark = marks.mark();
     RocksLog log;
@@ -157,7 +157,7 @@ public final class RocksLog implements LogStore {
 
   private static Opened damaged(Path dir, @Nullable String what) {
     return new Opened.Damaged(
-        "the log in %s is damaged: %s; votes of this node may be forgotten: replace it by a new one"
+        "the log in %s is damaged: %s; this node may have lost votes: replace it with a new one"
             .formatted(dir, what));
   }
 
@@ -197,7 +197,7 @@ public final class RocksLog implements LogStore {
     figures = figures.plus(appended, bytes, System.nanoTime() - started);
   }
 
-  /** A promise is revealed only after the mark has it too: then its loss cannot go unseen. */
+  /** A new promise is synced to the mark before it is sent, so its loss is always detected. */
   private void commit(HardState next) throws RocksDBException, IOException {
     boolean promises = !next.promised().equals(state.promised());
     database.putHard(next);
@@ -259,7 +259,10 @@ public final class RocksLog implements LogStore {
     return run.entries();
   }
 
-  /** From {@code base} on, whose successors nobody drops meanwhile. */
+  /**
+   * {@code slot} must be at or after {@code base}, and the caller must keep later entries from
+   * being deleted.
+   */
   private EntryHash hashThrough(long slot, LogPoint base) {
     if (slot == base.slot()) {
       return base.hash();

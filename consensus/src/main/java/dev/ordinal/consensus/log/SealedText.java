@@ -3,13 +3,13 @@ package dev.ordinal.consensus.log;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/** Small files that a person can read, with a last line that tells whether they are intact. */
+/** Small text files whose last line is a checksum. */
 public final class SealedText {
   private static final String CHECKSUM = "checksum ";
 
   private SealedText() {}
 
-  /** {@code body}, whose lines are complete, and its checksum. */
+  /** Appends the checksum line to {@code body}, which must end with a newline. */
   public static String seal(String body) {
     CRC32C crc = new CRC32C();
     crc.update(body.getBytes(StandardCharsets.UTF_8));

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses which tables of the log to merge. Each start writes the entries of the write-ahead files
- * as one table, however few they are, and RocksDB never merges tables that overlap nothing.
+ * Chooses which SST files of the log to merge. Each start flushes the WAL into one file, however
+ * small, and RocksDB never compacts files that overlap no others.
  */
 final class SmallTables {
   /** A full write-ahead file makes a larger table, and that is never rewritten. */

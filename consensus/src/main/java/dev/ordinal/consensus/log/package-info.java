@@ -1,7 +1,7 @@
 /**
- * Where a node keeps its part of the log: the {@link dev.ordinal.consensus.log.LogStore} contract,
- * its twins on RocksDB and in memory, and the identity of a data directory. The only place of
- * consensus that knows RocksDB; nothing here knows the protocol.
+ * The durable log of a node: the {@link dev.ordinal.consensus.log.LogStore} interface, its RocksDB
+ * and in-memory implementations, and the identity of a data directory. It is the only package of
+ * consensus that uses RocksDB, and it has no protocol logic.
  */
 @NullMarked
 package dev.ordinal.consensus.log;

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who votes in one stretch of the log, who learns beside them, and who leads it first.
+ * The membership for one range of the log: its voters, its learners and its first leader.
  *
  * @param number from 1; the first part of every ballot cast in it
  * @param members by node, ascending; up to {@value #VOTERS_MAX} voters, {@value #MEMBERS_MAX} in
@@ -21,18 +21,18 @@ public record Configuration(
   /** Beyond this, more voters cost more than they protect. */
   public static final int VOTERS_MAX = 7;
 
-  /** Learners included: the leader speaks to each of them. */
+  /** Includes learners: the leader sends heartbeats to each of them. */
   public static final int MEMBERS_MAX = 64;
 
-  /** What a new node knows before it learns who the others are: nobody is in it, nobody votes. */
+  /** The empty configuration of a new node that has not yet learned the members. */
   public static final Configuration NONE =
       new Configuration(0, List.of(), 0, CountingQuorums.majorities(1));
 
-  /** What a member does. */
+  /** The role of a member. */
   public enum Role {
     /** Promises, accepts, and may lead. */
     VOTER(1),
-    /** Learns what is decided, in any number and without a vote. */
+    /** Replicates decided entries, without a vote. */
     LEARNER(2);
 
     private final int code;
@@ -41,7 +41,7 @@ public record Configuration(
       this.code = code;
     }
 
-    /** What the log carries; never reused. */
+    /** The code stored in the log; never reused. */
     public int code() {
       return code;
     }
@@ -61,8 +61,8 @@ public record Configuration(
    * One member.
    *
    * @param node from 1
-   * @param priority a leader hands over to a voter of a higher one
-   * @param incarnation its disk: another disk under the same number is not this member
+   * @param priority a leader transfers leadership to a voter with a higher priority
+   * @param incarnation its disk ID; the same node ID with another disk is not this member
    * @param address for the transport; opaque here, at most {@value #ADDRESS_CHARACTERS_MAX}
    *     characters
    */
@@ -97,7 +97,7 @@ public record Configuration(
     boolean led = members.stream().anyMatch(one -> one.node() == firstLeader && isVoter(one));
     if (number <= 1 ? firstLeader != 0 : !led) {
       throw new IllegalArgumentException(
-          "configuration %d cannot be led first by %d: a voter does that, in the first nobody"
+          "configuration %d cannot have first leader %d: need a voter, or 0 in the first"
               .formatted(number, firstLeader));
     }
   }
@@ -130,8 +130,8 @@ public record Configuration(
   }
 
   /**
-   * Configuration {@code number} of voters {@code nodes} who decide by majority; their disks are
-   * numbered like them, and the lowest leads first.
+   * Configuration {@code number} of the voters {@code nodes}, with majority quorums. Disk IDs equal
+   * node IDs, and the lowest node leads first.
    */
   public static Configuration ofMajorities(long number, List<Integer> nodes) {
     List<Member> members = new ArrayList<>();
@@ -174,7 +174,7 @@ public record Configuration(
     return member != null && isVoter(member);
   }
 
-  /** Whether {@code node} is in it with this very disk. */
+  /** Whether it lists {@code node} with this disk. */
   public boolean names(int node, Incarnation incarnation) {
     Member member = member(node);
     return member != null && member.incarnation().equals(incarnation);

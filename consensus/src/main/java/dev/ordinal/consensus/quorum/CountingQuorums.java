@@ -3,7 +3,7 @@ package dev.ordinal.consensus.quorum;
 import java.util.Set;
 
 /**
- * Quorums by head count. Invariant: {@code electing + deciding > members}, so any two meet.
+ * Quorums by size. Invariant: {@code electing + deciding > members}, so the two kinds intersect.
  *
  * @param members how many vote
  * @param electing how many promises end phase 1
@@ -18,7 +18,7 @@ public record CountingQuorums(int members, int electing, int deciding) implement
     }
     if (electing + deciding <= members) {
       throw new IllegalArgumentException(
-          "%d electing and %d deciding of %d members need not meet: their sum must be above %d"
+          "%d electing and %d deciding of %d members need not intersect: their sum must be above %d"
               .formatted(electing, deciding, members, members));
     }
   }

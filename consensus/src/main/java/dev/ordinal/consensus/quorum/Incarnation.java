@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.quorum;
 
 /**
- * One disk of a node, 128 bits, drawn when it was formatted. Votes are kept on a disk: a node that
- * lost its disk comes back under its old number with another incarnation, and has promised nothing.
+ * The 128-bit ID of a node's disk, assigned when it is formatted. Votes belong to a disk: a node
+ * that lost its disk returns with its old node ID, a new incarnation and no promises.
  */
 public record Incarnation(long high, long low) {
   @Override

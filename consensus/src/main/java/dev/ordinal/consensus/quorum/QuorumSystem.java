@@ -3,8 +3,8 @@ package dev.ordinal.consensus.quorum;
 import java.util.Set;
 
 /**
- * Which sets of members suffice to elect and which to decide. What safety needs, and all it needs:
- * every electing set shares a member with every deciding set (Howard, Malkhi and Spiegelman,
+ * Which sets of voters can elect a leader (phase 1) and decide a slot (phase 2). Safety requires
+ * only that every electing quorum intersects every deciding quorum (Howard, Malkhi and Spiegelman,
  * "Flexible Paxos", 2016, §3).
  */
 public interface QuorumSystem {

@@ -36,8 +36,8 @@ final class Subject {
 
   /** On disk {@code incarnation}, whatever the configuration says. */
   Subject(Settings settings, Image image, Incarnation incarnation) {
-    RandomGenerator chance = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
-    replica = new Replica(1, incarnation, BOOT, settings, image, chance);
+    RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
+    replica = new Replica(1, incarnation, BOOT, settings, image, random);
     group = image.group();
   }
 

@@ -71,8 +71,8 @@ class FreshnessTest {
       freshness.confirmed(freshness.now(), new RequestAnswer.ReadableAt(slot, slot));
     }
     Duration all = Duration.ofSeconds(2);
-    assertThat(freshness.within(all, word -> word.slot() <= 500))
-        .matches(word -> word.slot() <= 500);
+    assertThat(freshness.within(all, confirmation -> confirmation.slot() <= 500))
+        .matches(confirmation -> confirmation.slot() <= 500);
     assertThat(within(all)).isEqualTo(new RequestAnswer.ReadableAt(1_000, 1_000));
   }
 

@@ -89,7 +89,7 @@ class PartsTest {
     outbox.acknowledged(1, 1, needed); // said twice
 
     for (int peer = 1; peer <= peers; peer++) {
-      outbox.leave(peer, new Message.Accept(Ballot.NONE, logged(2), 1));
+      outbox.sendNow(peer, new Message.Accept(Ballot.NONE, logged(2), 1));
       assertThat(sent).hasSize(Math.min(peer, needed));
     }
   }
@@ -103,14 +103,14 @@ class PartsTest {
     applying.give(apply(1, Action.NO_GROUP));
     applying.give(apply(2, 5));
     applying.give(apply(3, 6));
-    applying.turnEnded(true);
+    applying.stepEnded(true);
     assertThat(machine.applied().slot()).isEqualTo(1);
 
     applying.release(5);
-    applying.turnEnded(true);
+    applying.stepEnded(true);
     assertThat(machine.applied().slot()).isEqualTo(2);
     applying.release(6);
-    applying.turnEnded(true);
+    applying.stepEnded(true);
     assertThat(machine.applied().slot()).isEqualTo(3);
   }
 
@@ -121,9 +121,9 @@ class PartsTest {
     ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, Runnable::run, _ -> {});
 
     applying.give(new Action.Apply(logged(1), List.of(), Action.NO_GROUP));
-    applying.turnEnded(true);
+    applying.stepEnded(true);
     assertThat(machine.applied().slot()).isZero();
-    applying.turnEnded(false);
+    applying.stepEnded(false);
     assertThat(machine.applied().slot()).isEqualTo(1);
   }
 

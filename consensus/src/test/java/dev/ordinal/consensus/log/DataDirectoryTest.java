@@ -155,7 +155,8 @@ class DataDirectoryTest {
     assertThat(RocksLog.open(dir))
         .isInstanceOfSatisfying(
             Opened.Damaged.class,
-            damaged -> assertThat(damaged.reason()).contains("the log or its mark is gone"));
+            damaged ->
+                assertThat(damaged.reason()).contains("the log or its mark file is missing"));
   }
 
   @Test

@@ -118,7 +118,7 @@ abstract class LogStoreConformance {
     LogChange.SetStretch begins = new LogChange.SetStretch(next);
 
     assertThatThrownBy(() -> log.write(2, List.of(begins, new LogChange.SetDecided(1))))
-        .hasMessageContaining("needs that to be decided");
+        .hasMessageContaining("beyond the decided slot");
     write(new LogChange.SetBallots(first, first), begins, new LogChange.SetDecided(2));
 
     assertThatThrownBy(() -> log.write(3, List.of(begins)))

@@ -148,7 +148,7 @@ class RocksLogCrashTest {
   void aMarkWithoutAnIntactSlotIsDamage() throws IOException {
     flip(mark(), 20);
     flip(mark(), 4096 + 20);
-    assertDamaged("neither slot of the mark is intact");
+    assertDamaged("both copies in the mark file are corrupt");
   }
 
   @Test
@@ -194,7 +194,7 @@ class RocksLogCrashTest {
     assertThat(((Opened.Damaged) opened).reason())
         .contains(reason)
         .contains(dir.toString())
-        .contains("replace it by a new one");
+        .contains("replace it with a new one");
   }
 
   private LogStore openUsable() {

@@ -67,7 +67,7 @@ class ConfigurationTest {
     refused("1 to 7 voters", 2, 3, THREE);
     refused("a voter does that", 2, 3, ONE, THREE);
     refused("a voter does that", 2, 0, ONE);
-    refused("in the first nobody", 1, 1, ONE);
+    refused("or 0 in the first", 1, 1, ONE);
     assertThatThrownBy(
             () -> new Configuration(2, List.of(ONE, TWO), 1, CountingQuorums.majorities(3)))
         .hasMessageContaining("2 voters cannot decide by");

@@ -11,33 +11,33 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns on the thread that receives from peers, see {@link PeerTransport#loop}: tasks among others
- * there. What a turn sends has its place in the queue before what it defers by {@link #execute}.
+ * Runs steps as tasks on the transport's event loop ({@link PeerTransport#loop}). The sends of a
+ * step are queued before the work that it defers with {@link #execute}.
  */
-final class TurnLoop implements Turns, Executor {
-  /** Then sockets on the thread have the word. */
-  private static final int TURNS_MAX = 16;
+final class StepLoop implements StepRunner, Executor {
+  /** After this many steps, the loop gets to serve its sockets. */
+  private static final int STEPS_MAX = 16;
 
   /** How late the loop may notice that something is due. */
   private static final long SLACK_NANOS = 1_000_000;
 
   private final ScheduledExecutorService loop;
-  private final Turn turn;
+  private final Step step;
   private final Consumer<Throwable> failed;
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
-  /** Wakes the loop when something is due; used on its thread. */
+  /** The timer for the next deadline; used only on the loop's thread. */
   private @Nullable Future<?> alarm;
 
-  /** For what {@link #alarm} is set, by {@link System#nanoTime}. */
+  /** The deadline of {@link #alarm}, by {@link System#nanoTime}. */
   private long alarmDue;
 
-  /** The ID of the thread while it is inside a task of ours; else 0. */
+  /** The ID of the loop's thread while it runs one of this class's tasks; else 0. */
   private volatile long insideOf;
 
-  TurnLoop(ScheduledExecutorService loop, Turn turn, Consumer<Throwable> failed) {
+  StepLoop(ScheduledExecutorService loop, Step step, Consumer<Throwable> failed) {
     this.loop = loop;
-    this.turn = turn;
+    this.step = step;
     this.failed = failed;
   }
 
@@ -48,7 +48,7 @@ final class TurnLoop implements Turns, Executor {
 
   @Override
   public void wake() {
-    if (!turn.isOver() && scheduled.compareAndSet(false, true)) {
+    if (!step.isOver() && scheduled.compareAndSet(false, true)) {
       if (Thread.currentThread().threadId() == insideOf) {
         afterOthers(this::run);
       } else {
@@ -58,14 +58,14 @@ final class TurnLoop implements Turns, Executor {
   }
 
   /**
-   * As a timer that is due at once: an event loop reads its sockets before it looks for those, but
-   * goes on with plain tasks as long as there are any.
+   * Schedules {@code task} as a timer without delay. An event loop reads its sockets before it runs
+   * timers, whereas plain tasks could starve the sockets.
    */
   private void afterOthers(Runnable task) {
     Future<?> _ = schedule(() -> guarded(task), 0);
   }
 
-  /** Null if the transport has ended: nothing more can come or go. */
+  /** Returns null if the transport is closed. */
   private @Nullable Future<?> schedule(Runnable task, long nanos) {
     try {
       return loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
@@ -76,23 +76,23 @@ final class TurnLoop implements Turns, Executor {
 
   private void run() {
     scheduled.set(false);
-    int turns = 0;
-    while (turns < TURNS_MAX && turn.take()) {
-      turns++;
+    int steps = 0;
+    while (steps < STEPS_MAX && step.take()) {
+      steps++;
     }
-    if (turn.isIdle()) {
-      execute(this::setAlarm); // after what the turns have sent
+    if (step.isIdle()) {
+      execute(this::setAlarm); // after the sends of these steps
     } else {
       wake();
     }
   }
 
   /**
-   * The alarm is late on purpose: while there is work, turns come before it, notice what is due,
-   * and move it on. That saves a wake-up.
+   * The timer is late on purpose. Under load a step runs first, handles the deadline and moves the
+   * timer, which saves a wake-up.
    */
   private void setAlarm() {
-    long nanosUntilDue = turn.nanosUntilDue();
+    long nanosUntilDue = step.nanosUntilDue();
     long due = System.nanoTime() + nanosUntilDue;
     if (alarm != null && Math.abs(due - alarmDue) < SLACK_NANOS / 4) {
       return;
@@ -109,13 +109,13 @@ final class TurnLoop implements Turns, Executor {
     wake();
   }
 
-  /** Runs {@code task} on the thread, after what waits there. */
+  /** Runs {@code task} on the loop, after the tasks queued there. */
   @Override
   public void execute(Runnable task) {
     try {
       loop.execute(() -> guarded(task));
     } catch (RejectedExecutionException e) {
-      // the transport has ended: nothing more can come or go
+      // The transport is closed.
     }
   }
 
@@ -133,10 +133,10 @@ final class TurnLoop implements Turns, Executor {
   @Override
   public void close() throws InterruptedException {
     try {
-      loop.submit(() -> {}).get(); // the last turn has ended
+      loop.submit(() -> {}).get(); // the last step has ended
       loop.submit(() -> {}).get(); // and what it deferred
     } catch (RejectedExecutionException e) {
-      // it has ended before
+      // The transport was closed earlier.
     } catch (ExecutionException e) {
       throw new IllegalStateException("an empty task failed", e);
     }

@@ -2,14 +2,14 @@ package dev.ordinal.consensus.driver;
 
 import java.util.function.Consumer;
 
-/** Turns on a thread of their own, which waits in between. */
-final class TurnThread implements Turns {
-  private final Turn turn;
-  private final Bell bell = new Bell();
+/** Runs steps on a dedicated thread, which parks between them. */
+final class StepThread implements StepRunner {
+  private final Step step;
+  private final Wakeup wakeup = new Wakeup();
   private final Thread thread;
 
-  TurnThread(Turn turn, Consumer<Throwable> failed) {
-    this.turn = turn;
+  StepThread(Step step, Consumer<Throwable> failed) {
+    this.step = step;
     this.thread =
         Thread.ofPlatform()
             .name("consensus")
@@ -24,20 +24,20 @@ final class TurnThread implements Turns {
 
   @Override
   public void wake() {
-    bell.ring();
+    wakeup.signal();
   }
 
   private void loop() {
-    while (!turn.isOver()) {
-      if (!turn.take()) {
-        bell.await(() -> turn.isIdle() && !turn.isOver(), turn.nanosUntilDue());
+    while (!step.isOver()) {
+      if (!step.take()) {
+        wakeup.await(() -> step.isIdle() && !step.isOver(), step.nanosUntilDue());
       }
     }
   }
 
   @Override
   public void close() throws InterruptedException {
-    bell.ring();
+    wakeup.signal();
     thread.join();
   }
 }

@@ -4,16 +4,17 @@ import dev.ordinal.consensus.quorum.Configuration;
 import java.util.TreeSet;
 
 /**
- * Asking before campaigning: only a replica that a quorum would elect may disturb a leader. A probe
- * changes nothing anywhere and does not compare logs.
+ * Pre-vote (Ongaro, "Consensus: Bridging Theory and Practice", §9.6): a replica campaigns only if a
+ * quorum would elect it, so a partitioned replica cannot disrupt a leader. Unlike Raft's, it
+ * compares no logs, because a Paxos candidate learns missing entries in phase 1.
  */
-final class Probing {
+final class PreVote {
   private final Local local;
   private final Configuration configuration;
   private final long round;
   private final TreeSet<Integer> granted = new TreeSet<>();
 
-  Probing(Local local, long round) {
+  PreVote(Local local, long round) {
     this.local = local;
     this.configuration = local.configuration();
     this.round = round;

@@ -1,17 +1,17 @@
 package dev.ordinal.consensus.core;
 
 /**
- * Leadership on its way to another voter: the leader proposes nothing more, waits until {@code
- * target} has all of its log, then tells it to campaign. It leads on if that takes too long.
+ * A leadership transfer in progress. The leader stops proposing, waits until {@code target} has its
+ * whole log, and then tells it to campaign. After a timeout it resumes as leader.
  */
-final class Handover {
+final class LeaderTransfer {
   private final Local local;
   private final Ballot ballot;
   private final int target;
   private final long startTick;
   private boolean told;
 
-  Handover(Local local, Ballot ballot, int target) {
+  LeaderTransfer(Local local, Ballot ballot, int target) {
     this.local = local;
     this.ballot = ballot;
     this.target = target;
@@ -23,7 +23,7 @@ final class Handover {
     return target;
   }
 
-  /** {@code target} has the log through {@code matched}, of {@code length}. */
+  /** Sends Transfer once the target's match index has reached the log's {@code length}. */
   void advance(long matched, long length) {
     if (!told && matched == length) {
       told = true;

@@ -7,21 +7,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a replica without a vote makes of what leaders say: it takes what is decided, and says how
- * far it is. It never promises, accepts or confirms, so it may believe whoever speaks last; only a
- * leader that is known to be deposed is not listened to.
+ * Handles leaders' messages at a learner or guest: it fetches decided entries and reports its
+ * progress. It never promises, accepts or confirms, so it can safely follow the latest leader. It
+ * ignores only a leader that is known to be deposed.
  */
-final class Listener {
+final class NonVotingFollower {
   private final Local local;
   private final Learner learner;
   private Ballot heard = Ballot.NONE;
 
-  /** Those to whom there was a connection, whatever they are; the newest last. */
+  /** The nodes that have connected, members or not, newest last. */
   private final List<Integer> met = new ArrayList<>();
 
   private int asked;
 
-  Listener(Local local, Learner learner) {
+  NonVotingFollower(Local local, Learner learner) {
     this.local = local;
     this.learner = learner;
   }
@@ -50,7 +50,7 @@ final class Listener {
     local.outbox().send(from, report);
   }
 
-  /** A guest that has not seen the stop-sign yet says which disk it is; anyone asks for it. */
+  /** Asks for the missed stop-sign. A non-voter also reports which disk it has. */
   void onLaterConfiguration(int from, Message message) {
     if (message instanceof Message.Heartbeat heartbeat && !local.membership().votes()) {
       report(from, heartbeat);
@@ -65,7 +65,7 @@ final class Listener {
     }
   }
 
-  /** A connection to {@code node} was made: it may know what is decided. One is asked at a time. */
+  /** Records a new connection. A non-voter asks its first peer for decided entries at once. */
   void met(int node) {
     met.remove(Integer.valueOf(node));
     if (met.size() == Configuration.MEMBERS_MAX) {
@@ -77,8 +77,8 @@ final class Listener {
     }
   }
 
-  /** No leader speaks: others may know more all the same, one after the other is asked. */
-  void askAround() {
+  /** Without a leader, asks the known peers for decided entries, round-robin. */
+  void pollNextPeer() {
     Set<Integer> others = new TreeSet<>(local.others());
     others.addAll(met);
     if (!others.isEmpty()) {

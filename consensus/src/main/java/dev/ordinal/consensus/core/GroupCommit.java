@@ -7,15 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit: changes gather until a write may start, then leave as one group. Groups are
- * numbered without gaps, become durable in order, and at most {@link Settings#GROUPS_MAX} are open.
+ * Group commit: changes accumulate until a write can start, and are then written as one group.
+ * Groups are numbered consecutively and become durable in order. At most {@link
+ * Settings#GROUPS_MAX} are in flight.
  */
-final class Groups {
-  /** No slot at all: what a group that appends nothing begins with. */
+final class GroupCommit {
+  /** The first slot of a group that appends nothing. */
   private static final long NOWHERE = Long.MAX_VALUE;
 
   /**
-   * A write under way, and what the disk will say once it is done.
+   * A write in flight, and the durable state once it completes.
    *
    * @param from the first slot that it appends
    */
@@ -29,14 +30,14 @@ final class Groups {
   private long started;
 
   /**
-   * What the groups of this process say is decided. What the disk said when it started may be less
-   * than what its state knew, and states can get lost: the bound of the tail (rule R7) needs it
-   * said again.
+   * The decided slot that this process last wrote. It starts at 0, so the first write always
+   * records it. The slot found at the start may have come from the state machine, which can be
+   * lost, and the bound on the tail (rule R7) must hold without it.
    */
   private long hint;
 
   /** Continues after group {@code durable}. */
-  Groups(Outbox outbox, Ticks ticks, long durable) {
+  GroupCommit(Outbox outbox, Ticks ticks, long durable) {
     this.outbox = outbox;
     this.ticks = ticks;
     this.started = durable;
@@ -49,7 +50,7 @@ final class Groups {
     }
   }
 
-  /** The group that holds every change made so far: what a message must wait for. */
+  /** The group that contains the latest change. A message about that change must wait for it. */
   long current() {
     if (!gathered.isEmpty()) {
       return started + 1;
@@ -57,7 +58,7 @@ final class Groups {
     return open.isEmpty() ? Action.NO_GROUP : started;
   }
 
-  /** The group that holds the entry at {@code slot} as it stands in the log now, if not durable. */
+  /** The group that writes the current entry at {@code slot}; NO_GROUP if the entry is durable. */
   long holding(long slot) {
     if (gatheredFrom <= slot) {
       return started + 1;
@@ -89,9 +90,8 @@ final class Groups {
   }
 
   /**
-   * Starts what has gathered as one group, if there is something and a write may start. {@code
-   * durable} is what the disk says once all changes so far are on it; {@code decided} goes along as
-   * the hint.
+   * Starts writing the accumulated changes, if there are any and a write can start. {@code durable}
+   * is the state once they are on disk. The write also records {@code decided}.
    */
   void start(Durable durable, long decided) {
     if (gathered.isEmpty() || !mayStart()) {
@@ -108,7 +108,9 @@ final class Groups {
     gatheredFrom = NOWHERE;
   }
 
-  /** Takes note that {@code group} is durable; null if that was known. */
+  /**
+   * Records that {@code group} is durable and returns the new durable state; null if already known.
+   */
   @Nullable Durable persisted(long group) {
     InvariantViolation.check(group <= started, "persisted group ≤ started group", group, started);
     Durable newest = null;
@@ -118,7 +120,7 @@ final class Groups {
     return newest;
   }
 
-  /** For how many ticks the oldest open write has been under way; 0 if none is. */
+  /** The age in ticks of the oldest write in flight; 0 if there is none. */
   long oldestAge() {
     return open.isEmpty() ? 0 : ticks.now() - open.getFirst().startTick();
   }

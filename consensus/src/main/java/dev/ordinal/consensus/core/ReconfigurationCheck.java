@@ -6,18 +6,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether one configuration may follow another, as a function of what a leader knows. Two
- * configurations need not share a member: the stop-sign is decided by the one and begins the other.
- * What the rule protects is progress: a configuration that cannot decide cannot be replaced.
+ * Decides whether a leader may propose a membership change. Safety needs no overlap between the two
+ * configurations, because the old one decides the stop-sign that starts the new one. The check
+ * protects liveness: a configuration without a quorum could never be replaced.
  */
-final class Succession {
-  private Succession() {}
+final class ReconfigurationCheck {
+  private ReconfigurationCheck() {}
 
   /**
-   * Why {@code next} may not be proposed; null if it may.
+   * Returns why {@code next} may not be proposed, or null if it may.
    *
-   * @param ready which of its voters, with the disks that it names, live and are near the end of
-   *     the log
+   * @param ready the voters of {@code next} that are live, have the listed disk, and are nearly up
+   *     to date
    */
   static @Nullable RequestAnswer refusal(
       Configuration now, Configuration next, Set<Integer> ready) {

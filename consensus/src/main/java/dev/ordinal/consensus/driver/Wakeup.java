@@ -7,16 +7,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes the one thread that waits at it. Ringing costs a read while nobody waits.
+ * Parks and wakes a single thread. A signal takes no lock and no system call unless the thread is
+ * parked.
  *
- * <p>No wake-up is lost: the waiter first says that it waits and then looks for work; who brings
- * work first leaves it and then looks for a waiter. One of the two sees the other, because neither
- * may do its two steps the other way round.
+ * <p>No wake-up is lost. The waiter registers and then checks for work; the producer publishes work
+ * and then checks for a waiter. Neither pair can be reordered, so one of them sees the other.
  */
-final class Bell {
+final class Wakeup {
   private final AtomicReference<@Nullable Thread> waiting = new AtomicReference<>();
 
-  void ring() {
+  void signal() {
     VarHandle.fullFence(); // the queues publish with an ordered store only
     Thread thread = waiting.get();
     if (thread != null && waiting.compareAndSet(thread, null)) {
@@ -24,7 +24,7 @@ final class Bell {
     }
   }
 
-  /** Returns when rung, or after {@code nanosMax}, or now and then without a reason. */
+  /** Returns after a signal, after {@code nanosMax}, or spuriously. */
   void await(BooleanSupplier idle, long nanosMax) {
     waiting.set(Thread.currentThread());
     if (idle.getAsBoolean()) {
