@@ -3,10 +3,10 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * What a change of rules did. A leader of version 0.2 reports only the order ID.
+ * The result of a change of access rules. A leader of version 0.2 reports only the order ID.
  *
- * @param order from where on the rules are as requested, at the latest
- * @param unchanged the rules were so already, and nothing was written
+ * @param order an order ID from which the rules are as requested
+ * @param unchanged the rules were already as requested, and nothing was written
  * @param alreadyPresent the rules to add that existed already
  * @param notFound the rules to remove that did not exist
  * @param skippedKeys the keys of a key set that were not added, each with the reason

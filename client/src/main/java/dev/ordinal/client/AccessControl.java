@@ -2,15 +2,19 @@ package dev.ordinal.client;
 
 import java.util.List;
 
-/** Who may do what: for administrators. Methods throw {@link OrdinalException} if it fails. */
+/**
+ * Reads and changes the access rules, for administrators. Methods throw {@link OrdinalException} on
+ * failure.
+ */
 public interface AccessControl {
   AccessRules rules();
 
   /**
-   * Changes all of it or nothing. What is so already stays so. Fails with {@link
-   * OrdinalException.Kind#REFUSED} if other rules still grant a right that it removes.
+   * Adds and removes rules atomically. Adding an existing rule or removing a missing one has no
+   * effect. Fails with {@link OrdinalException.Kind#REFUSED} if other rules still grant a right
+   * that it removes.
    *
-   * @return where the new rules begin to hold: no later transaction uses a right that was removed
+   * @return the order ID from which the new rules apply: no later transaction uses a removed right
    */
   OrderId change(List<AccessRule> add, List<AccessRule> remove);
 

@@ -2,20 +2,20 @@ package dev.ordinal.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** One rule of who may do what. */
+/** One rule of role-based access control. */
 public sealed interface AccessRule {
-  /** Rights are judged. Without this rule, everybody may do everything. */
+  /** Turns access control on. Without this rule, everybody may do everything. */
   record Enforced() implements AccessRule {}
 
   /**
-   * Whoever has {@code role} has {@code right} on every key that begins with {@code prefix}.
+   * Grants {@code role} the {@code right} on every key that begins with {@code prefix}.
    *
    * @param prefix null: on all keys
    */
   record Grant(String role, Right right, @Nullable Key prefix) implements AccessRule {}
 
   /**
-   * {@code identity} has {@code role}.
+   * Assigns {@code role} to {@code identity}.
    *
    * @param identity of a certificate or a token, or {@code *} for everybody
    */
@@ -43,13 +43,13 @@ public sealed interface AccessRule {
    */
   record IssuerKey(String issuer, String name, String jwk, String audience) implements AccessRule {}
 
-  /** What can be done with keys. */
+  /** A permission on keys. */
   enum Right {
     READ,
-    /** And read. */
+    /** Includes {@link #READ}. */
     WRITE,
     SUBSCRIBE,
-    /** All of these, and giving them to roles. */
+    /** Includes all other rights, and granting them to roles. */
     ADMIN
   }
 }

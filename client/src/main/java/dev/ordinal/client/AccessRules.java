@@ -3,9 +3,9 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * The rules that a client may see: an administrator all, others those about themselves.
+ * The rules that a client may see: all for an administrator, otherwise those about itself.
  *
- * @param identity as whom the store knows this client; {@code *} if it showed nothing
+ * @param identity the client's authenticated identity; {@code *} if it is anonymous
  */
 public record AccessRules(String identity, List<AccessRule> rules) {
   public AccessRules {

@@ -3,16 +3,16 @@ package dev.ordinal.client;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** host:port, as people write it. */
+/** Validates addresses of the form host:port. */
 final class Address {
   private static final int PORT_MAX = 65_535;
 
   private Address() {}
 
   /**
-   * Returns {@code address} without blanks around it, if it is one.
+   * Returns {@code address} without surrounding blanks.
    *
-   * @throws IllegalArgumentException otherwise
+   * @throws IllegalArgumentException if it is not a valid address
    */
   static String checked(String address) {
     String bare = address.strip();
@@ -33,7 +33,7 @@ final class Address {
         : "";
   }
 
-  /** Whether a connection to it can be tried, whoever listens there. */
+  /** Whether {@code address} is syntactically valid. */
   static boolean isOne(String address) {
     return hasPort(address) && isHost(address.substring(0, address.lastIndexOf(':')));
   }
@@ -43,14 +43,14 @@ final class Address {
     return colon > 0 && isPort(address.substring(colon + 1));
   }
 
-  /** Whether {@code host} says by itself that it is this machine; nobody is asked for a name. */
+  /** Whether {@code host} is a loopback name or address, without a DNS lookup. */
   static boolean isLoopback(String host) {
     return host.equals("localhost")
         || host.matches("127(\\.\\d{1,3}){3}")
         || host.matches("\\[?::1]?");
   }
 
-  /** gRPC takes the hosts that this constructor takes, and throws for others. */
+  /** gRPC accepts the same hosts as this URI constructor, and throws for others. */
   private static boolean isHost(String host) {
     try {
       String read = new URI(null, null, host, PORT_MAX, null, null, null).getHost();

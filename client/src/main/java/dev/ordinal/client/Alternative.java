@@ -2,7 +2,7 @@ package dev.ordinal.client;
 
 import java.util.List;
 
-/** One way to do what a group wants: guards that must hold for it, and operations. */
+/** One option of a group: its own guards, and the operations to apply if they hold. */
 public record Alternative(List<Guard> guards, List<Operation> operations) {
   public Alternative {
     guards = List.copyOf(guards);

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long to wait before the next attempt: doubles from 10 ms to 500 ms, of which a random half is
- * taken off, so that clients that failed together do not come back together.
+ * Exponential backoff with jitter. The delay doubles from 10 ms to 500 ms, minus a random part of
+ * up to half, so that clients that failed together do not retry together.
  */
 final class Backoff {
   private static final long MILLIS_MIN = 10;

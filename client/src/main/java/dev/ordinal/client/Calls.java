@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unary calls that may be repeated (all but commits): tried on one replica after the other until
- * one answers, the failure is final, or the time is over. Belongs to the loop; futures complete
- * there, and all end when this is closed.
+ * Runs idempotent unary calls, which are all but commits. A call is retried on one replica after
+ * another until it succeeds, fails for good or times out. Confined to the event loop, where its
+ * futures also complete. Closing fails all of them.
  */
 final class Calls {
   private final ClientLoop loop;
@@ -33,7 +33,7 @@ final class Calls {
     this.promises = new Promises(loop::checkMayWait, "the client is closed");
   }
 
-  /** Who can answer. */
+  /** Which replica to ask first. */
   enum Route {
     LEADER,
     ANY
@@ -46,17 +46,18 @@ final class Calls {
     return call.future;
   }
 
-  /** {@link #call}, and waits for the answer. */
+  /** As {@link #call}, but blocks until the answer arrives. */
   <Q, R> R ask(MethodDescriptor<Q, R> method, Q request, Route route) {
     return await(() -> call(method, request, route));
   }
 
   /**
-   * Asks one replica, and waits for its answer.
+   * Asks one replica without retries, and waits for its answer.
    *
-   * @param patience how long it may take
+   * @param attemptTimeout the timeout
    */
-  <Q, R> R askAt(String address, MethodDescriptor<Q, R> method, Q request, Duration patience) {
+  <Q, R> R askAt(
+      String address, MethodDescriptor<Q, R> method, Q request, Duration attemptTimeout) {
     return await(() -> {
       CompletableFuture<R> future = promises.make();
       Answer<R> answer =
@@ -68,30 +69,30 @@ final class Calls {
               () -> {
                 ManagedChannel channel = replicas.channelAfterFailure(address);
                 ClientCalls.asyncUnaryCall(
-                    channel.newCall(method, deadline(patience)), request, answer);
+                    channel.newCall(method, deadline(attemptTimeout)), request, answer);
               }));
       return future;
     });
   }
 
-  /** How long a call may take, over all replicas and repeats. */
+  /** The timeout of a call, including all retries. */
   Duration timeout() {
     return timeout;
   }
 
-  /** A future that the end of a call will end. */
+  /** A future for the caller to complete when a call ends. */
   <T> CompletableFuture<T> promise() {
     return loop.promise();
   }
 
-  /** A future that ends when this is closed, if not before. */
+  /** A future that fails when this is closed, unless it has completed. */
   <T> CompletableFuture<T> promiseUntilClosed() {
     return promises.make();
   }
 
   /**
-   * Starts something and waits for it; an interrupt ends the waiting. On the loop's own thread it
-   * is refused before it starts.
+   * Starts an operation and waits for it, until an interrupt at most. On the event loop it throws
+   * before starting.
    */
   <T> T await(Supplier<CompletableFuture<T>> start) {
     loop.checkMayWait();
@@ -103,7 +104,7 @@ final class Calls {
     }
   }
 
-  /** Ends all calls under way, as {@link Promises#close} does. */
+  /** Fails all calls in flight, as {@link Promises#close} does. */
   void close(Executor where) {
     promises.close(where);
   }
@@ -112,7 +113,7 @@ final class Calls {
     return promises.closed();
   }
 
-  /** A step that throws is the last: nobody else would end the future. */
+  /** Fails {@code future} if {@code step} throws, because nothing else would complete it. */
   private static void orEnd(CompletableFuture<?> future, Runnable step) {
     try {
       step.run();
@@ -136,7 +137,7 @@ final class Calls {
     private boolean failedBefore;
     private @Nullable OrdinalException lastCause;
 
-    /** Who may know more than the one that was asked last; asked once. */
+    /** A replica that has applied more than the last one asked. It gets the next attempt only. */
     private @Nullable String ahead;
 
     RepeatedCall(
@@ -160,12 +161,13 @@ final class Calls {
       ManagedChannel channel =
           failedBefore ? replicas.channelAfterFailure(address) : replicas.channel(address);
       long nanosLeft = Math.max(1, deadlineNanos - System.nanoTime());
-      Duration turn = replicas.readPatience();
+      Duration perReplica = replicas.readAttemptTimeout();
       boolean connected = channel.getState(false) == ConnectivityState.READY;
-      long patience =
-          Math.min(nanosLeft, (connected ? turn : replicas.unconnected(turn)).toNanos());
+      long attemptTimeout =
+          Math.min(
+              nanosLeft, (connected ? perReplica : replicas.unconnected(perReplica)).toNanos());
       ClientCalls.asyncUnaryCall(
-          channel.newCall(method, deadline(Duration.ofNanos(patience))),
+          channel.newCall(method, deadline(Duration.ofNanos(attemptTimeout))),
           request,
           new Answer<>(
               future,
@@ -176,7 +178,7 @@ final class Calls {
 
     private void onFailure(String address, Failure failure) {
       failedBefore = true;
-      OrdinalException cause = telling(failure.cause());
+      OrdinalException cause = mostInformative(failure.cause());
       replicas.failed(cause);
       switch (failure.remedy()) {
         case NONE -> {
@@ -201,8 +203,8 @@ final class Calls {
       }
     }
 
-    /** That the last attempt had no time left says less than why the one before failed. */
-    private OrdinalException telling(OrdinalException cause) {
+    /** Prefers the previous failure if the last attempt merely ran into the call's deadline. */
+    private OrdinalException mostInformative(OrdinalException cause) {
       OrdinalException before = lastCause;
       boolean isCutShort =
           cause.kind() == OrdinalException.Kind.TIMED_OUT && System.nanoTime() >= deadlineNanos;
@@ -227,7 +229,7 @@ final class Calls {
     }
   }
 
-  /** The reply, or how the call failed. */
+  /** Receives the reply or the failure of one attempt. */
   private record Answer<R>(CompletableFuture<R> future, Consumer<RpcStatus> onFailure)
       implements StreamObserver<R> {
     @Override

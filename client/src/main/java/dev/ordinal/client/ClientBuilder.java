@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of an {@link OrdinalClient}, and their defaults. */
 public final class ClientBuilder {
-  /** A longer time is as good as none, and counts as this. */
+  /** Longer timeouts are capped at this. */
   private static final Duration TIMEOUT_MAX = Duration.ofDays(366);
 
   private final List<String> addresses;
@@ -29,33 +29,36 @@ public final class ClientBuilder {
     }
   }
 
-  /** Who this is, kept with the session for people; at most 128 bytes. Default: empty. */
+  /**
+   * A name for this client, stored with its session for operators; at most 128 bytes. Default:
+   * empty.
+   */
   public ClientBuilder name(String value) {
     this.name = value;
     return this;
   }
 
-  /** How long a commit is tried, over all replicas and repeats; at most a year. Default: 10 s. */
+  /** The timeout of a commit, including all retries; capped at a year. Default: 10 s. */
   public ClientBuilder commitTimeout(Duration value) {
     this.commitTimeout = positive("commitTimeout", value);
     return this;
   }
 
-  /** As {@link #commitTimeout} for any other call. Default: 10 s. */
+  /** The timeout of every other call, including all retries. Default: 10 s. */
   public ClientBuilder readTimeout(Duration value) {
     this.readTimeout = positive("readTimeout", value);
     return this;
   }
 
-  /** How often {@link OrdinalClient#transact} runs its body at most. Default: 16. */
+  /** The maximum number of times that {@link OrdinalClient#transact} runs its body. Default: 16. */
   public ClientBuilder transactAttempts(int value) {
     this.transactAttempts = atLeastOne("transactAttempts", value);
     return this;
   }
 
   /**
-   * How many transactions may be without an outcome; one more is {@link Outcome.NotAccepted} at
-   * once. Default: 65,536.
+   * The maximum number of transactions that await an outcome. Further ones end at once with {@link
+   * Outcome.NotAccepted}. Default: 65,536.
    */
   public ClientBuilder outstandingMax(int value) {
     this.outstandingMax = atLeastOne("outstandingMax", value);
@@ -63,8 +66,8 @@ public final class ClientBuilder {
   }
 
   /**
-   * Sends each transaction as a call of its own instead of many in a frame of a stream: slower, but
-   * any gRPC proxy understands it. Default: off.
+   * Sends each transaction as a unary call instead of batching them on a stream. That is slower,
+   * but works through any gRPC proxy. Default: off.
    */
   public ClientBuilder unary(boolean value) {
     this.unary = value;
@@ -72,8 +75,8 @@ public final class ClientBuilder {
   }
 
   /**
-   * The files with which connections are encrypted, and by which the store knows this client; null:
-   * in plaintext. They may change while the client lives. Default: {@link TlsSettings#ofProcess}.
+   * The TLS files that encrypt connections and identify this client; null for plaintext. They are
+   * reloaded when they change. Default: {@link TlsSettings#ofProcess}.
    */
   public ClientBuilder tls(@Nullable TlsSettings value) {
     this.tls = value;
@@ -81,9 +84,9 @@ public final class ClientBuilder {
   }
 
   /**
-   * A file with a signed token (JWT), by which the store knows this client; null: none. It may
-   * change while the client lives. Without TLS, it is sent to this machine only. Default: what the
-   * system property {@code ordinal.token.file} names, or else the environment variable {@code
+   * A file with a signed token (JWT) that identifies this client; null for none. It is reloaded
+   * when it changes. Without TLS, the token is sent only to loopback addresses. Default: the system
+   * property {@code ordinal.token.file}, or else the environment variable {@code
    * ORDINAL_TOKEN_FILE}.
    */
   public ClientBuilder token(@Nullable Path value) {
@@ -92,9 +95,9 @@ public final class ClientBuilder {
   }
 
   /**
-   * The client; connects on first use.
+   * Creates the client, which connects on first use.
    *
-   * @throws IllegalArgumentException if a file for TLS is missing, or they do not fit together
+   * @throws IllegalArgumentException if a TLS file is missing, or the files do not match
    */
   public OrdinalClient build() {
     return StoreClient.start(settings());
@@ -120,7 +123,7 @@ public final class ClientBuilder {
 
   private static Duration positive(String what, Duration value) {
     if (value.isNegative() || value.isZero()) {
-      throw new IllegalArgumentException(what + " must be longer than nothing, was " + value);
+      throw new IllegalArgumentException(what + " must be positive, was " + value);
     }
     return value.compareTo(TIMEOUT_MAX) < 0 ? value : TIMEOUT_MAX;
   }

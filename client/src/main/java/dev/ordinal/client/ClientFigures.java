@@ -1,12 +1,12 @@
 package dev.ordinal.client;
 
 /**
- * What a client has done since it was made, for reports and tests.
+ * The counters of a client since it was created, for reports and tests.
  *
- * @param transactionsSent copies of transactions sent, repeats included
+ * @param transactionsSent transactions sent, including retries
  * @param framesSent frames of the stream, or unary calls, that carried them
- * @param repeats copies that were not the first of their transaction
- * @param connectionsMade streams opened, or replicas turned to, for commits
+ * @param repeats retries among them
+ * @param connectionsMade commit streams opened or, with unary calls, changes of replica
  */
 public record ClientFigures(
     long transactionsSent, long framesSent, long repeats, long connectionsMade) {}

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The client's one thread: it does the network I/O of all its channels, and everything about
- * commits and routing happens on it, so that none of that needs a lock.
+ * The client's event loop. This single thread does the network I/O of all channels and runs all
+ * commit and routing logic, which therefore needs no locks.
  */
 final class ClientLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
 
-  /** What a future that ends by a deadline may take beyond it; and how soon the thread answers. */
+  /** The slack after a future's deadline, and the time in which the loop must answer a ping. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final EventLoopGroup group;
@@ -49,7 +49,7 @@ final class ClientLoop {
     return group;
   }
 
-  /** Runs it now if this is the loop's thread, otherwise soon; never once the loop has ended. */
+  /** Runs {@code task} now if called on the loop, and queues it otherwise. Drops it after close. */
   void run(Runnable task) {
     if (loop.inEventLoop()) {
       task.run();
@@ -58,7 +58,7 @@ final class ClientLoop {
     }
   }
 
-  /** Runs it after what the loop is doing now; never once the loop has ended. */
+  /** Queues {@code task} behind the loop's current work. Drops it after close. */
   void later(Runnable task) {
     try {
       loop.execute(task);
@@ -67,7 +67,7 @@ final class ClientLoop {
     }
   }
 
-  /** As {@link #later}, but not before {@code delay} has passed: what it throws is logged too. */
+  /** As {@link #later}, after {@code delay}. An exception of the task is logged here too. */
   void after(Duration delay, Runnable task) {
     try {
       var unused = loop.schedule(() -> later(task), delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -88,42 +88,43 @@ final class ClientLoop {
     }
   }
 
-  /** A future that the loop's thread will end. */
+  /** A future that will complete on the loop. */
   <T> CompletableFuture<T> promise() {
     return new Promise<>(mayWait);
   }
 
   /**
-   * Waits for a future of this client. It ends by itself, unless a callback keeps the loop's thread
-   * from ending it: that is noticed once {@code limit} has passed.
+   * Waits for a future of this client. Every future has its own deadline, but a callback that
+   * blocks the loop would keep it from completing. After {@code limit}, this method checks for
+   * that.
    *
-   * @throws OrdinalException if it ended with one, or cannot end
+   * @throws OrdinalException if the future failed, or the loop is blocked
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   <T> T await(CompletableFuture<T> future, Duration limit) throws InterruptedException {
     checkMayWait();
-    Duration patience = limit.plus(GRACE);
+    Duration timeout = limit.plus(GRACE);
     CompletableFuture<?> sign = CompletableFuture.completedFuture(this);
     while (true) {
       try {
-        return future.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+        return future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
       } catch (ExecutionException e) {
         OrdinalException failure = OrdinalException.of(e);
         failure.addSuppressed(new IllegalStateException("waited for here"));
         throw failure;
       } catch (TimeoutException overdue) {
         if (!sign.isDone()) {
-          throw kept();
+          throw blocked();
         }
-        sign = signOfLife();
-        patience = GRACE;
+        sign = ping();
+        timeout = GRACE;
       }
     }
   }
 
   /**
-   * Waits for what goes on whether or not it is waited for: not on the loop's own thread, and not
-   * after an interrupt, whose flag stays set.
+   * Waits for work that also finishes unattended. It does not wait on the loop, and an interrupt
+   * ends the wait and leaves the flag set.
    */
   void linger(CompletableFuture<?> future, Duration limit) {
     if (inLoop()) {
@@ -134,18 +135,18 @@ final class ClientLoop {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (OrdinalException e) {
-      LOG.atDebug().setCause(e).log("no longer waited for");
+      LOG.atDebug().setCause(e).log("stopped waiting");
     }
   }
 
-  /** Ends when the loop's thread comes to it. */
-  CompletableFuture<Void> signOfLife() {
+  /** A ping: completes when the loop runs it. */
+  CompletableFuture<Void> ping() {
     CompletableFuture<Void> sign = new CompletableFuture<>();
     later(() -> sign.complete(null));
     return sign;
   }
 
-  private OrdinalException kept() {
+  private OrdinalException blocked() {
     IllegalStateException place = new IllegalStateException("the client's thread is here");
     Thread present = thread;
     if (present != null) {
@@ -153,7 +154,7 @@ final class ClientLoop {
     }
     return new OrdinalException(
         OrdinalException.Kind.TIMED_OUT,
-        "a callback keeps the client's own thread, which must not wait; the cause shows where",
+        "a callback is blocking the client's event loop; the cause shows where",
         place);
   }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link ClientBuilder} collected. */
+/** The settings of a {@link ClientBuilder}. */
 record ClientSettings(
     List<String> addresses,
     String name,
@@ -25,15 +25,15 @@ record ClientSettings(
     }
   }
 
-  /** How much of something, at most. */
+  /** The limits of a client. */
   record Bounds(int transactAttempts, int outstandingMax) {}
 
   /**
-   * How it speaks to the store.
+   * The transport settings.
    *
-   * @param unary each transaction by a call of its own
-   * @param tls null: in plaintext
-   * @param token null: none is shown
+   * @param unary whether each transaction is a unary call
+   * @param tls null for plaintext
+   * @param token null if no token is sent
    */
   record Wire(boolean unary, @Nullable TlsCredentials tls, @Nullable TokenFile token) {}
 }

@@ -2,9 +2,9 @@ package dev.ordinal.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** What came back for one copy of a transaction that was sent. */
+/** The answer to one attempt to commit a transaction. Each attempt sends a <em>copy</em>. */
 sealed interface CommitAnswer {
-  /** The store has judged it. */
+  /** The store returned an outcome. */
   record Final(Outcome outcome) implements CommitAnswer {}
 
   /** Nothing of this copy entered the log: another replica leads ({@code leader}), or none. */
@@ -14,12 +14,12 @@ sealed interface CommitAnswer {
   /** Nothing of this copy entered the log; it can be sent again later. */
   record Overloaded(String reason, long retryAfterMillis) implements CommitAnswer {}
 
-  /** This copy entered the log, and nobody knows so far whether it is decided. */
+  /** This copy entered the log, but whether it will be decided is unknown. */
   record Undetermined() implements CommitAnswer {}
 
   /** The connection ended before an answer: the copy may have arrived or not. */
   record Lost(String reason) implements CommitAnswer {}
 
-  /** The store does not know the session, or judges this sequence no more; nothing was done. */
+  /** The session has expired, or the store has forgotten this sequence. Nothing was done. */
   record SessionLost(String reason) implements CommitAnswer {}
 }

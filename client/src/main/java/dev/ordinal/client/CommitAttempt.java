@@ -3,10 +3,10 @@ package dev.ordinal.client;
 import java.util.Optional;
 
 /**
- * How an {@link OrdinalClient#attemptAsync} ended.
+ * The result of {@link OrdinalClient#attemptAsync}.
  *
- * @param present after a conflict, the rows as they are now: those that the transaction read came
- *     with the refusal, others are read when they are asked for. Empty if the store sent none
+ * @param present after a conflict, a view of the current state. The rows that the transaction read
+ *     came with the refusal; others are fetched on demand. Empty if the store sent no rows
  */
 public record CommitAttempt(Outcome outcome, Optional<ReadView> present) {
   static CommitAttempt of(Outcome outcome) {

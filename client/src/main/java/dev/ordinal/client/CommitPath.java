@@ -3,41 +3,41 @@ package dev.ordinal.client;
 import java.time.Duration;
 import java.util.List;
 
-/** A way to send transactions to one replica. Belongs to the loop. */
+/** A connection that carries transactions to one replica. Confined to the event loop. */
 interface CommitPath {
   String address();
 
-  /** Connects. It may end while this runs, so whoever calls it must know it already. */
+  /** Connects. The path may report its end during this call, so register it first. */
   void start();
 
   /** How many transactions may be sent now; 0 for none, then {@link Events#onRoom} follows. */
   int room();
 
-  /** How many were sent and are not answered. */
-  int underWay();
+  /** The number of transactions in flight. */
+  int inFlight();
 
   /** Sends them, at most {@link #room} of them; each is answered once. */
   void send(List<PendingCommit> batch);
 
-  /** Whether an answer or the connection was waited for longer than {@code patience}. */
-  boolean isStalled(Duration patience, long nowNanos);
+  /** Whether an answer or the connection has been pending for longer than {@code timeout}. */
+  boolean isStalled(Duration timeout, long nowNanos);
 
-  /** Ends it; what is unanswered is answered as lost, and nothing more is said. */
+  /** Closes the path. Transactions in flight are answered as lost, and no events follow. */
   void abandon(String reason);
 
-  /** What a path says, on the loop. */
+  /** The events of a path, called on the event loop. */
   interface Events {
     void onAnswer(CommitPath path, PendingCommit commit, CommitAnswer answer);
 
-    /** The store has judged it: the answer that nearly all get. */
+    /** The common case: the store returned an outcome. */
     void onOutcome(PendingCommit commit, Outcome outcome);
 
-    /** The answers that came together are all told. */
+    /** All answers of one reply have been delivered. */
     void onAnswersEnd();
 
     void onRoom();
 
-    /** The path is of no use any more; what was unanswered has been answered as lost. */
+    /** The path is closed. Its transactions in flight have been answered as lost. */
     void onEnd(CommitPath path);
   }
 }

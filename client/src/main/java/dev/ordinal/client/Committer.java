@@ -15,25 +15,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes transactions from all threads and stays with each until its outcome is known or its time is
- * over. All but {@link #submit} belongs to the loop.
+ * Accepts transactions from any thread, and sends and retries each until it has an outcome or times
+ * out. Except for {@link #submit}, it is confined to the event loop.
  */
 final class Committer implements CommitPath.Events {
   /*
-   * A transaction waits until the session has room for it, gets its sequence, and travels in the
-   * next frame. Whatever happens to that copy short of an answer (a broken stream, a lost leader),
-   * the same sequence is sent again, to whoever leads then: the store answers a second copy with
-   * the outcome of the first. That is the only reason why repeating is safe; a transaction without
-   * a session is therefore sent again only if nothing of it entered the log.
+   * A transaction waits for room in the session's window, gets a sequence number, and is sent in
+   * the next frame. RetryPolicy decides what happens if it gets no outcome.
    *
-   * Frames fill themselves: submissions are taken over by a task on the loop, and while the loop
-   * reads replies or writes a frame, further ones gather. There is no timer that waits for more.
+   * Batching needs no timer. A task on the event loop collects the submissions, and more accumulate
+   * while the loop reads replies or writes a frame.
    */
 
   /** A frame is closed when the next transaction would make it larger than this. */
   static final int FRAME_BYTES_MAX = 1 << 20;
 
-  /** What became of a transaction that came after the end. */
+  /** The outcome of a transaction that is submitted after close. */
   static final Outcome CLOSED = new Outcome.NotAccepted("the client is closed");
 
   private static final Duration SWEEP = Duration.ofMillis(20);
@@ -49,13 +46,13 @@ final class Committer implements CommitPath.Events {
   private final Deque<PendingCommit> waiting = new ArrayDeque<>();
   private final TreeMap<Long, PendingCommit> repeats = new TreeMap<>();
 
-  /** All without an outcome, oldest first; changes on the loop alone, and is read elsewhere too. */
+  /** All pending transactions, oldest first. Only the loop changes it; others read it. */
   private final Queue<PendingCommit> byDeadline = new ConcurrentLinkedQueue<>();
 
   private final Backoff backoff = new Backoff();
-  private final Allowance allowance = new Allowance();
+  private final CongestionWindow window = new CongestionWindow();
   private final Counts counts = new Counts();
-  private final Refusing refusing = new Refusing();
+  private final OverloadTimer overload = new OverloadTimer();
   private final CompletableFuture<Void> idle = new CompletableFuture<>();
   private @Nullable CommitPath path;
   private long lastTag;
@@ -73,9 +70,7 @@ final class Committer implements CommitPath.Events {
     this.sessions = new Sessions(calls, settings.name());
   }
 
-  /**
-   * Takes a transaction, from any thread. The future completes on the loop, never with an error.
-   */
+  /** Submits a transaction, from any thread. The future completes on the loop, and never fails. */
   CompletableFuture<Outcome> submit(Transaction transaction) {
     return submit(transaction, false).future();
   }
@@ -83,7 +78,7 @@ final class Committer implements CommitPath.Events {
   /**
    * As {@link #submit(Transaction)}.
    *
-   * @param rowsWanted whether a refusal shall bring {@link PendingCommit#present}
+   * @param rowsWanted whether a refusal should include {@link PendingCommit#present}
    */
   PendingCommit submit(Transaction transaction, boolean rowsWanted) {
     long deadlineNanos = System.nanoTime() + settings.commitTimeout().toNanos();
@@ -95,8 +90,7 @@ final class Committer implements CommitPath.Events {
       commit.end(CLOSED);
     } else if (outstanding.incrementAndGet() > max) {
       outstanding.decrementAndGet();
-      commit.end(
-          new Outcome.NotAccepted(max + " transactions of this client have no outcome so far"));
+      commit.end(new Outcome.NotAccepted(max + " transactions of this client are already pending"));
     } else {
       incoming.add(commit);
       wake();
@@ -107,14 +101,14 @@ final class Committer implements CommitPath.Events {
     return commit;
   }
 
-  /** What came too late for the loop. */
+  /** Refuses the transactions that were submitted after the loop's last run. */
   private void refuseIncoming() {
     for (PendingCommit late = incoming.poll(); late != null; late = incoming.poll()) {
       late.end(CLOSED);
     }
   }
 
-  /** Lets the loop look for work, after what it is doing now. */
+  /** Schedules {@link #work} on the loop, unless it is scheduled already. */
   private void wake() {
     if (wakeScheduled.compareAndSet(false, true)) {
       loop.later(this::work);
@@ -142,7 +136,7 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** What cannot be sent waits, and its deadline decides. */
+  /** A transaction that cannot be sent now waits, at most until its deadline. */
   private void send() {
     try {
       sendAll();
@@ -157,7 +151,7 @@ final class Committer implements CommitPath.Events {
     expire();
     while (!paused && next() != null) {
       CommitPath to = path();
-      int room = Math.min(to.room(), allowance.left(to.underWay()));
+      int room = Math.min(to.room(), window.left(to.inFlight()));
       List<PendingCommit> batch = paused ? List.of() : gather(room);
       if (batch.isEmpty()) {
         return;
@@ -167,7 +161,7 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** The path to the leader, as far as it is known; a path to another replica ends here. */
+  /** The path to the presumed leader. A path to another replica is closed. */
   private CommitPath path() {
     String leader = replicas.leader();
     CommitPath present = path;
@@ -209,7 +203,7 @@ final class Committer implements CommitPath.Events {
     return batch;
   }
 
-  /** The next to be sent, with its place in a session; null if none can be sent now. */
+  /** The next transaction to send, with its sequence assigned; null if none can be sent now. */
   private @Nullable PendingCommit next() {
     while (true) {
       PendingCommit commit = first();
@@ -229,7 +223,7 @@ final class Committer implements CommitPath.Events {
         lastEntered = commit;
         return commit;
       }
-      commit.reason("the transaction before it is not right before it in their session");
+      commit.reason("its predecessor does not directly precede it in the session");
       finish(commit, notAccepted(commit));
     }
   }
@@ -263,89 +257,53 @@ final class Committer implements CommitPath.Events {
       onOutcome(commit, known.outcome());
       return;
     }
-    refusing.answered(answer instanceof CommitAnswer.Overloaded, System.nanoTime());
-    if (answer instanceof CommitAnswer.NotLeader elsewhere) {
-      commit.answered(false);
-      boolean isKnown = follow(from, elsewhere.leader());
-      pause(isKnown ? 0 : elsewhere.retryAfterMillis());
-      repeat(commit, elsewhere.reason());
-    } else if (answer instanceof CommitAnswer.Overloaded overloaded) {
-      commit.answered(false);
-      if (!paused) {
-        allowance.refused(from.underWay());
-      }
-      pause(overloaded.retryAfterMillis());
-      repeat(commit, overloaded.reason());
-    } else if (answer instanceof CommitAnswer.Undetermined) {
-      commit.answered(true);
-      pause(0);
-      repeat(commit, "its leader was lost before it was decided");
-    } else if (answer instanceof CommitAnswer.Lost lost) {
-      commit.answered(true);
+    overload.answered(answer instanceof CommitAnswer.Overloaded, System.nanoTime());
+    if (answer instanceof CommitAnswer.Overloaded && !paused) {
+      window.refused(from.inFlight());
+    }
+    Session session = commit.session();
+    if (answer instanceof CommitAnswer.SessionLost && session != null) {
+      session.retire();
+    }
+    commit.answered(RetryPolicy.mayBeInLog(answer));
+    RetryPolicy.Decision decision =
+        RetryPolicy.decide(answer, from.address(), commit.usesSession(), commit.mayHaveHappened());
+    if (decision.leader() != null) {
+      replicas.hinted(from.address(), decision.leader());
+    } else if (decision.failOver()) {
       replicas.leaderFailed(from.address());
-      pause(0);
-      repeat(commit, lost.reason());
-    } else if (answer instanceof CommitAnswer.SessionLost lost) {
-      commit.answered(false);
-      startAgain(commit, lost.reason());
+    }
+    pause(decision.pauseMillisMin());
+    commit.reason(decision.reason());
+    if (!commit.isDone()) {
+      retry(commit, decision.action());
+    }
+  }
+
+  private void retry(PendingCommit commit, RetryPolicy.Action action) {
+    switch (action) {
+      case RESEND -> repeats.put(commit.tag(), commit);
+      case RESEND_IN_NEW_SESSION -> {
+        commit.leaveSession();
+        repeats.put(commit.tag(), commit);
+      }
+      case GIVE_UP -> finish(commit, unknown(commit));
     }
   }
 
   @Override
   public void onOutcome(PendingCommit commit, Outcome outcome) {
-    refusing.forget();
+    overload.forget();
     commit.answered(false);
     backoff.reset();
-    allowance.taken();
+    window.taken();
     replicas.answered();
-    String unjudged = OutcomeCodec.whyNotJudged(outcome);
-    if (unjudged != null && commit.mayHaveHappened()) {
-      commit.reason(unjudged);
+    String notLogged = OutcomeCodec.whyNotLogged(outcome);
+    if (notLogged != null && commit.mayHaveHappened()) {
+      commit.reason(notLogged);
       finish(commit, unknown(commit));
     } else {
       finish(commit, outcome);
-    }
-  }
-
-  /** Turns to the leader that was named; false if none was, then to the next replica. */
-  private boolean follow(CommitPath from, @Nullable String leader) {
-    if (leader == null || leader.equals(from.address())) {
-      replicas.leaderFailed(from.address());
-      return false;
-    }
-    replicas.hinted(from.address(), leader);
-    return true;
-  }
-
-  /** Sends it once more, unless that could make it happen twice. */
-  private void repeat(PendingCommit commit, String reason) {
-    commit.reason(reason);
-    if (commit.isDone()) {
-      return;
-    }
-    if (!commit.usesSession() && commit.mayHaveHappened()) {
-      finish(commit, unknown(commit));
-    } else {
-      repeats.put(commit.tag(), commit);
-    }
-  }
-
-  /** Its session is of no use any more; in another it may start again if it never began. */
-  private void startAgain(PendingCommit commit, String reason) {
-    commit.reason(reason);
-    Session session = commit.session();
-    if (session != null) {
-      session.retire();
-    }
-    if (commit.isDone()) {
-      return;
-    }
-    if (commit.mayHaveHappened()) {
-      finish(commit, unknown(commit));
-    } else {
-      commit.leaveSession();
-      repeats.put(commit.tag(), commit);
-      pause(0);
     }
   }
 
@@ -368,7 +326,7 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** Sends nothing for a moment that grows with every failure in a row. */
+  /** Stops sending for the next backoff delay, and at least for {@code millisMin}. */
   private void pause(long millisMin) {
     if (!paused) {
       paused = true;
@@ -383,13 +341,13 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** Goes on whatever was thrown: the deadlines hang on it. */
+  /** Checks deadlines. It reschedules itself even after an exception, or none would expire. */
   private void sweep() {
     long now = System.nanoTime();
     try {
       expire();
       if (byDeadline.isEmpty()) {
-        refusing.forget();
+        overload.forget();
       }
       leaveIfStalled(now);
     } finally {
@@ -407,24 +365,26 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** No more is heard of it. */
+  /** Ends a transaction without an answer: unknown if it may have taken effect. */
   private void finishAsItStands(PendingCommit commit) {
     finish(commit, commit.mayHaveHappened() ? unknown(commit) : notAccepted(commit));
   }
 
   /**
-   * A replica whose doors are open while nothing moves behind them refuses everything once its
-   * queue is full. The next one knows who leads, be it the same.
+   * Leaves a replica that makes no progress. A hung leader still answers, but only with overload
+   * refusals once its queue is full. The next replica redirects to the leader, which may be the
+   * same one.
    */
   private void leaveIfStalled(long nowNanos) {
     CommitPath present = path;
     if (present == null) {
       return;
     }
-    Duration turn = replicas.commitPatience();
-    Duration patience = present.underWay() == 0 ? replicas.unconnected(turn) : turn;
-    if (refusing.lasts(turn, nowNanos) || present.isStalled(patience, nowNanos)) {
-      refusing.forget();
+    Duration perReplica = replicas.commitAttemptTimeout();
+    Duration attemptTimeout =
+        present.inFlight() == 0 ? replicas.unconnected(perReplica) : perReplica;
+    if (overload.lasts(perReplica, nowNanos) || present.isStalled(attemptTimeout, nowNanos)) {
+      overload.forget();
       present.abandon("no answer in time");
     }
   }
@@ -468,14 +428,14 @@ final class Committer implements CommitPath.Events {
     return counts.figures();
   }
 
-  /** Takes nothing new; ends once every outcome is known or unknown for good. */
+  /** Refuses new transactions. The future completes when all pending ones have ended. */
   CompletableFuture<Void> close() {
     closing = true;
     wake();
     return idle.thenCompose(nothing -> sessions.close());
   }
 
-  /** Sends nothing any more: whatever has no outcome gets the one that is true now. */
+  /** Stops sending, and ends every pending transaction as unknown or not accepted. */
   void end() {
     ended = true;
     refuseIncoming();
@@ -485,14 +445,14 @@ final class Committer implements CommitPath.Events {
     }
   }
 
-  /** {@link #end} for any thread, where the loop's own does not come to it. */
+  /** As {@link #end}, from any thread, for when a callback blocks the loop. */
   void endWithoutLoop() {
     ended = true;
     refuseIncoming();
     for (PendingCommit commit : byDeadline) {
       commit
           .future()
-          .complete(new Outcome.Unknown(0, 0, "the client was closed while a callback kept it"));
+          .complete(new Outcome.Unknown(0, 0, "the client was closed while a callback blocked it"));
     }
   }
 }

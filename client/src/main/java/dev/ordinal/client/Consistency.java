@@ -2,43 +2,50 @@ package dev.ordinal.client;
 
 import java.time.Duration;
 
-/** Which order ID a snapshot is read at. Every replica can serve every kind. */
+/**
+ * The consistency level of a snapshot, which selects its order ID. Every replica can serve every
+ * level.
+ */
 public sealed interface Consistency {
-  /** One that is not older than any commit acknowledged before the read began. */
+  /** A linearizable read: it sees every commit acknowledged before it began. */
   static Consistency linearizable() {
     return new Linearizable();
   }
 
   /**
-   * One that has every commit acknowledged {@code ageMax} before the read began. Mostly answered by
-   * the asked replica alone, also while no leader is there, as long as the age allows.
+   * Bounded staleness: the read sees every commit acknowledged at least {@code ageMax} before it
+   * began. A replica can usually answer alone, even without a leader, while its state is that
+   * fresh.
    */
   static Consistency bounded(Duration ageMax) {
     return bounded(ageMax, 0);
   }
 
-  /** As {@link #bounded(Duration)}, but for the last {@code missingMax} order IDs of those. */
+  /**
+   * As {@link #bounded(Duration)}, but the read may miss the last {@code missingMax} of those
+   * commits.
+   */
   static Consistency bounded(Duration ageMax, long missingMax) {
     return new Bounded(ageMax, missingMax);
   }
 
-  /** The last that the asked replica has applied: cheapest, and of any age. */
+  /** The latest state of the replica that answers: the cheapest level, with unbounded staleness. */
   static Consistency latest() {
     return new Latest();
   }
 
-  /** Exactly this one; a replica that has not applied it yet is waited for. */
+  /** Reads at exactly this order ID, and waits if the replica has not applied it yet. */
   static Consistency at(OrderId order) {
     return new At(order);
   }
 
-  /** Not older than any acknowledged commit. */
+  /** See {@link Consistency#linearizable()}. */
   record Linearizable() implements Consistency {}
 
   /**
-   * Not too old.
+   * See {@link Consistency#bounded(Duration, long)}.
    *
-   * @param ageMax counted in milliseconds, a started one as none; 0 or more
+   * @param ageMax 0 or more, rounded down to milliseconds
    * @param missingMax 0 or more
    */
   record Bounded(Duration ageMax, long missingMax) implements Consistency {
@@ -50,9 +57,9 @@ public sealed interface Consistency {
     }
   }
 
-  /** The last that the asked replica has applied. */
+  /** See {@link Consistency#latest()}. */
   record Latest() implements Consistency {}
 
-  /** Exactly this one. */
+  /** See {@link Consistency#at(OrderId)}. */
   record At(OrderId order) implements Consistency {}
 }

@@ -10,13 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that this program changes after it has read them, while others do the same: who reads one of
- * them asks for a turn. For any thread.
+ * The hot keys of this client: keys on which its read-modify-write transactions conflicted. A read
+ * of such a key asks the leader for a <em>turn</em>, a short advisory lock that queues the
+ * competing readers. Thread-safe.
  */
 final class ContendedKeys {
   private static final int KEYS_MAX = 64;
 
-  /** A turn is for one of so many keys that are read together. */
+  /** A read that asks for a turn may name at most this many keys. */
   static final int READ_MAX = 16;
 
   private static final long TURN_MILLIS_MIN = 20;
@@ -24,13 +25,13 @@ final class ContendedKeys {
 
   private final Map<ByteString, Turn> turns = new LinkedHashMap<>();
 
-  /** Read on every attempt, and mostly true. */
+  /** Avoids the lock: it is read on every attempt, and usually true. */
   private volatile boolean empty = true;
 
   /**
-   * Another was faster to change {@code key}.
+   * Records a write conflict on {@code key}.
    *
-   * @param took from reading it to the refusal
+   * @param took the time from the read to the refusal
    */
   synchronized void add(Key key, Duration took) {
     long millis = Math.max(TURN_MILLIS_MIN, Math.min(2 * took.toMillis(), TURN_MILLIS_MAX));
@@ -42,7 +43,7 @@ final class ContendedKeys {
     empty = false;
   }
 
-  /** The turn to ask for with a read of {@code keys}; null: they are not contended. */
+  /** The turn to request with a read of {@code keys}; null if none of them is hot. */
   @Nullable Turn turn(Collection<ByteString> keys) {
     return empty || keys.size() > READ_MAX ? null : find(keys);
   }
@@ -57,7 +58,7 @@ final class ContendedKeys {
     return null;
   }
 
-  /** Whoever reads a key and leaves it as it is would only keep others waiting. */
+  /** Forgets keys that were read but not written: a turn for them would only delay others. */
   void leftUnchanged(Supplier<? extends Collection<Key>> keys) {
     if (!empty) {
       forget(keys.get());

@@ -3,14 +3,14 @@ package dev.ordinal.client;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What {@link ClientFigures} are made of; counted on the loop, read anywhere. */
+/** The counters behind {@link ClientFigures}; written on the loop, read from any thread. */
 final class Counts {
   private final LongAdder transactions = new LongAdder();
   private final LongAdder frames = new LongAdder();
   private final LongAdder repeats = new LongAdder();
   private final LongAdder connections = new LongAdder();
 
-  /** {@code batch} leaves in {@code calls} frames or calls. */
+  /** Counts {@code batch}, which is sent in {@code calls} frames or unary calls. */
   void sent(List<PendingCommit> batch, int calls) {
     frames.add(calls);
     transactions.add(batch.size());

@@ -3,20 +3,20 @@ package dev.ordinal.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a call got no answer, by what can be done about it.
+ * A failed call, and how to retry it.
  *
- * @param leader host:port of the replica that leads or knows more, if the failure named it
- * @param retryAfterMillis not sooner than that; 0 for no wish
+ * @param leader host:port of the leader or of a more current replica, if the failure named one
+ * @param retryAfterMillis the minimum delay that the store asked for; 0 for none
  */
 record Failure(
     Remedy remedy, OrdinalException cause, @Nullable String leader, long retryAfterMillis) {
 
-  /** Whether the store does not serve this caller: it lacks a right or a valid identity. */
+  /** Whether the caller lacks a permission or a valid identity. */
   boolean isRefusal() {
     return remedy == Remedy.NONE && cause.kind() == OrdinalException.Kind.REFUSED;
   }
 
-  /** Whether the store refused a certificate or token that may be renewed by now. */
+  /** Whether the store refused a certificate or token that may have been renewed since. */
   boolean needsRenewal() {
     return remedy == Remedy.WAIT && cause.kind() == OrdinalException.Kind.REFUSED;
   }
@@ -24,11 +24,11 @@ record Failure(
   enum Remedy {
     /** Another replica leads, or none: nothing was done here. */
     ASK_THE_LEADER,
-    /** This replica cannot serve it, or is not there any more. */
+    /** This replica cannot serve the call, or is unreachable. */
     ASK_ANOTHER,
-    /** This replica has not applied enough, and cannot tell whether there is more. */
+    /** This replica lags behind the requested order ID, and cannot tell whether that exists. */
     ASK_WHO_IS_AHEAD,
-    /** Not now: there is too much else to do, or a certificate or token has to be renewed. */
+    /** Retry later: the store is overloaded, or a certificate or token must be renewed. */
     WAIT,
     /** The same call will fail the same way everywhere. */
     NONE

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one subscription open, on one replica after the other, and hands what it delivers to its
- * {@link Follower} on a thread of its own.
+ * Keeps one subscription open, failing over between replicas, and passes its messages to a {@link
+ * Follower} on a dedicated thread.
  */
 final class Feed {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
 
-  /** Between attempts while the store refuses: each is a line in its audit log. */
+  /** The retry interval while access is denied. It is long because each denial is audited. */
   private static final Duration REFUSED_PAUSE = Duration.ofSeconds(5);
 
   private final ClientLoop loop;
@@ -62,17 +62,17 @@ final class Feed {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** Who the messages are for; called on the feed's thread. */
+  /** The consumer of the messages; called on the feed's thread. */
   interface Follower {
-    /** What to ask for, at the start and after each interruption. */
+    /** The request to send, at the start and after each interruption. */
     SubscribeRequest next();
 
-    void accept(SubscribeReply reply) throws MisfitException;
+    void accept(SubscribeReply reply) throws StreamGapException;
 
-    /** What came did not fit, or cannot be resumed: asks for something else, or closes the feed. */
-    void onMisfit(OrdinalException cause);
+    /** The stream has a gap or cannot resume. The follower must change its request or close. */
+    void onGap(OrdinalException cause);
 
-    /** The store refuses the subscription. The feed goes on asking unless it is closed. */
+    /** The store denies the subscription. The feed keeps retrying unless it is closed. */
     void onRefused(OrdinalException cause);
   }
 
@@ -80,7 +80,7 @@ final class Feed {
     run(this::connect);
   }
 
-  /** Whether this is the feed's own thread: what the feed delivers cannot be waited for here. */
+  /** Whether this is the feed's thread, which must not wait for the feed. */
   boolean inFeed() {
     return Thread.currentThread().equals(own);
   }
@@ -95,7 +95,7 @@ final class Feed {
     }
   }
 
-  /** An executor that never refuses: once it is closed nobody listens. */
+  /** An executor that drops tasks after close instead of throwing. */
   private void runOrDrop(Runnable task) {
     if (!run(task)) {
       LOG.atTrace().log("dropped after close");
@@ -108,17 +108,17 @@ final class Feed {
       String address = replicas.reader();
       try {
         ManagedChannel channel = replicas.channelAfterFailure(address);
-        Duration patience = replicas.unconnected(replicas.readPatience());
-        run(() -> subscribe(address, channel, patience, request));
+        Duration timeout = replicas.unconnected(replicas.readAttemptTimeout());
+        run(() -> subscribe(address, channel, timeout, request));
       } catch (RuntimeException e) {
-        LOG.atWarn().addKeyValue("replica", address).setCause(e).log("no connection can be made");
+        LOG.atWarn().addKeyValue("replica", address).setCause(e).log("cannot connect");
         run(() -> reconnectLater(address));
       }
     });
   }
 
   private void subscribe(
-      String address, ManagedChannel channel, Duration patience, SubscribeRequest request) {
+      String address, ManagedChannel channel, Duration timeout, SubscribeRequest request) {
     if (closed) {
       return;
     }
@@ -133,12 +133,12 @@ final class Feed {
     call.halfClose();
     var unused =
         thread.schedule(
-            () -> leaveIfUnconnected(started, channel), patience.toNanos(), TimeUnit.NANOSECONDS);
+            () -> leaveIfUnconnected(started, channel), timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /**
-   * Silence is no sign on a connection, which is kept alive. One that a frozen replica never opened
-   * could be waited for without an end.
+   * Fails over if the connection is not established in time. Keep-alives detect a dead connection,
+   * but connecting to a frozen replica could take forever.
    */
   private void leaveIfUnconnected(Delivery started, ManagedChannel channel) {
     if (started.ended || channel.getState(false) == ConnectivityState.READY) {
@@ -155,12 +155,12 @@ final class Feed {
     }
   }
 
-  private void misfit(String address, OrdinalException cause) {
+  private void gap(String address, OrdinalException cause) {
     LOG.atInfo()
         .addKeyValue("replica", address)
         .addKeyValue("reason", cause.getMessage())
-        .log("subscription cannot go on as it is");
-    follower.onMisfit(cause);
+        .log("subscription cannot resume");
+    follower.onGap(cause);
     reconnectLater(address);
   }
 
@@ -193,7 +193,7 @@ final class Feed {
     return closed;
   }
 
-  /** Stops at once; a call to the follower that is under way ends by itself. */
+  /** Stops at once. A running call to the follower is not interrupted. */
   void close() {
     closed = true;
     run(() -> {
@@ -204,9 +204,9 @@ final class Feed {
     thread.shutdown();
   }
 
-  /** One call, from its start to its end. */
+  /** One subscription RPC. */
   private final class Delivery extends ClientCall.Listener<SubscribeReply> {
-    /** Messages that may wait here while one is taken: of small ones more than of others. */
+    /** Flow control: the number of messages to prefetch. It is higher for small messages. */
     private static final int AHEAD = 2;
 
     private static final int SMALL_AHEAD = 16;
@@ -216,7 +216,7 @@ final class Feed {
     private final ClientCall<SubscribeRequest, SubscribeReply> call;
     private boolean ended;
 
-    /** Messages that were asked for and have not come. */
+    /** Messages requested from gRPC that have not arrived. */
     private int asked = AHEAD;
 
     Delivery(String address, ClientCall<SubscribeRequest, SubscribeReply> call) {
@@ -239,17 +239,19 @@ final class Feed {
         follower.accept(reply);
         backoff.reset();
         ask(reply.getSerializedSize() <= SMALL_BYTES ? SMALL_AHEAD : AHEAD);
-      } catch (MisfitException e) {
+      } catch (StreamGapException e) {
         cancel();
-        misfit(address, new OrdinalException(String.valueOf(e.getMessage()), e.retained()));
+        gap(address, new OrdinalException(String.valueOf(e.getMessage()), e.retained()));
       } catch (RuntimeException e) {
-        LOG.atWarn().setCause(e).log("what a subscription delivered was not taken; it comes again");
+        LOG.atWarn()
+            .setCause(e)
+            .log("subscription handler failed; the message will be redelivered");
         cancel();
         reconnectLater(address);
       }
     }
 
-    /** Asks for many at a time: each time the client's own thread has to be woken. */
+    /** Requests messages in batches, because each request wakes the event loop. */
     private void ask(int ahead) {
       asked--;
       if (asked <= ahead / 2) {
@@ -273,7 +275,7 @@ final class Feed {
       if (failure.isRefusal()) {
         refused(address, failure.cause());
       } else if (failure.remedy() == Failure.Remedy.NONE) {
-        misfit(address, failure.cause());
+        gap(address, failure.cause());
       } else {
         reconnectLater(address);
       }

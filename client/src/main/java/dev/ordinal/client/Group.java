@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a transaction that is accepted or refused as a whole: what it read, what must hold
- * for it, and its alternatives in order of preference, of which the store takes the first whose
- * guards and bounds hold.
+ * The part of a transaction that is accepted or refused as a whole. It has a read set, guards, and
+ * alternatives in order of preference. The store applies the first alternative whose guards and
+ * counter bounds hold.
  */
 public record Group(
     List<ReadKey> readKeys,
@@ -29,13 +29,13 @@ public record Group(
     return new Builder();
   }
 
-  /** A key that was read, at {@code at}, or without it at the transaction's snapshot. */
+  /** A key that was read at {@code at}, or at the transaction's snapshot if that is null. */
   public record ReadKey(Key key, @Nullable OrderId at) {}
 
-  /** Every key of a range was read, those that did not exist included. */
+  /** A range that was read. A key that is inserted into it later also conflicts. */
   public record ReadRange(KeyRange range, @Nullable OrderId at) {}
 
-  /** Collects a group. Operations go in directly, or in alternatives; not both. */
+  /** Builds a group. Add either operations or alternatives, not both. */
   public static final class Builder implements GroupSteps<Builder> {
     private final List<ReadKey> readKeys = new ArrayList<>();
     private final List<ReadRange> readRanges = new ArrayList<>();

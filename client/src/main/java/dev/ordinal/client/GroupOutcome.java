@@ -1,6 +1,6 @@
 package dev.ordinal.client;
 
-/** What became of one group of a transaction. */
+/** The outcome of one group of a transaction. */
 public sealed interface GroupOutcome {
   /** Accepted, with the alternative of this index (from 0). */
   record Accepted(int alternative) implements GroupOutcome {}
@@ -8,7 +8,7 @@ public sealed interface GroupOutcome {
   /** Refused. */
   record Refused(Refusal refusal) implements GroupOutcome {}
 
-  /** Neither: other groups had decided the transaction before. */
+  /** Not validated, because earlier groups had already determined the transaction's outcome. */
   record NotJudged() implements GroupOutcome {}
 
   default boolean isAccepted() {

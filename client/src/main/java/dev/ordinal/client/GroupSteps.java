@@ -1,8 +1,8 @@
 package dev.ordinal.client;
 
 /**
- * What can be said about a group: on a {@link Group.Builder}, or on a {@link Transaction.Builder}
- * for the transaction's first group.
+ * The methods that build a group: those of a {@link Group.Builder}, and of a {@link
+ * Transaction.Builder} for the transaction's first group.
  *
  * @param <B> the builder itself
  */
@@ -18,7 +18,7 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
 
   B operation(Operation operation);
 
-  /** The next best way, after those named before. */
+  /** Adds an alternative, less preferred than the earlier ones. */
   B alternative(Alternative alternative);
 
   /** {@code key} was read at the transaction's snapshot. */
@@ -45,7 +45,7 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
     return operation(Operation.put(key, value));
   }
 
-  /** A value that does not stay for ever. */
+  /** Puts a value that expires with a lease or a time to live. */
   default B put(Key key, Value value, Tenure tenure) {
     return operation(Operation.put(key, value, tenure));
   }
@@ -68,8 +68,9 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
   }
 
   /**
-   * Makes {@code delta} of what {@code lease} has claimed stay for good: gives it back and adds it
-   * anew, so the counter is as it was. Refused if the lease has ended. Counts as two operations.
+   * Makes {@code delta} of the claim of {@code lease} permanent. It releases that much of the claim
+   * and adds it again, so the counter's value stays. Refused if the lease has ended. Counts as two
+   * operations.
    */
   default B confirm(Key key, long delta, Lease lease) {
     return claim(key, Math.negateExact(delta), lease).add(key, delta);

@@ -1,10 +1,10 @@
 package dev.ordinal.client;
 
 /**
- * A condition on the present, judged when the transaction is applied.
+ * A precondition on the current state, evaluated when the transaction is applied.
  *
- * <p>Unlike a read, a guard does not mind that the key was changed since, as long as the condition
- * holds.
+ * <p>Unlike a read, a guard does not conflict with a change of its key, as long as the condition
+ * still holds.
  */
 public sealed interface Guard {
   /** A condition on what a key holds. */
@@ -32,7 +32,7 @@ public sealed interface Guard {
     return new CounterAtMost(key, maximum);
   }
 
-  /** The lease of this number has not ended; see {@link Lease#guard}. */
+  /** The lease with this ID has not ended; see {@link Lease#guard}. */
   static Guard leaseAlive(long lease) {
     return new LeaseAlive(lease);
   }

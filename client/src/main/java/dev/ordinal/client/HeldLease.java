@@ -4,12 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A lease and the times of its signs of life. All but the public methods belongs to the loop. */
+/**
+ * A lease and the timing of its keep-alives. Only the public methods may be called outside the
+ * event loop.
+ */
 final class HeldLease implements Lease {
-  /** A sign of life is sent this many times in a time to live. */
-  private static final int SIGNS_OF_LIFE = 3;
+  /** Keep-alives per time to live. */
+  private static final int KEEP_ALIVES_PER_TTL = 3;
 
-  /** A denial that lasts longer is final: by then a renewed token has been read. */
+  /** A denial that lasts longer is final: a renewed token would have been read by then. */
   private static final long DENIED_NANOS_MAX = Duration.ofMillis(1200).toNanos();
 
   private final long id;
@@ -20,9 +23,7 @@ final class HeldLease implements Lease {
   private volatile long acknowledgedNanos;
   private long sentNanos;
 
-  /**
-   * When the store first denied a request for this lease alone; null: not since the last answer.
-   */
+  /** When the store first denied a request for this lease alone; null since the last success. */
   private @Nullable Long deniedSinceNanos;
 
   /**
@@ -71,12 +72,12 @@ final class HeldLease implements Lease {
 
   String whyOver() {
     return keptAlive
-        ? "no sign of life was acknowledged within its time to live of " + ttl
+        ? "no keep-alive was acknowledged within its time to live of " + ttl
         : "its time of " + ttl + " is over";
   }
 
   boolean isDue(long nowNanos) {
-    long pause = ttl.toNanos() / SIGNS_OF_LIFE;
+    long pause = ttl.toNanos() / KEEP_ALIVES_PER_TTL;
     return keptAlive
         && nowNanos - sentNanos >= (isDenied() ? Math.min(pause, DENIED_NANOS_MAX) : pause);
   }
@@ -98,13 +99,13 @@ final class HeldLease implements Lease {
     sentNanos = nowNanos;
   }
 
-  /** A sign of life that was sent at {@code sentAtNanos} has arrived. */
+  /** The store acknowledged the keep-alive that was sent at {@code sentAtNanos}. */
   void acknowledged(long sentAtNanos) {
     acknowledgedNanos = sentAtNanos;
     deniedSinceNanos = null;
   }
 
-  /** The last one may not have arrived: the next is due at once. */
+  /** The last keep-alive may be lost, so the next is due at once. */
   void unanswered() {
     sentNanos = System.nanoTime() - ttl.toNanos();
   }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the journal keeps of a committed transaction.
+ * The journal's record of a committed transaction.
  *
- * @param changes one a key, ascending by key; of a filtered subscription only those under its
+ * @param changes one per key, in key order; in a filtered subscription, only those under its
  *     prefixes
  */
 public record JournalRecord(
@@ -19,7 +19,7 @@ public record JournalRecord(
   }
 
   /**
-   * Where a record comes from.
+   * The origin of a record.
    *
    * @param slot its position in the replicated log
    * @param session the session that committed it; 0 for none

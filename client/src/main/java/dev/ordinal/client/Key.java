@@ -68,7 +68,7 @@ public final class Key implements Comparable<Key> {
     return bytes.hashCode();
   }
 
-  /** The key for people: printable text as it is, other bytes as {@code \xNN}. */
+  /** The key for display: printable text unchanged, other bytes as {@code \xNN}. */
   @Override
   public String toString() {
     return Printable.of(bytes);

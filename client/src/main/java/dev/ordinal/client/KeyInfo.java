@@ -1,10 +1,10 @@
 package dev.ordinal.client;
 
 /**
- * A row, and since when its key exists.
+ * A row with the creation order ID and the write count of its key.
  *
  * @param createdAt the transaction that created the key; it did not exist before
- * @param writes how often the key was written since, that one included. For keys from before the
- *     store counted writes, the oldest version it knows counts as the first
+ * @param writes the number of writes since, including that one. For a key created before the store
+ *     counted writes, the count starts at its oldest known version
  */
 public record KeyInfo(Row row, OrderId createdAt, long writes) {}

@@ -4,41 +4,40 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lease, the keys put with it ({@link Tenure#leased}), and what it has claimed of counters
- * ({@link Operation#claim}): when it ends, all those keys are deleted and all claims taken back, in
- * one order ID. This client keeps it alive, unless it is {@linkplain OrdinalClient#leaseFor for a
- * time}.
+ * A lease owns the keys that are put with it ({@link Tenure#leased}) and its claims on counters
+ * ({@link Operation#claim}). When it ends, the store deletes those keys and releases those claims
+ * atomically. The client sends keep-alives, unless the lease has a {@linkplain
+ * OrdinalClient#leaseFor fixed duration}.
  *
- * <p><b>Who decides.</b> The store does: a lease ends there by replicated time, never before its
- * time to live has passed since the last sign of life. {@link #isHeld} is this side's view, and
- * errs on the safe side: it turns false once the time to live has passed since the last sign of
- * life that was acknowledged was <em>sent</em>. A process that was paused may believe in a lease
- * that has ended, for the moment until it looks; so what must not happen then is to be guarded with
- * {@link #guard} in the transaction itself.
+ * <p><b>Expiry.</b> The store ends a lease by replicated time, never before the time to live has
+ * passed since the last keep-alive. {@link #isHeld} is the client's conservative estimate: it
+ * counts from when the last acknowledged keep-alive was <em>sent</em>. A process can still be
+ * paused between that check and its next action. So add {@link #guard} to every transaction that
+ * must not commit without the lease.
  */
 public interface Lease extends AutoCloseable {
-  /** Its number in the store. */
+  /** The lease's ID. */
   long id();
 
   Duration ttl();
 
-  /** Whether it certainly has not ended so far, as seen from here. */
+  /** Whether the lease is certain to be alive, by this client's clock. */
   boolean isHeld();
 
   /**
-   * Completes with why when the lease is lost: it ended in the store, or could not be kept alive in
-   * time. Completes when it is closed, too. Runs what is chained on it on the client's thread.
+   * Completes with the reason when the lease is lost: it ended in the store, could not be kept
+   * alive in time, or was closed. Dependent actions run on the client's event loop.
    */
   CompletableFuture<String> lost();
 
-  /** Holds as long as the lease has not ended, judged when a transaction is applied. */
+  /** A guard that holds if the lease is alive when the transaction is applied. */
   default Guard guard() {
     return Guard.leaseAlive(id());
   }
 
   /**
-   * Ends it, and with it its keys and claims. Waits for that as long as a read may take, unless it
-   * is interrupted; if no replica can be reached, the lease ends by itself.
+   * Revokes the lease, which deletes its keys and releases its claims. Waits at most the read
+   * timeout, or until an interrupt. If no replica is reachable, the lease expires by itself.
    */
   @Override
   void close();

@@ -22,28 +22,28 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps all leases of a client alive: one stream to the leader, one request at a time with all that
- * are due. Belongs to the loop.
+ * Sends the keep-alives of all leases of a client over one stream to the leader. One request is in
+ * flight at a time, with all leases that are due. Confined to the event loop.
  */
 final class LeaseKeeper {
-  /** What the store takes in one request. */
+  /** The store's limit for one request. */
   private static final int REQUEST_MAX = 4096;
 
-  /** How often it looks which leases are due, at most; with short times to live more often. */
+  /** The longest interval between checks for due leases. Short times to live shorten it. */
   private static final Duration LOOK_MAX = Duration.ofMillis(250);
 
   private static final Duration LOOK_MIN = Duration.ofMillis(10);
 
   private static final String CLOSED = "the client is closed";
 
-  /** Of the shortest time to live. */
+  /** Checks per shortest time to live. */
   private static final int LOOKS_PER_TTL = 20;
 
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Calls calls;
 
-  /** Changes on the loop alone, and is read elsewhere too. */
+  /** Only the loop changes it; other threads read it. */
   private final Map<Long, HeldLease> leases = new ConcurrentHashMap<>();
 
   /** The parts of denied requests that have yet to be sent again. */
@@ -56,7 +56,7 @@ final class LeaseKeeper {
   private long notBeforeNanos = System.nanoTime();
   private @Nullable Stream stream;
 
-  /** Why the store refused the last request; null: it has answered one since. */
+  /** Why the store refused the last request; null after a success. */
   private @Nullable String refusal;
 
   LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls) {
@@ -65,7 +65,7 @@ final class LeaseKeeper {
     this.calls = calls;
   }
 
-  /** A new lease. Who stops waiting for it leaves none behind. */
+  /** Grants a lease. If the wait fails, a lease that is granted later is revoked. */
   Lease grant(Duration ttl, boolean keptAlive) {
     loop.checkMayWait();
     CompletableFuture<Lease> granted = grantAsync(ttl, keptAlive);
@@ -108,7 +108,7 @@ final class LeaseKeeper {
         });
   }
 
-  /** For {@link Lease#lost}, which the loop's thread ends. */
+  /** The future for {@link Lease#lost}, which completes on the loop. */
   CompletableFuture<String> promise() {
     return loop.promise();
   }
@@ -129,12 +129,12 @@ final class LeaseKeeper {
     }
   }
 
-  /** Waits until it has ended, or no replica can be asked. */
+  /** Revokes the lease, and waits for the answer or the timeout. */
   void close(HeldLease lease) {
     loop.linger(revoke(lease), calls.timeout());
   }
 
-  /** The future never ends with an error: a lease that cannot be ended ends by itself. */
+  /** The future never fails: a lease that cannot be revoked expires. */
   private CompletableFuture<HeldLease> revoke(HeldLease lease) {
     lease.lose("closed");
     loop.run(() -> leases.remove(lease.id()));
@@ -144,7 +144,7 @@ final class LeaseKeeper {
         .handle((reply, failure) -> lease);
   }
 
-  /** Goes on whatever was thrown: leases live by it. */
+  /** The periodic check. It reschedules itself even after an exception, or leases would expire. */
   private void look() {
     try {
       lookOnce();
@@ -167,7 +167,7 @@ final class LeaseKeeper {
     }
     Stream present = stream;
     if (present != null && present.isStalled(now)) {
-      present.leave("no answer to signs of life");
+      present.leave("no answer to keep-alives");
     }
     if (now - notBeforeNanos >= 0) {
       sendDue(now);
@@ -210,7 +210,7 @@ final class LeaseKeeper {
     lease.lose(why);
   }
 
-  /** From now on no lease counts as held; the store ends them when their time is over. */
+  /** Marks all leases as lost. They expire in the store after their time to live. */
   void close() {
     closed = true;
     endWithoutLoop();
@@ -220,12 +220,12 @@ final class LeaseKeeper {
     }
   }
 
-  /** {@link #close} for any thread, where the loop's own does not come to it. */
+  /** As {@link #close}, from any thread, for when a callback blocks the loop. */
   void endWithoutLoop() {
     leases.values().forEach(lease -> lease.lose(CLOSED));
   }
 
-  /** One call to one replica; deaf once it has ended or was left. */
+  /** One keep-alive stream to one replica. It ignores replies after it has ended. */
   private final class Stream implements StreamObserver<KeepAliveReply> {
     private final String address;
     private final StreamObserver<KeepAliveRequest> requests;
@@ -247,9 +247,9 @@ final class LeaseKeeper {
       return !asked.isEmpty();
     }
 
-    /** Whatever the read timeout is: a slow answer keeps a lease as well as a fast one. */
+    /** Independent of the read timeout, because a slow answer also renews the lease. */
     boolean isStalled(long now) {
-      return isBusy() && now - askedNanos >= Replicas.PATIENCE_MAX.toNanos();
+      return isBusy() && now - askedNanos >= Replicas.ATTEMPT_TIMEOUT_MAX.toNanos();
     }
 
     void send(List<HeldLease> due, long now) {

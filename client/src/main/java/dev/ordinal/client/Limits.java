@@ -3,7 +3,7 @@ package dev.ordinal.client;
 import java.util.List;
 import java.util.Map;
 
-/** The limits of a transaction that are cheap to check before it travels. */
+/** Checks the limits of a transaction that are cheap to check before it is sent. */
 final class Limits {
   private static final int LABEL_BYTES_MAX = 1024;
 

@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A mirror on a {@link Feed}: all but the published view belongs to the feed's thread. */
+/**
+ * A mirror fed by a {@link Feed}. All state but the published view is confined to the feed's
+ * thread.
+ */
 final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private static final Logger LOG = LoggerFactory.getLogger(LocalMirror.class);
 
@@ -24,18 +27,18 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private final TreeMap<OrderId, List<CompletableFuture<View>>> waiting = new TreeMap<>();
   private final Promises promises = new Promises(this::checkMayWait, "the mirror is closed");
   private final CompletableFuture<View> firstLoad = promises.make();
-  private final SharedQuestion<OrderId> current;
+  private final CoalescedRequest<OrderId> current;
   private final Runnable onClose;
   private volatile MirrorView published = MirrorView.EMPTY;
 
   /**
-   * @param current the last order ID of all that is acknowledged
+   * @param current fetches an order ID that covers every acknowledged commit
    */
   LocalMirror(
       ClientLoop loop,
       Replicas replicas,
       List<Key> prefixes,
-      SharedQuestion<OrderId> current,
+      CoalescedRequest<OrderId> current,
       Consumer<Mirror> onClose) {
     this.loop = loop;
     this.state = new MirrorState(prefixes);
@@ -146,7 +149,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   }
 
   @Override
-  public void accept(SubscribeReply reply) throws MisfitException {
+  public void accept(SubscribeReply reply) throws StreamGapException {
     List<MirrorEvent> events = state.accept(reply);
     for (MirrorEvent event : events) {
       if (feed.isClosed()) {
@@ -184,8 +187,8 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   }
 
   @Override
-  public void onMisfit(OrdinalException cause) {
-    state.readAnew();
+  public void onGap(OrdinalException cause) {
+    state.reload();
   }
 
   @Override
@@ -205,8 +208,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
 
   @Override
   public void close() {
-    // On whichever of the two threads is free first: a listener may keep the one, a callback the
-    // other.
+    // Fail the futures on both threads: a listener may block the feed, or a callback the loop.
     promises.close(feed::run);
     promises.close(loop::run);
     feed.close();

@@ -1,39 +1,39 @@
 package dev.ordinal.client;
 
 /**
- * A key that one client at a time owns, under a lease: what {@link OrdinalClient#lock} and {@link
- * OrdinalClient#campaign} acquire. It goes with the lease, or when it is closed.
+ * A distributed lock: a key that one client at a time owns under a lease. It comes from {@link
+ * OrdinalClient#lock} or {@link OrdinalClient#campaign}, and is released when it is closed or its
+ * lease ends.
  *
- * <p><b>Fencing.</b> No lock can keep a process that was paused from going on when it wakes up
- * after its lease has ended. What it does in the store is therefore guarded: with {@link #guards}
- * in each transaction. What it does elsewhere carries the {@link #token}, which is higher for every
- * later owner; whoever serves it refuses a token that is lower than one it has seen.
+ * <p><b>Fencing.</b> No lock can stop a paused process from continuing after its lease has ended.
+ * So add {@link #guards} to each transaction that needs the lock. Pass the {@link #token} to other
+ * systems, which must refuse a token lower than one that they have seen.
  */
 public interface Lock extends AutoCloseable {
   Key key();
 
-  /** What the key holds, for others to see. */
+  /** The value of the key, which other clients can read. */
   Value value();
 
-  /** The order ID of the acquisition: every later owner of the key has a higher one. */
+  /** The fencing token: the order ID of the acquisition. Every later owner has a higher one. */
   OrderId token();
 
   Lease lease();
 
-  /** Whether it was not closed and its lease certainly has not ended, see {@link Lease#isHeld}. */
+  /** Whether the lock is not closed and its lease is held; see {@link Lease#isHeld}. */
   default boolean isHeld() {
     return lease().isHeld();
   }
 
   /**
-   * Adds to a transaction that it is refused unless this acquisition still owns the key: a later
-   * one does not count, be it under the same lease.
+   * Adds guards that refuse the transaction unless this acquisition still owns the key. A later
+   * acquisition does not satisfy them, even under the same lease.
    */
   <B extends GroupSteps<B>> B guards(B transaction);
 
   /**
-   * Gives the key up if this acquisition still owns it; the lease goes on. Waits for that as long
-   * as a commit may take; the client goes on trying while the lease is held.
+   * Releases the key if this acquisition still owns it; the lease stays. Waits at most the commit
+   * timeout. After that, the client keeps retrying while the lease is held.
    */
   @Override
   void close();

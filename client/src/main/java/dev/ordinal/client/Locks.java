@@ -13,27 +13,26 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Acquires keys for one owner at a time. */
+/** Implements locks and elections. */
 final class Locks {
   /*
-   * Each acquisition puts something that no other ever puts: the value of a lock, or beside a
-   * candidate's proposal a row of its own. Everything done in the name of the acquisition is
-   * guarded by that, so that it can be tried at any time and any number of times, and never touches
-   * what a later owner has put, be it the same words under the same lease.
+   * Each acquisition writes something unique: the value of a lock, or an extra row beside a
+   * candidate's proposal. All its later transactions are guarded by that. So they are idempotent,
+   * and never touch the key of a later owner, even one with the same proposal and lease.
    */
 
   /**
-   * Where the rows lie that tell one campaign from the next. Such a key goes on with a random part,
-   * a slash and the key of the election, by whose rights the store judges it.
+   * The prefix of the rows that identify campaigns. A random part, a slash and the election's key
+   * follow. The store checks access to such a row by the election's key.
    */
   private static final String CAMPAIGNS = "ordinal/campaign/";
 
   static final Duration FOREVER = Duration.ofDays(36_500);
 
-  /** Looks again after this long even if nothing was heard. */
+  /** The polling interval, in case no change is reported. */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-  /** How long an interrupted caller still waits for what it may have taken to be given back. */
+  /** How long an interrupted caller waits for a possible acquisition to be released. */
   private static final Duration GIVE_BACK_MAX = Duration.ofSeconds(3);
 
   private static final CompletableFuture<Void> GIVEN_BACK = CompletableFuture.completedFuture(null);
@@ -49,30 +48,31 @@ final class Locks {
     this.commitTimeout = commitTimeout;
   }
 
-  /** Nobody waits any longer. */
+  /** Fails all pending acquisitions. */
   void close() {
-    waiting.forEach(each -> each.fail(OrdinalException.Kind.CLOSED, "is not taken any more"));
+    waiting.forEach(
+        each -> each.fail(OrdinalException.Kind.CLOSED, "was not acquired: the client is closed"));
   }
 
-  /** Takes {@code key} once it is free, unless that lasts longer than {@code timeout}. */
+  /** Acquires {@code key} once it is free, within {@code timeout}. */
   Acquisition lock(Key key, Lease lease, Duration timeout) {
     Value own = Value.of("lease %d, lock %s".formatted(lease.id(), unique()));
     return new Acquisition(lease, List.of(put(key, own, lease)), timeout);
   }
 
-  /** As {@link #lock}, with a value that others may put too. */
+  /** As {@link #lock}, with a value that need not be unique. */
   Acquisition campaign(Key key, Value proposal, Lease lease) {
     Operation.Put mark = put(campaignKey(key), Value.of(key.bytes()), lease);
     return new Acquisition(lease, List.of(put(key, proposal, lease), mark), FOREVER);
   }
 
-  /** A very long key is cut: its beginning lies under the same prefixes. */
+  /** A very long key is truncated. Its start still matches the same access prefixes. */
   private static Key campaignKey(Key election) {
     ByteString whole = ByteString.copyFromUtf8(CAMPAIGNS + unique() + "/").concat(election.bytes());
     return Key.of(whole.substring(0, Math.min(whole.size(), Key.BYTES_MAX)).toByteArray());
   }
 
-  /** Waits until the key is taken. An interrupt ends that, and gives back what was taken. */
+  /** Waits until the key is acquired. An interrupt ends the wait and releases the key. */
   Lock await(Acquisition acquisition) throws InterruptedException {
     loop.checkMayWait();
     if (Thread.interrupted()) {
@@ -111,7 +111,7 @@ final class Locks {
     private volatile CompletableFuture<Void> asked = GIVEN_BACK;
     private volatile OrderId token = OrderId.NONE;
 
-    /** False once the store has refused it: the key is then asked for every second. */
+    /** False once the store has denied a subscription. The key is then polled every second. */
     private volatile boolean maySubscribe = true;
 
     /**
@@ -159,7 +159,7 @@ final class Locks {
       return guarded;
     }
 
-    /** Asks for the key. Who ends the future gives up. */
+    /** Starts acquiring. Completing or cancelling the future gives up. */
     CompletableFuture<Lock> start() {
       waiting.add(this);
       var unused = taking.whenComplete((lock, failure) -> waiting.remove(this));
@@ -176,7 +176,7 @@ final class Locks {
       asked = client.commitAsync(take.build()).thenCompose(this::answered);
     }
 
-    /** Ends when what is not wanted any more was given back. */
+    /** The future completes once an acquisition that is no longer wanted is released. */
     private CompletableFuture<Void> answered(Outcome outcome) {
       if (outcome instanceof Outcome.Committed committed && lease.isHeld()) {
         token = committed.order();
@@ -188,7 +188,7 @@ final class Locks {
         return GIVEN_BACK;
       }
       CompletableFuture<Void> back = giveBack(outcome);
-      fail(why == null ? OrdinalException.Kind.OTHER : why, "is not taken: " + outcome);
+      fail(why == null ? OrdinalException.Kind.OTHER : why, "was not acquired: " + outcome);
       return back;
     }
 
@@ -196,12 +196,12 @@ final class Locks {
       taking.completeExceptionally(new OrdinalException(why, key() + " " + what));
     }
 
-    /** An interrupted caller waits a moment for what it may have taken to be given back. */
+    /** Waits briefly, after an interrupt, for a possible acquisition to be released. */
     void awaitGivenBack() throws InterruptedException {
       try {
         var unused = asked.get(GIVE_BACK_MAX.toNanos(), TimeUnit.NANOSECONDS);
       } catch (ExecutionException | TimeoutException e) {
-        // It goes on by itself.
+        // The release continues in the background.
       }
     }
 
@@ -228,14 +228,14 @@ final class Locks {
           : OrdinalException.Kind.UNAVAILABLE;
     }
 
-    /** What may have been taken is released; ends once that was tried. */
+    /** Releases the key if it may have been acquired. Completes after the first attempt. */
     private CompletableFuture<Void> giveBack(Outcome outcome) {
       return outcome instanceof Outcome.Committed || outcome instanceof Outcome.Unknown
           ? release()
           : GIVEN_BACK;
     }
 
-    /** Tries it again by itself until it is known to be done, or the lease has ended. */
+    /** Releases the key, and retries in the background until that succeeds or the lease ends. */
     private CompletableFuture<Void> release() {
       Transaction.Builder release = guards(Transaction.blind());
       rows.forEach(row -> release.delete(row.key()));
@@ -265,7 +265,7 @@ final class Locks {
     private void awaitChange(OrderId order) {
       Duration left = timeout.minusNanos(System.nanoTime() - beganNanos);
       if (left.isNegative() || left.isZero()) {
-        fail(OrdinalException.Kind.TIMED_OUT, "is still somebody else's after " + timeout);
+        fail(OrdinalException.Kind.TIMED_OUT, "is still held by another owner after " + timeout);
         return;
       }
       CompletableFuture<Void> changed = new CompletableFuture<>();

@@ -2,10 +2,10 @@ package dev.ordinal.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change of the members; each is one step. */
+/** A membership change. Each is one atomic step. */
 public sealed interface MemberChange {
   /**
-   * The node that waits as {@code node} becomes a learner.
+   * Adds the waiting node {@code node} as a learner.
    *
    * @param certificateName the name that the node must have, as {@link MemberList} shows it; null
    *     accepts any
@@ -24,8 +24,8 @@ public sealed interface MemberChange {
   record Demote(int node) implements MemberChange {}
 
   /**
-   * {@code with}, who waits or learns, takes the place of {@code node}; the same number: another
-   * disk takes the place of a lost one.
+   * Replaces {@code node} with {@code with}, a waiting node or a learner. If both IDs are equal, a
+   * new disk replaces a lost one.
    *
    * @param certificateName the name that {@code with} must have; null accepts any
    */
@@ -38,6 +38,6 @@ public sealed interface MemberChange {
 
   record Remove(int node) implements MemberChange {}
 
-  /** A leader hands over to a voter of a higher priority. */
+  /** Sets a voter's priority. A leader transfers leadership to a voter with a higher one. */
   record SetPriority(int node, int priority) implements MemberChange {}
 }

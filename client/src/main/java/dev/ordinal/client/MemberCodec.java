@@ -16,7 +16,7 @@ import dev.ordinal.proto.admin.v1.SetPriority;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes of the members and what is said of them, on the wire and here. */
+/** Converts membership requests and replies to and from protobuf. */
 final class MemberCodec {
   private MemberCodec() {}
 
@@ -54,7 +54,7 @@ final class MemberCodec {
         reply.getNotReadyList());
   }
 
-  /** Where clients find the members; empty for one that has not said it. */
+  /** The members' client addresses; an empty string where one is unknown. */
   static List<String> addresses(ListMembersReply reply) {
     return reply.getMembersList().stream().map(Member::getAddress).toList();
   }

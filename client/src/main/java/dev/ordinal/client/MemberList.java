@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is a member and who waits.
+ * The members of a store, and the nodes that wait to join.
  *
- * @param cluster what a new node is formatted with
- * @param configuration its number
+ * @param cluster the cluster ID, with which a new node is formatted
+ * @param configuration the number of the current configuration
  * @param leader the node that leads; 0 if none is known
- * @param byLeader whether the leader says so; others know nothing of progress
+ * @param byLeader whether the leader answered; other replicas do not know the members' progress
  * @param decidedSlot everything through here is decided
  */
 public record MemberList(
@@ -25,7 +25,7 @@ public record MemberList(
     guests = List.copyOf(guests);
   }
 
-  /** What a member does. */
+  /** The role of a member. */
   public enum Role {
     VOTER,
     LEARNER,
@@ -36,8 +36,8 @@ public record MemberList(
   /**
    * A member.
    *
-   * @param incarnation which disk of the node it is
-   * @param address host:port for clients; empty if nobody knows it
+   * @param incarnation the ID of the node's disk
+   * @param address host:port for clients; empty if unknown
    * @param progress null: unknown
    */
   public record Member(
@@ -50,7 +50,7 @@ public record MemberList(
       @Nullable Progress progress) {}
 
   /**
-   * A node that is no member: it waits to be added, or was removed.
+   * A node that is not a member: it waits to be added, or was removed.
    *
    * @param address empty if it is admitted and not connected
    * @param certificateName empty: none
@@ -64,7 +64,7 @@ public record MemberList(
       @Nullable Progress progress,
       String certificateName,
       boolean awaitsAdmission) {
-    /** One without a certificate, which is let in. */
+    /** An admitted guest without a certificate. */
     public Guest(
         int node,
         String incarnation,
@@ -76,9 +76,9 @@ public record MemberList(
   }
 
   /**
-   * How far a node is.
+   * The replication progress of a node.
    *
-   * @param ready whether it lives and is within a window of what is decided
+   * @param ready whether it is live and lags by at most one window of slots
    */
   public record Progress(long matchedSlot, long appliedSlot, long silentMillis, boolean ready) {}
 }

@@ -3,13 +3,13 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * What a change of the members came to, or would come to.
+ * The result of a membership change, or of its dry run.
  *
- * @param unchanged it was so already; {@code why} says how
+ * @param unchanged the members were already as requested; {@code why} explains it
  * @param configuration the number of the configuration that is in force, or would be
  * @param firstLeader the voter that leads it first
- * @param deciding how many voters decide
- * @param notReady voters that do not live, or are behind
+ * @param deciding the size of a deciding quorum
+ * @param notReady voters that are down or lag
  */
 public record MemberVerdict(
     boolean unchanged,

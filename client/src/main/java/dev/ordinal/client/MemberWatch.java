@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Asks every few seconds who the members are, so that a client outlives the replacement of all the
- * replicas that it was told of. Belongs to the loop.
+ * Polls the member list every few seconds, so that a client keeps working when all of its initial
+ * replicas are replaced. Confined to the event loop.
  */
 final class MemberWatch {
   private static final Duration PERIOD = Duration.ofSeconds(2);

@@ -1,25 +1,24 @@
 package dev.ordinal.client;
 
 /**
- * Who the replicas of a store are, for operators. Every change is one decided configuration; asking
- * again for what is so already changes nothing, so that a call whose answer was lost is repeated
- * safely, and is by this client.
+ * Lists and changes the replicas of a store, for operators. Every change is one atomic
+ * reconfiguration. Changes are idempotent, so the client retries a call whose answer was lost.
  */
 public interface Membership {
-  /** The members and who waits, as the leader sees them; as any replica does if none leads. */
+  /** The members and waiting nodes, as the leader sees them, or any replica if none leads. */
   MemberList list();
 
   /**
-   * Carries {@code change} out and returns when it is decided.
+   * Applies {@code change}, and returns when it is decided.
    *
-   * @throws OrdinalException with {@link OrdinalException.Kind#REFUSED} if it cannot be; the
+   * @throws OrdinalException with {@link OrdinalException.Kind#REFUSED} if it is not possible; the
    *     message says why, and what to do
    */
   MemberVerdict change(MemberChange change);
 
-  /** What {@link #change} would come to now; nothing changes. */
+  /** A dry run of {@link #change}. */
   MemberVerdict tryOut(MemberChange change);
 
-  /** Hands leadership to the voter {@code node}; returns when it has taken over. */
+  /** Transfers leadership to the voter {@code node}, and returns when it has taken over. */
   void transferLeadership(int node);
 }

@@ -4,43 +4,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A local, ordered copy of the rows under some prefixes, that follows the store.
+ * A local, sorted copy of the rows under some prefixes, kept current by a subscription.
  *
- * <p>It is pinned to an order ID at any moment: a {@link View} is the exact state at one order ID,
- * never a mixture, costs nothing to take and stays valid for ever. It has no gaps by construction:
- * after a lost connection it resumes with the record after its own order ID; whatever does not fit
- * (an order ID that goes back, a change whose predecessor it has not seen, an order ID that the
- * store no longer retains) makes it throw its rows away and read them anew.
+ * <p>A {@link View} is a consistent snapshot at one order ID. It is free to take and stays valid
+ * forever. A mirror has no gaps: after a lost connection it resumes after its own order ID. It
+ * reloads all rows if it detects an inconsistency: an order ID that goes back, a change whose
+ * predecessor it has not seen, or an order ID that the store no longer retains.
  *
  * <p>It needs the right {@code subscribe} on its prefixes. While the store refuses that, every
  * future that would have to wait fails with {@link OrdinalException.Kind#REFUSED}. The mirror keeps
- * its last view and asks again every few seconds, so it continues once the right is granted.
+ * its last view and retries every few seconds, so it continues once the right is granted.
  */
 public interface Mirror extends AutoCloseable {
-  /** The rows now; waits for nothing. Empty at {@link OrderId#NONE} before the first load. */
+  /**
+   * The current view, without waiting. Before the first load it is empty, at {@link OrderId#NONE}.
+   */
   View view();
 
-  /** Ends with a view at {@code order} or later; on the mirror's own thread. */
+  /** Completes, on the mirror's thread, with a view at {@code order} or later. */
   CompletableFuture<View> awaitOrder(OrderId order);
 
   /**
-   * Ends with a view that has every commit acknowledged before this call, for the price of one
-   * small question to the store. As long as the mirror cannot reach the store it does not end:
-   * bound it with {@link CompletableFuture#orTimeout}.
-   *
-   * @throws OrdinalException in the future, if no replica could say what that is
+   * Completes with a view that has every commit acknowledged before this call, at the cost of one
+   * small request. It does not complete while the mirror cannot reach the store, so bound it with
+   * {@link CompletableFuture#orTimeout}. It fails with {@link OrdinalException} if no replica could
+   * report the current order ID.
    */
   CompletableFuture<View> awaitCurrent();
 
-  /** Ends with a view once everything was read for the first time. */
+  /** Completes with a view once the initial load is done. */
   CompletableFuture<View> awaitLoaded();
 
   /**
-   * Calls {@code listener} for each event from now on, in order, on the mirror's own thread; the
-   * first is a {@link MirrorEvent.Loaded} with the present view. The mirror waits for it. One that
-   * throws is logged and called again with the next event.
+   * Calls {@code listener} for each event from now on, in order, on the mirror's thread. The first
+   * is a {@link MirrorEvent.Loaded} with the current view. The mirror waits for the listener. If it
+   * throws, the exception is logged and it gets the next event.
    *
-   * @return closes the registration
+   * @return a handle that removes the listener
    */
   Registration listen(Consumer<MirrorEvent> listener);
 
@@ -54,11 +54,11 @@ public interface Mirror extends AutoCloseable {
     throw new UnsupportedOperationException("this mirror does not report refusals");
   }
 
-  /** Ends the subscription; views stay readable, waiting futures end exceptionally. */
+  /** Ends the subscription. Views stay readable, and pending futures fail. */
   @Override
   void close();
 
-  /** The rows of a mirror at one order ID: immutable, ordered, safe for any thread. */
+  /** The rows of a mirror at one order ID: immutable, sorted and thread-safe. */
   interface View extends ReadView {
     int size();
   }

@@ -3,18 +3,18 @@ package dev.ordinal.client;
 import java.util.List;
 import java.util.Map;
 
-/** What a {@link Mirror} tells its listeners, in order. */
+/** An event that a {@link Mirror} delivers to its listeners, in order. */
 public sealed interface MirrorEvent {
   /** The mirror right after the event. */
   Mirror.View view();
 
-  /** Everything was read anew: at the start, and when the store no longer had what was missed. */
+  /** All rows were loaded: at the start, or because the store no longer had the missed records. */
   record Loaded(Mirror.View view) implements MirrorEvent {}
 
   /**
    * One transaction changed rows of the mirror, at {@code view.order()}.
    *
-   * @param labels of the transaction, by which its author can know it again
+   * @param labels the transaction's labels, by which its author can recognise it
    */
   record Changed(Mirror.View view, Map<String, String> labels, List<Change> changes)
       implements MirrorEvent {

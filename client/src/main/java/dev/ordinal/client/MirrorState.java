@@ -10,15 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * What a mirror knows, and what it makes of each message of its subscription. No threads, no
- * network: whoever owns it feeds it and publishes its view.
+ * The state machine of a mirror: it applies the messages of a subscription to a view. It has no
+ * threads and does no I/O.
  */
 final class MirrorState {
   /*
-   * Why there are no gaps. A stream delivers records in ascending order of order IDs, and leaves
-   * out those without changes under the prefixes, so that counting cannot show a gap. Each change
-   * names the order ID that changed its key before: if that is not the one this mirror has for the
-   * key, something in between is missing, and everything is read anew.
+   * Gap detection. Records arrive in ascending order, but those without changes under the prefixes
+   * are omitted, so order IDs alone cannot show a gap. Instead, each change names the order ID of
+   * its key's previous version. If the mirror has another one, it missed a change and reloads.
    */
 
   private final List<Key> prefixes;
@@ -41,7 +40,7 @@ final class MirrorState {
     return loaded;
   }
 
-  /** What to subscribe to now: what follows the view, or everything. */
+  /** The request that resumes after the view, or loads everything. */
   SubscribeRequest next() {
     loading = null;
     SubscribeRequest.Builder request =
@@ -51,44 +50,46 @@ final class MirrorState {
         : request.setInitialState(true).build();
   }
 
-  /** Forgets that it had anything; the view stays until the rows were read anew. */
-  void readAnew() {
+  /** Forces a reload. The old view stays until that is complete. */
+  void reload() {
     loaded = false;
     loading = null;
   }
 
   /**
-   * Takes one message, and returns what happened.
+   * Applies one message, and returns the resulting events.
    *
-   * @throws MisfitException if it does not follow from what came before; the state is unchanged
+   * @throws StreamGapException if it does not continue the previous messages; the state is
+   *     unchanged
    */
-  List<MirrorEvent> accept(SubscribeReply reply) throws MisfitException {
+  List<MirrorEvent> accept(SubscribeReply reply) throws StreamGapException {
     HistoryId history = reply.hasHistory() ? new HistoryId(reply.getHistory()) : view.history();
     if (loaded && !history.equals(view.history())) {
-      throw new MisfitException("the history is %s and was %s".formatted(history, view.history()));
+      throw new StreamGapException(
+          "the history is %s and was %s".formatted(history, view.history()));
     }
     return switch (reply.getKindCase()) {
       case STATE -> load(history, reply.getState());
       case RECORDS -> apply(reply.getRecords().getRecordsList());
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
-          throw MisfitException.trimmed(view.order(), reply.getSnapshotRequired());
+          throw StreamGapException.trimmed(view.order(), reply.getSnapshotRequired());
       case KIND_NOT_SET -> List.of();
     };
   }
 
-  private List<MirrorEvent> load(HistoryId history, StateRows state) throws MisfitException {
+  private List<MirrorEvent> load(HistoryId history, StateRows state) throws StreamGapException {
     if (loaded) {
-      throw new MisfitException("rows came where records were expected");
+      throw new StreamGapException("rows came where records were expected");
     }
     OrderId order = OrderId.of(state.getOrder());
     if (history.equals(view.history()) && order.isBefore(view.order())) {
-      throw new MisfitException(
+      throw new StreamGapException(
           "the rows are at order ID %s, and %s was seen before".formatted(order, view.order()));
     }
     Loading before = loading == null ? new Loading(order, TreePMap.empty()) : loading;
     if (!before.order().equals(order)) {
-      throw new MisfitException(
+      throw new StreamGapException(
           "rows at two order IDs, %s and %s".formatted(before.order(), order));
     }
     TreePMap<Key, Row> rows = before.rows();
@@ -106,14 +107,14 @@ final class MirrorState {
     return List.of(new MirrorEvent.Loaded(view));
   }
 
-  private List<MirrorEvent> apply(List<Record> records) throws MisfitException {
+  private List<MirrorEvent> apply(List<Record> records) throws StreamGapException {
     checkLoaded("records");
     List<MirrorEvent> events = new ArrayList<>(records.size());
     MirrorView next = view;
     for (Record record : records) {
       OrderId order = OrderId.of(record.getOrder());
       if (order.compareTo(next.order()) <= 0) {
-        throw new MisfitException(
+        throw new StreamGapException(
             "record %s came after order ID %s".formatted(order, next.order()));
       }
       List<Change> changes = RowCodec.changes(record);
@@ -125,14 +126,14 @@ final class MirrorState {
   }
 
   private static TreePMap<Key, Row> changed(
-      TreePMap<Key, Row> rows, OrderId order, List<Change> changes) throws MisfitException {
+      TreePMap<Key, Row> rows, OrderId order, List<Change> changes) throws StreamGapException {
     TreePMap<Key, Row> changed = rows;
     for (Change change : changes) {
       Row present = changed.get(change.key());
       OrderId prior = change.priorOrder();
       OrderId here = present == null ? OrderId.NONE : present.modifiedAt();
       if (!prior.equals(here)) {
-        throw new MisfitException(
+        throw new StreamGapException(
             "record %s changes %s as of %s, and it is as of %s here"
                 .formatted(order, change.key(), prior, here));
       }
@@ -145,19 +146,19 @@ final class MirrorState {
     return changed;
   }
 
-  private List<MirrorEvent> progress(OrderId order) throws MisfitException {
+  private List<MirrorEvent> progress(OrderId order) throws StreamGapException {
     checkLoaded("a progress mark");
     if (order.isBefore(view.order())) {
-      throw new MisfitException(
+      throw new StreamGapException(
           "a progress mark at %s came after order ID %s".formatted(order, view.order()));
     }
     view = new MirrorView(view.history(), order, view.rows());
     return List.of();
   }
 
-  private void checkLoaded(String what) throws MisfitException {
+  private void checkLoaded(String what) throws StreamGapException {
     if (!loaded) {
-      throw new MisfitException(what + " came before the rows were complete");
+      throw new StreamGapException(what + " came before the rows were complete");
     }
   }
 }

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
- * The rows of a mirror at one order ID, in a persistent tree that later views share. So a view
- * costs nothing, and a slow reader never holds up the feed.
+ * The rows of a mirror at one order ID, in a persistent tree that shares structure with later
+ * views. So a view is free to take, and a slow reader never delays the feed.
  */
 record MirrorView(HistoryId history, OrderId order, TreePMap<Key, Row> rows)
     implements Mirror.View {

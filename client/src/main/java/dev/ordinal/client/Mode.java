@@ -1,14 +1,14 @@
 package dev.ordinal.client;
 
-/** What must not have changed since the snapshot of a transaction. */
+/** The conflict check of a transaction: what must be unchanged since its snapshot. */
 public enum Mode {
-  /** The keys and ranges that the transaction read, and those that it writes without blind. */
+  /** The keys and ranges that it read, and the keys of its writes that are not blind. */
   KEYS,
-  /** Anything: nothing at all may have committed since. */
+  /** The whole store: no other transaction may have committed since. */
   JOURNAL,
   /**
-   * Anything since the transaction that this client committed just before, which must have been
-   * accepted: see {@link Transaction#afterPrevious()}.
+   * The whole store, since this client's previous transaction, which must have committed: see
+   * {@link Transaction#afterPrevious()}.
    */
   AFTER_PREVIOUS
 }

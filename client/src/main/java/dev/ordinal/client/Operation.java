@@ -1,14 +1,14 @@
 package dev.ordinal.client;
 
 /**
- * A change that a transaction asks for.
+ * A write in a transaction.
  *
- * <p>A key that is written counts as read: the transaction conflicts if somebody else has changed
- * it since the snapshot. {@link #asBlind} takes that off one operation. {@link Add} and {@link
- * Claim} never count as reads.
+ * <p>A written key counts as read: the transaction conflicts if the key has changed since the
+ * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add} and {@link Claim}
+ * never count as reads.
  */
 public sealed interface Operation {
-  /** The key that is written; of a range the first. */
+  /** The key that is written; for a range, its start. */
   Key key();
 
   /** The same operation, whose key does not count as read. */
@@ -18,7 +18,7 @@ public sealed interface Operation {
     return new Put(key, value, false, Tenure.forever());
   }
 
-  /** A value that does not stay for ever. */
+  /** Puts a value that expires with a lease or a time to live. */
   static Operation put(Key key, Value value, Tenure tenure) {
     return new Put(key, value, false, tenure);
   }
@@ -35,7 +35,7 @@ public sealed interface Operation {
     return new Add(key, delta);
   }
 
-  /** An addition that is taken back when {@code lease} ends, see {@link Claim}. */
+  /** An addition that is undone when {@code lease} ends; see {@link Claim}. */
   static Operation claim(Key key, long delta, Lease lease) {
     return new Claim(key, delta, lease.id());
   }
@@ -86,13 +86,12 @@ public sealed interface Operation {
   }
 
   /**
-   * Changes a counter by {@code delta} until the lease of this number ends: then the store takes it
-   * back, in the order ID that ends the lease. Nobody else can take the room that this needs: a
-   * counter always stays so far from its bounds that every claim on it can go back. What one lease
-   * claims of one counter adds up, so the opposite claim gives back a part or all. A counter that
-   * is deleted takes the claims on it along.
+   * Changes a counter by {@code delta} until the lease with this ID ends. The store then undoes the
+   * change, atomically with the end of the lease. This is an escrow: the store refuses any addition
+   * after which releasing the open claims would break a bound. Claims of one lease on one counter
+   * add up, so an opposite claim releases a part or all. Deleting a counter deletes its claims.
    *
-   * <p>Refused if a bound would break, now or later, or if the lease has ended.
+   * <p>Refused if a bound would break, now or on release, or if the lease has ended.
    */
   record Claim(Key key, long delta, long lease) implements Operation {
     @Override
@@ -110,8 +109,8 @@ public sealed interface Operation {
   }
 
   /**
-   * Changes the bounds of a counter, both inclusive; refused if its value lies outside them, or
-   * will when leases take back what they have claimed.
+   * Changes the bounds of a counter, both inclusive. Refused if its value is outside them, now or
+   * when its claims are released.
    */
   record SetBounds(Key key, long low, long high, boolean blind) implements Operation {
     public SetBounds {

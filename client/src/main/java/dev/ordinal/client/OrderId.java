@@ -1,8 +1,8 @@
 package dev.ordinal.client;
 
 /**
- * The number of a committed transaction in its history: dense, from 1 up. {@link #NONE} (0) is the
- * empty store before the first.
+ * The position of a committed transaction in its history, like a revision in etcd. Order IDs count
+ * from 1 without gaps. {@link #NONE} (0) is the empty store.
  */
 public record OrderId(long value) implements Comparable<OrderId> {
   public static final OrderId NONE = new OrderId(0);

@@ -9,13 +9,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The door to a store: one for each program, used by all its threads.
+ * The client of a store. It is thread-safe, and a program needs only one.
  *
- * <p><b>Threads.</b> A client has one thread of its own, which does its network I/O and completes
- * its futures. What is chained on a future runs there unless it is chained with {@code …Async}: it
- * may commit again, and must not wait. Blocking methods throw {@link IllegalStateException} on that
- * thread, and so do {@code get} and {@code join} of futures that have not ended; methods called
- * {@code close} do not wait there.
+ * <p><b>Threads.</b> A client has one event loop thread, which does its network I/O and completes
+ * its futures. Dependent actions run on that thread unless they are chained with an {@code …Async}
+ * method. They may commit again, but must not block. On that thread, blocking methods throw {@link
+ * IllegalStateException}, and so do {@code get} and {@code join} of incomplete futures; {@code
+ * close} methods return without waiting.
  */
 public interface OrdinalClient extends AutoCloseable {
   /** A client with the defaults of {@link ClientBuilder}. */
@@ -24,9 +24,9 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * Starts a client's settings.
+   * Returns a builder for a client.
    *
-   * @param addresses host:port of some replicas, at least one; others are learned as leaders
+   * @param addresses host:port of at least one replica; the client discovers the others
    */
   static ClientBuilder builder(List<String> addresses) {
     return new ClientBuilder(addresses);
@@ -40,16 +40,15 @@ public interface OrdinalClient extends AutoCloseable {
   Outcome commit(Transaction transaction);
 
   /**
-   * Commits without waiting. The client never ends the future exceptionally; who cancels it, or
-   * gives it a timeout, changes nothing about the transaction. Transactions committed while others
-   * are on their way travel together.
+   * Commits asynchronously. The client never fails the future. Cancelling it or adding a timeout
+   * does not affect the transaction. Concurrent transactions are batched.
    */
   CompletableFuture<Outcome> commitAsync(Transaction transaction);
 
   /**
-   * As {@link #commitAsync}. If the transaction is refused because something that it read has
-   * changed, the answer also says what the keys hold now that it read: so the next attempt needs no
-   * read, and can be made at once on the client's own thread.
+   * As {@link #commitAsync}, but a refusal for a conflict also returns the current rows of the keys
+   * that the transaction read. So a retry needs no read, and can start at once on the client's
+   * event loop.
    *
    * <pre>{@code
    * CompletableFuture<Outcome> increment(ReadView view) {
@@ -70,19 +69,19 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * Runs {@code body} on a snapshot and commits what it wrote. If something that it read has
-   * changed, it runs again on a snapshot not older than that change, at most as often as {@link
-   * ClientBuilder#transactAttempts} says. Any other outcome is returned at once. The body has no
-   * effects but on its view: it may run more than once. Without any writes or guards nothing is
-   * committed; the outcome is then {@link Outcome.Committed} at the snapshot's order ID.
+   * Runs {@code body} on a snapshot and commits its writes. After a conflict it runs again on a
+   * snapshot that includes the conflicting change, up to {@link ClientBuilder#transactAttempts}
+   * times. Any other outcome is returned at once. The body may run more than once, so it must have
+   * no side effects outside its view. If it adds no writes or guards, nothing is committed, and the
+   * outcome is {@link Outcome.Committed} at the snapshot's order ID.
    *
    * @throws OrdinalException if a read fails; nothing was committed
    */
   <T extends @Nullable Object> Transacted<T> transact(Function<TransactionView, T> body);
 
   /**
-   * As {@link #transact(Function)}, without waiting. The body runs on {@code executor}, where it
-   * may wait for what it reads; the future ends exceptionally with what {@code transact} throws.
+   * As {@link #transact(Function)}, asynchronously. The body runs on {@code executor}, where its
+   * reads may block. The future fails with what {@code transact} would throw.
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body, Executor executor) {
@@ -90,8 +89,8 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * As {@link #transactAsync(Function, Executor)}, on a thread of its own. For many at a time, give
-   * an executor that limits them.
+   * As {@link #transactAsync(Function, Executor)}, on a new thread. For many concurrent calls, pass
+   * a bounded executor instead.
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body) {
@@ -99,35 +98,40 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * As {@link #transact(Function)}, on views of {@code mirror}: what the body reads costs nothing,
-   * and has to lie under the mirror's prefixes. It runs on what the mirror has at first, since the
-   * store checks what was read; if it throws, or writes nothing, or something has changed, again on
-   * a current view, whose result counts. That view comes from the store in a listener of the
-   * mirror, which cannot wait for it, and if the mirror has not caught up in half the read timeout.
+   * As {@link #transact(Function)}, but reads from {@code mirror} instead of the store. The body
+   * must read only under the mirror's prefixes.
+   *
+   * <p>The first attempt uses the mirror's present view, which is safe because the store validates
+   * the reads. If that attempt throws, writes nothing or conflicts, the body runs again on a
+   * current view, and that result counts. The current view is read from the store if the mirror has
+   * not caught up within half the read timeout, or if the caller is a listener of the mirror.
    */
   <T extends @Nullable Object> Transacted<T> transact(
       Mirror mirror, Function<TransactionView, T> body);
 
-  /** A snapshot not older than any acknowledged commit. */
+  /** A linearizable snapshot: it includes every commit acknowledged before its first read. */
   default Snapshot snapshot() {
     return snapshot(Consistency.linearizable());
   }
 
   Snapshot snapshot(Consistency consistency);
 
-  /** A copy of the rows under {@code prefixes} that follows the store; none for all rows. */
+  /**
+   * A local copy of the rows under {@code prefixes}, kept current. An empty list selects all rows.
+   */
   Mirror mirror(List<Key> prefixes);
 
   /**
-   * Delivers every record after {@code after} that changes a key under {@code prefixes} (none:
-   * every record), until it is closed.
+   * Delivers every record after {@code after} that changes a key under {@code prefixes}, until the
+   * subscription is closed. An empty list selects all records.
    */
   Subscription subscribe(OrderId after, List<Key> prefixes, Subscription.Handler handler);
 
   /**
-   * The same for a program that kept {@code after} since an earlier run, with the {@link
-   * Snapshot#history} that it belongs to. The subscription ends at once if the store has lost its
-   * majority since and goes on in another history, where the order ID means something else.
+   * As {@link #subscribe(OrderId, List, Subscription.Handler)}, for a program that saved {@code
+   * after} and its {@link Snapshot#history} in an earlier run. The subscription ends at once if the
+   * store has since been recovered into another history, in which that order ID means something
+   * else.
    */
   default Subscription subscribe(
       HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
@@ -143,39 +147,40 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * A new lease, which this client keeps alive until it is closed, lost, or the client is closed.
+   * Grants a lease and keeps it alive, until it is closed or lost, or the client is closed.
    *
-   * @param ttl how long the store keeps it after the last sign of life, 1 ms to a year; below a few
-   *     seconds a busy or electing store may not hear of signs of life in time
-   * @throws OrdinalException if no lease could be made
+   * @param ttl how long the store keeps it after the last keep-alive, 1 ms to a year. Below a few
+   *     seconds, a busy store or an election can delay keep-alives too long
+   * @throws OrdinalException if no lease could be granted
    */
   Lease lease(Duration ttl);
 
-  /** As {@link #lease}, without waiting. Who cancels the future has no lease. */
+  /** As {@link #lease}, asynchronously. Cancelling the future revokes the lease. */
   default CompletableFuture<Lease> leaseAsync(Duration ttl) {
-    throw new UnsupportedOperationException("this client makes leases only where it may wait");
+    throw new UnsupportedOperationException("this client has no asynchronous leases");
   }
 
   /**
-   * A new lease that nobody keeps alive: it ends when {@code time} has passed, unless it is closed
-   * before, whatever becomes of this client. For what is reserved until a deadline.
+   * Grants a lease without keep-alives, for a reservation with a deadline. It ends after {@code
+   * time} unless it is closed earlier, even if this client has gone.
    *
    * @param time 1 ms to a year; the store may take some seconds more, never less
-   * @throws OrdinalException if no lease could be made
+   * @throws OrdinalException if no lease could be granted
    */
   Lease leaseFor(Duration time);
 
-  /** As {@link #leaseFor}, without waiting. Who cancels the future has no lease. */
+  /** As {@link #leaseFor}, asynchronously. Cancelling the future revokes the lease. */
   default CompletableFuture<Lease> leaseForAsync(Duration time) {
-    throw new UnsupportedOperationException("this client makes leases only where it may wait");
+    throw new UnsupportedOperationException("this client has no asynchronous leases");
   }
 
   /**
-   * Waits until nobody owns {@code key}, and takes it: it then holds a value of this lock's own.
-   * Those who wait are not served in any order. Whatever is thrown, the client gives back by itself
-   * what it may have taken.
+   * Waits until {@code key} is free, and acquires it by putting a unique value. The lock is not
+   * fair: waiters are served in no particular order. After any exception, the client releases the
+   * key in case it was acquired.
    *
-   * @throws InterruptedException if the thread is interrupted before the key is known to be taken
+   * @throws InterruptedException if the thread is interrupted before the key is known to be
+   *     acquired
    * @throws OrdinalException with {@link OrdinalException.Kind#LEASE_ENDED} if the lease ends
    *     before; otherwise if the store does not answer, or refuses
    */
@@ -184,10 +189,10 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * As {@link #lock(Key, Lease)}, but gives up after {@code timeout}; what was asked for by then is
-   * still waited for.
+   * As {@link #lock(Key, Lease)}, but gives up after {@code timeout}. It still waits for an attempt
+   * that is in flight then.
    *
-   * @param timeout from 0, which asks once
+   * @param timeout 0 or more; 0 makes one attempt
    * @throws OrdinalException also with {@link OrdinalException.Kind#TIMED_OUT} if somebody else
    *     still owns the key then
    */
@@ -196,44 +201,45 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * As {@link #lock(Key, Lease)}, without waiting. Who cancels the future, or gives it a timeout,
-   * gives up: what was taken by then is given back.
+   * As {@link #lock(Key, Lease)}, asynchronously. Cancelling the future or timing it out gives up,
+   * and releases the key if it was acquired.
    */
   default CompletableFuture<Lock> lockAsync(Key key, Lease lease) {
-    throw new UnsupportedOperationException("this client locks only where it may wait");
+    throw new UnsupportedOperationException("this client has no asynchronous locks");
   }
 
   /**
-   * An election: waits until nobody owns {@code key} and takes it with {@code proposal}, which the
-   * others read there (observe the leader with a {@link Mirror} of the key: the order ID of its row
-   * is the leader's token). Closing the lock resigns. As {@link #lock} otherwise; a row under
-   * {@code ordinal/campaign/} tells the acquisition from others with the same proposal.
+   * Campaigns in a leader election: waits until {@code key} is free, and puts {@code proposal}
+   * there for others to read. Closing the lock resigns. To observe the leader, use a {@link Mirror}
+   * of the key; the order ID of its row is the leader's fencing token. Otherwise it works like
+   * {@link #lock}. An extra row under {@code ordinal/campaign/} distinguishes acquisitions with
+   * equal proposals.
    */
   Lock campaign(Key key, Value proposal, Lease lease) throws InterruptedException;
 
-  /** As {@link #campaign}, without waiting; the future is like that of {@link #lockAsync}. */
+  /** As {@link #campaign}, asynchronously. The future behaves like that of {@link #lockAsync}. */
   default CompletableFuture<Lock> campaignAsync(Key key, Value proposal, Lease lease) {
-    throw new UnsupportedOperationException("this client campaigns only where it may wait");
+    throw new UnsupportedOperationException("this client has no asynchronous campaigns");
   }
 
   /**
-   * What became of a transaction whose outcome was {@link Outcome.Unknown}; empty if the store has
-   * not decided it so far. It may still do so, if a copy is on its way. It is {@link
-   * Outcome.Unknown} for good once the session has ended or its outcome was acknowledged.
+   * Looks up a transaction whose outcome was {@link Outcome.Unknown}. The result is empty if the
+   * store has not applied it yet, which it still may if a copy is in flight. It is {@link
+   * Outcome.Unknown} for good once the session has ended or the outcome was acknowledged.
    */
   default Optional<Outcome> queryOutcome(TransactionId transaction) {
     return queryOutcome(transaction.session(), transaction.sequence());
   }
 
-  /** The same for the transaction that has these numbers. */
+  /** As {@link #queryOutcome(TransactionId)}, with the parts of the ID. */
   Optional<Outcome> queryOutcome(long session, long sequence);
 
   /** As {@link #queryOutcome(TransactionId)}, without waiting. */
   default CompletableFuture<Optional<Outcome>> queryOutcomeAsync(TransactionId transaction) {
-    throw new UnsupportedOperationException("this client asks only where it may wait");
+    throw new UnsupportedOperationException("this client has no asynchronous outcome queries");
   }
 
-  /** What the replica at {@code address} (host:port) says about itself. */
+  /** The status of the replica at {@code address} (host:port). */
   ReplicaStatus status(String address);
 
   /** {@link #status(String)} with the digest at {@code digestAt}. */
@@ -247,15 +253,15 @@ public interface OrdinalClient extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** How much of the past is kept, and how to change that. */
+  /** Shows and changes how much history the store retains. */
   Retention retention();
 
-  /** The replicas of the store, and how they change: for operators. */
+  /** Lists and changes the replicas of the store, for operators. */
   Membership membership();
 
-  /** Who may do what, and how that changes: for administrators. */
+  /** Shows and changes the access rules, for administrators. */
   default AccessControl access() {
-    throw new UnsupportedOperationException("this client cannot show the rules of access");
+    throw new UnsupportedOperationException("this client has no access control");
   }
 
   /** The addresses that the client was given. */
@@ -264,10 +270,10 @@ public interface OrdinalClient extends AutoCloseable {
   ClientFigures figures();
 
   /**
-   * Accepts nothing new, ends reads, mirrors and subscriptions, waits for outcomes under way at
-   * most until their timeout, and closes the session if every outcome is known. An interrupt ends
-   * the waiting, and leaves outcomes {@link Outcome.Unknown}. In a callback on the client's own
-   * thread it does not wait; a callback that keeps this thread is waited for some seconds.
+   * Closes the client. It refuses new work and ends reads, mirrors and subscriptions. It waits for
+   * pending commits, at most until their timeout, and closes the session if every outcome is known.
+   * An interrupt ends the wait and leaves those outcomes {@link Outcome.Unknown}. On the client's
+   * event loop it does not wait. If a callback blocks that loop, it gives up after a few seconds.
    */
   @Override
   void close();

@@ -6,8 +6,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call other than a commit failed; what became of a commit is always an {@link Outcome}. Nothing
- * of it took effect, or it reads only, so that it may be called again.
+ * A call other than a commit failed; a commit always returns an {@link Outcome} instead. The call
+ * had no effect or was a read, so it is safe to retry.
  */
 public final class OrdinalException extends StoreException {
   private static final long serialVersionUID = 1L;
@@ -34,7 +34,7 @@ public final class OrdinalException extends StoreException {
     this.retained = retained;
   }
 
-  /** What a future of this client ended with. */
+  /** Unwraps the failure of one of this client's futures. */
   static OrdinalException of(Throwable failure) {
     if (failure instanceof OrdinalException known) {
       return known;
@@ -57,27 +57,27 @@ public final class OrdinalException extends StoreException {
     return Optional.ofNullable(retained);
   }
 
-  /** What went wrong, by what one can do about it. */
+  /** The kind of failure, which determines the remedy. */
   public enum Kind {
     /** No replica could serve it: none is reachable, none leads, or all lag. Call again later. */
     UNAVAILABLE,
     /** No answer before the deadline. */
     TIMED_OUT,
-    /** The store has too much to do at present. Call again later, and less. */
+    /** The store is overloaded. Retry later, at a lower rate. */
     OVERLOADED,
     /** The order ID is not retained or lies beyond the last one. Take a new snapshot. */
     OUT_OF_RANGE,
-    /** The store understood it and does not do it; the message says why, and what to do. */
+    /** The store refuses a valid request. The message says why, and what to do. */
     REFUSED,
     /** The call breaks a rule or a limit. Change it. */
     INVALID,
     /** The replica found its data damaged or different from the others'. */
     DATA_LOSS,
-    /** The lease that was needed has ended. Take a new one. */
+    /** The required lease has ended. Grant a new one. */
     LEASE_ENDED,
     /** The client or the mirror was closed. */
     CLOSED,
-    /** Anything else; the message has it. */
+    /** Any other failure; see the message. */
     OTHER
   }
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of a transaction. On Java 21 and later a {@code switch} over it needs no default; on
+ * The outcome of a transaction. On Java 21 and later a {@code switch} over it needs no default; on
  * Java 17 {@link #match} does the same.
  *
- * <p>Only {@link Committed} took effect; {@link Unknown} may have, or may still; all others did not
+ * <p>Only {@link Committed} took effect. {@link Unknown} may have, or may still. All others did not
  * and will not.
  */
 public sealed interface Outcome {
@@ -43,11 +43,11 @@ public sealed interface Outcome {
   }
 
   /**
-   * Fewer groups were accepted than its policy asks for, and nothing took effect.
+   * Fewer groups were accepted than the policy requires, and nothing took effect.
    *
-   * @param groups in the order of the transaction's groups; sent as a call of its own ({@link
-   *     ClientBuilder#unary}) only the refused ones, at most 16
-   * @param currentOrder the last order ID when it was judged
+   * @param groups in the order of the transaction's groups; with {@link ClientBuilder#unary}, only
+   *     the refused ones, at most 16
+   * @param currentOrder the last order ID when it was validated
    */
   record Refused(List<GroupOutcome> groups, OrderId currentOrder) implements Outcome {
     public Refused {
@@ -61,12 +61,12 @@ public sealed interface Outcome {
           .toList();
     }
 
-    /** Whether something that was read has changed, so that reading and trying again can help. */
+    /** Whether a read is stale, so that a retry with new reads can succeed. */
     public boolean isConflict() {
       return refusals().stream().anyMatch(Refusal::isConflict);
     }
 
-    /** The highest order ID that beat it: a retry must read at this one or later. */
+    /** The highest order ID that it conflicts with. A retry must read at this one or later. */
     public OrderId beatenAt() {
       return refusals().stream().map(Refusal::order).reduce(OrderId.NONE, OrderId::max);
     }
@@ -77,7 +77,9 @@ public sealed interface Outcome {
     }
   }
 
-  /** Its snapshot is older than {@code horizon}, the oldest still judged; read again. */
+  /**
+   * Its snapshot is older than {@code horizon}, the oldest that can still be validated. Read again.
+   */
   record TooOld(OrderId horizon, OrderId currentOrder) implements Outcome {
     @Override
     public <R> R match(Cases<R> cases) {
@@ -93,7 +95,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** It breaks a rule or a limit, and was not judged. */
+  /** It breaks a rule or a limit, and was not validated. */
   record Invalid(String reason) implements Outcome {
     @Override
     public <R> R match(Cases<R> cases) {
@@ -127,7 +129,7 @@ public sealed interface Outcome {
    * @param session 0 if it was sent without a session, then nobody can tell
    */
   record Unknown(long session, long sequence, String reason) implements Outcome {
-    /** What to ask for it by; empty if nobody can tell. */
+    /** The ID for {@link OrdinalClient#queryOutcome}; empty if it had no session. */
     public Optional<TransactionId> transaction() {
       return session == 0 ? Optional.empty() : Optional.of(new TransactionId(session, sequence));
     }

@@ -6,7 +6,7 @@ import dev.ordinal.proto.store.v1.TaggedOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the store says about a transaction. */
+/** Decodes the store's replies to commits. */
 final class OutcomeCodec {
   private static final List<GroupOutcome> FIRST = List.of(new GroupOutcome.Accepted(0));
 
@@ -146,7 +146,7 @@ final class OutcomeCodec {
    * Why this copy of a transaction did not enter the log; null if it did. Such an outcome says
    * nothing about an earlier copy.
    */
-  static @Nullable String whyNotJudged(Outcome outcome) {
+  static @Nullable String whyNotLogged(Outcome outcome) {
     if (outcome instanceof Outcome.Invalid invalid) {
       return invalid.reason();
     }

@@ -5,7 +5,7 @@ import dev.ordinal.proto.store.v1.ReadReply;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction between its commit call and its outcome. Belongs to the loop once submitted. */
+/** A transaction that awaits its outcome. Confined to the event loop once submitted. */
 final class PendingCommit {
   private final ByteString encoded;
   private final boolean usesSession;
@@ -26,9 +26,9 @@ final class PendingCommit {
   private @Nullable String lastReason;
 
   /**
-   * @param rowsWanted whether a refusal shall say what the keys hold that it read
-   * @param number of the call, one more for each of this client
-   * @param future the caller's, who may end it too: that changes nothing here
+   * @param rowsWanted whether a refusal should return the current rows of the keys that it read
+   * @param number the client's count of commit calls
+   * @param future the caller's future; completing it from outside has no effect here
    */
   PendingCommit(
       Transaction transaction,
@@ -61,7 +61,7 @@ final class PendingCommit {
     present = rows;
   }
 
-  /** What came with a refusal, once the future has ended; null: nothing. */
+  /** The rows that came with a refusal, once the future is complete; null if none. */
   @Nullable ReadReply present() {
     return present;
   }
@@ -75,7 +75,7 @@ final class PendingCommit {
     return isDone() || System.nanoTime() - deadlineNanos >= 0;
   }
 
-  /** Whether its outcome was told. */
+  /** Whether its outcome was delivered. */
   boolean isDone() {
     return done;
   }
@@ -85,7 +85,7 @@ final class PendingCommit {
     future.complete(outcome);
   }
 
-  /** Its number among all of this client: the order of submission. */
+  /** Its position in this client's order of submission. */
   long tag() {
     return tag;
   }
@@ -103,23 +103,23 @@ final class PendingCommit {
   }
 
   /**
-   * Whether it may have the next place in {@code in}: if it rests on the one that was handed over
-   * before it, only right behind that.
+   * Whether it may take the next sequence of {@code in}. In mode AFTER_PREVIOUS it must directly
+   * follow the transaction that was submitted before it.
    *
-   * @param last who has the last place; null: nobody so far
+   * @param last the transaction with the last sequence; null if there is none
    */
   boolean mayEnter(Session in, @Nullable PendingCommit last) {
     return !restsOnPrevious
         || (last != null && in.equals(last.session) && last.number == number - 1);
   }
 
-  /** Gives it a place in {@code in}, for good unless {@link #leaveSession} says otherwise. */
+  /** Assigns the next sequence of {@code in}. Only {@link #leaveSession} undoes that. */
   void enter(Session in) {
     session = in;
     sequence = in.nextSequence();
   }
 
-  /** No copy of it was ever taken in: it may start again in another session. */
+  /** Frees it to start again in another session. No copy may have entered the log. */
   void leaveSession() {
     if (mayHaveHappened) {
       throw new IllegalStateException("a transaction that may have happened keeps its session");
@@ -137,9 +137,9 @@ final class PendingCommit {
   }
 
   /**
-   * Another copy of it was sent.
+   * Records that another copy was sent.
    *
-   * @param number of the copy among all on its way
+   * @param number the copy's position among all that its path has sent
    */
   void sent(long number) {
     lastCopy = number;
@@ -156,7 +156,7 @@ final class PendingCommit {
     mayHaveHappened |= mayHaveEnteredTheLog;
   }
 
-  /** Whether some copy of it may be, or come, in the log. */
+  /** Whether a copy is, or may yet be, in the log. */
   boolean mayHaveHappened() {
     return mayHaveHappened || copiesUnanswered > 0;
   }

@@ -10,13 +10,13 @@ import java.text.BreakIterator;
 import java.util.Locale;
 
 /**
- * Bytes and text of others as people can read them: on one line, in one cell, and as nothing else.
+ * Escapes untrusted bytes and text for display on one line.
  *
- * <p>What would act instead of being seen is written byte by byte, as {@code \xNN}: line breaks,
- * control characters, escape sequences, marks of direction, invisible characters, blanks at an edge
- * or after another blank, and bytes that are not UTF-8. All other text stays as it is. A backslash
- * before an {@code x} is written {@code \x5c}, so that two texts never look the same for their
- * escapes.
+ * <p>Anything that would act on a terminal or be invisible is written byte by byte as {@code \xNN}:
+ * line breaks, control characters, escape sequences, bidirectional marks, invisible characters,
+ * leading, trailing or repeated blanks, and bytes that are not UTF-8. All other text is unchanged.
+ * A backslash before an {@code x} is written {@code \x5c}, so escaping never makes two texts look
+ * the same.
  */
 public final class Printable {
   /** Malformed bytes are decoded to these characters, which no valid text has. */
@@ -26,7 +26,7 @@ public final class Printable {
 
   private Printable() {}
 
-  /** {@code text}, exactly and without an effect. */
+  /** Escapes {@code text} unambiguously. */
   public static String of(String text) {
     return written(text, true);
   }
@@ -40,9 +40,9 @@ public final class Printable {
     return of(bytes.toByteArray());
   }
 
-  /** The beginning of {@code bytes}: at most {@code bytesMax} of them, and only whole letters. */
+  /** Escapes the first {@code bytesMax} bytes at most, cut at a grapheme boundary. */
   static String beginning(ByteString bytes, int bytesMax) {
-    // With the whole letter that follows: it may belong to the last one, as an accent does.
+    // Decode one more character: it may combine with the last one, as an accent does.
     int size = Math.min(bytes.size(), bytesMax + LETTER_BYTES_MAX);
     String text = decoded(bytes.substring(0, size).toByteArray());
     BreakIterator letters = BreakIterator.getCharacterInstance(Locale.ROOT);
@@ -60,8 +60,8 @@ public final class Printable {
   }
 
   /**
-   * A whole message, whose words are of this program and which may quote others: it stays one line
-   * of text. What it quotes through {@link #of(String)} is not changed again.
+   * Escapes a whole message, which may quote untrusted text, so that it stays on one line. Parts
+   * that {@link #of(String)} has escaped are not changed again.
    */
   public static String line(String message) {
     return written(message, false);

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A future that refuses to be waited for on a thread that has to go on for it to end: that wait
- * would never be over. So does whatever is chained on it.
+ * A future that detects self-deadlock: waiting for it throws on a thread that must run to complete
+ * it. Its dependent futures do the same.
  */
 final class Promise<T> extends CompletableFuture<T> {
   private final Runnable checkMayWait;
@@ -30,7 +30,7 @@ final class Promise<T> extends CompletableFuture<T> {
     return super.get();
   }
 
-  /** Without any time to wait it only looks, which is no harm anywhere. */
+  /** A timeout of 0 only polls, which is safe on any thread. */
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * The futures that a part of the client has handed out and that have not ended. When the part is
- * closed they end, and so does each that is asked for later. For any thread.
+ * Tracks the incomplete futures of one component. Closing it fails them, and every future that is
+ * created later. Thread-safe.
  */
 final class Promises {
   private final Runnable checkMayWait;
@@ -16,8 +16,8 @@ final class Promises {
   private volatile boolean closed;
 
   /**
-   * @param checkMayWait as {@link Promise} has it
-   * @param closedMessage why they end
+   * @param checkMayWait see {@link Promise}
+   * @param closedMessage the message with which they fail
    */
   Promises(Runnable checkMayWait, String closedMessage) {
     this.checkMayWait = checkMayWait;
@@ -36,9 +36,10 @@ final class Promises {
   }
 
   /**
-   * Ends all.
+   * Fails all futures.
    *
-   * @param where what is chained on them runs; once more elsewhere if that may never come to it
+   * @param where runs their dependent actions; call again with another executor if it may be
+   *     blocked
    */
   void close(Executor where) {
     closed = true;

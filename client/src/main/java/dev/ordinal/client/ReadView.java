@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rows as they were right after one order ID; reading again returns the same. */
+/** A consistent view of the rows at one order ID. Reads are repeatable. */
 public interface ReadView {
   HistoryId history();
 

@@ -6,7 +6,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A subscription to records, without a state: resumes after the last order ID it delivered. */
+/** A subscription to journal records. It resumes after the last order ID that it delivered. */
 final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follower {
   private final List<Key> prefixes;
   private final Handler handler;
@@ -15,7 +15,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   private HistoryId history;
   private OrderId after;
 
-  /** The order ID of the last record that is known, and the history that it is of. */
+  /** The order ID of the last known record, and its history. */
   record Position(HistoryId history, OrderId after) {}
 
   RecordTail(
@@ -48,55 +48,56 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   }
 
   @Override
-  public void accept(SubscribeReply reply) throws MisfitException {
+  public void accept(SubscribeReply reply) throws StreamGapException {
     HistoryId here = reply.hasHistory() ? new HistoryId(reply.getHistory()) : history;
     if (!history.equals(HistoryId.ANY) && !history.equals(here)) {
-      throw new MisfitException("the history is %s and was %s".formatted(here, history));
+      throw new StreamGapException("the history is %s and was %s".formatted(here, history));
     }
     history = here;
     switch (reply.getKindCase()) {
       case RECORDS -> deliver(reply.getRecords().getRecordsList());
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
-      case SNAPSHOT_REQUIRED -> throw MisfitException.trimmed(after, reply.getSnapshotRequired());
+      case SNAPSHOT_REQUIRED ->
+          throw StreamGapException.trimmed(after, reply.getSnapshotRequired());
       case STATE, KIND_NOT_SET ->
-          throw new MisfitException(
+          throw new StreamGapException(
               "a message came that was not asked for: " + reply.getKindCase());
     }
   }
 
-  private void deliver(List<Record> records) throws MisfitException {
+  private void deliver(List<Record> records) throws StreamGapException {
     for (Record record : records) {
       if (feed.isClosed()) {
         return;
       }
       OrderId order = OrderId.of(record.getOrder());
       if (order.compareTo(after) <= 0) {
-        throw new MisfitException("record %s came after order ID %s".formatted(order, after));
+        throw new StreamGapException("record %s came after order ID %s".formatted(order, after));
       }
       handler.accept(RowCodec.record(record));
       after = order;
     }
   }
 
-  private void progress(OrderId order) throws MisfitException {
+  private void progress(OrderId order) throws StreamGapException {
     if (order.isBefore(after)) {
-      throw new MisfitException(
+      throw new StreamGapException(
           "a progress mark at %s came after order ID %s".formatted(order, after));
     }
     handler.onProgress(order);
     after = order;
   }
 
-  /** Nothing can be read anew here: what is missing would stay missing. */
+  /** A subscription cannot reload as a mirror does, so a gap ends it. */
   @Override
-  public void onMisfit(OrdinalException cause) {
+  public void onGap(OrdinalException cause) {
     close();
     handler.onEnd(cause);
   }
 
   @Override
   public void onRefused(OrdinalException cause) {
-    onMisfit(cause);
+    onGap(cause);
   }
 
   @Override

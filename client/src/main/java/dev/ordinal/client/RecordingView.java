@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Remembers what is read through it, and collects what is to be written. */
+/** Records the read set of a transaction body, and buffers its writes. */
 final class RecordingView implements TransactionView {
   private final ReadView source;
   private final Set<Key> keys = new LinkedHashSet<>();
@@ -87,7 +87,7 @@ final class RecordingView implements TransactionView {
     labels.put(name, value);
   }
 
-  /** What was read, and what is written, key by key. */
+  /** All keys that were read or written. */
   Set<Key> keys() {
     Set<Key> all = new LinkedHashSet<>(keys);
     operations.forEach(operation -> all.add(operation.key()));
@@ -105,7 +105,7 @@ final class RecordingView implements TransactionView {
     return operations.stream().anyMatch(operation -> operation.key().equals(key));
   }
 
-  /** A key that this was to write, and for which it was refused because others had written it. */
+  /** A key that this transaction writes and on which it lost a conflict. */
   Optional<Key> changedByOthers(Outcome outcome) {
     if (!(outcome instanceof Outcome.Refused refused)) {
       return Optional.empty();

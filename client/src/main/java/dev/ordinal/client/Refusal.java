@@ -4,14 +4,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a group was refused: the first thing that stood in its way, of the last alternative where
- * there are several.
+ * Why a group was refused: the first check that failed, in the last alternative if there are
+ * several.
  *
- * @param key what it is about; null where it is about a range or the whole journal
- * @param range what it is about, if that is a range
- * @param order the transaction that came first; {@link OrderId#NONE} where none did (guard, bound)
+ * @param key the key concerned; null for a range or the whole journal
+ * @param range the range concerned, or null
+ * @param order the conflicting transaction; {@link OrderId#NONE} for a guard or a bound
  * @param session the session of that transaction; 0 for none
- * @param shortfall by how much a bound would have broken, or a guard on a counter is off
+ * @param shortfall by how much a bound or a counter's guard was missed
  * @param present the counter's value at that moment, for bounds and guards on counters
  */
 public record Refusal(
@@ -23,7 +23,7 @@ public record Refusal(
     long shortfall,
     long present) {
 
-  /** Whether reading again and trying again can help: something that was read has changed. */
+  /** Whether a read is stale, so that a retry with new reads can succeed. */
   public boolean isConflict() {
     return switch (kind) {
       case WRITE, DELETE, PHANTOM, JOURNAL_MOVED -> true;
@@ -31,7 +31,7 @@ public record Refusal(
     };
   }
 
-  /** The same with the fields that each kind has, to switch over. */
+  /** This refusal as a sealed type with only the fields of its kind, for pattern matching. */
   public RefusalReason reason() {
     return switch (kind) {
       case WRITE -> new RefusalReason.Written(aKey(), order, session);
@@ -62,7 +62,9 @@ public record Refusal(
     return range == null ? KeyRange.all() : range;
   }
 
-  /** What kind of thing stood in the way. */
+  /**
+   * The check that failed, as the wire protocol names it. {@link Refusal#reason} adds its details.
+   */
   public enum Kind {
     /** A key that was read was written since. */
     WRITE,
@@ -72,26 +74,23 @@ public record Refusal(
     PHANTOM,
     /** Mode JOURNAL: something committed since. */
     JOURNAL_MOVED,
-    /** A counter would leave its bounds, now or when leases take back what they have claimed. */
+    /** A counter would leave its bounds, now or when its claims are released. */
     BOUND,
     /** A guard does not hold. */
     GUARD,
-    /** An add, a claim, new bounds or a counter's guard on something else, or on nothing. */
+    /** A counter operation or guard on a key that is missing or not a counter. */
     NOT_A_COUNTER,
     /** A put on a counter. */
     IS_A_COUNTER,
     /** A new counter on a key that exists. */
     COUNTER_EXISTS,
-    /**
-     * A new counter's value, or the present one under new bounds, lies outside the bounds, or will
-     * when leases end.
-     */
+    /** A counter's value is outside its new bounds, now or when its claims are released. */
     INITIAL_OUT_OF_BOUNDS,
     /** A range to delete matches more keys than one transaction may write. */
     RANGE_TOO_LARGE,
-    /** A guard, a put or a claim asks for a lease that has ended or never was. */
+    /** A guard, put or claim names a lease that has ended or never existed. */
     LEASE_ENDED,
-    /** No more can be attached to the lease or claimed with it, or to all leases together. */
+    /** The limit on keys or claims is reached, for this lease or for all leases together. */
     LEASE_FULL,
     /** A kind that this client is too old to know. */
     UNRECOGNIZED

@@ -1,14 +1,14 @@
 package dev.ordinal.client;
 
 /**
- * Why a group was refused, for a {@code switch} that covers everything: {@link Refusal#reason}.
+ * Why a group was refused, for an exhaustive {@code switch}; see {@link Refusal#reason}.
  *
- * <p>A range is that of all keys where the store left it out because it is too long.
+ * <p>If the store omitted a range because it is too long, the range of all keys stands in.
  */
 public sealed interface RefusalReason {
-  /** Something that was read has changed: reading again and trying again can help. */
+  /** A read is stale, so a retry with new reads can succeed. */
   sealed interface Conflict extends RefusalReason {
-    /** The order ID of the transaction that came first. */
+    /** The order ID of the conflicting transaction. */
     OrderId order();
 
     /** Its session; 0 for none. */
@@ -28,7 +28,7 @@ public sealed interface RefusalReason {
   record JournalMoved(OrderId order, long session) implements Conflict {}
 
   /**
-   * A counter would leave its bounds, now or when leases take back what they have claimed.
+   * A counter would leave its bounds, now or when its claims are released.
    *
    * @param shortfall by how much
    * @param present its value at that moment
@@ -38,10 +38,10 @@ public sealed interface RefusalReason {
   /** A guard on a key does not hold. */
   record GuardFailed(Key key) implements RefusalReason {}
 
-  /** A guard on a counter, which is at {@code present}, does not hold by {@code shortfall}. */
+  /** A guard on a counter fails by {@code shortfall}; the counter's value is {@code present}. */
   record CounterGuardFailed(Key key, long shortfall, long present) implements RefusalReason {}
 
-  /** An add, a claim, new bounds or a counter's guard on something else, or on nothing. */
+  /** A counter operation or guard on a key that is missing or not a counter. */
   record NotACounter(Key key) implements RefusalReason {}
 
   /** A put on a counter. */
@@ -56,10 +56,10 @@ public sealed interface RefusalReason {
   /** A range to delete matches more keys than one transaction may write. */
   record RangeTooLarge(KeyRange range) implements RefusalReason {}
 
-  /** A guard, a put or a claim asks for a lease that has ended or never was. */
+  /** A guard, put or claim names a lease that has ended or never existed. */
   record LeaseEnded() implements RefusalReason {}
 
-  /** No more can be attached to the lease or claimed with it, or to all leases together. */
+  /** The limit on keys or claims is reached, for this lease or for all leases together. */
   record LeaseFull() implements RefusalReason {}
 
   /** One that this client is too old to know. */

@@ -3,13 +3,13 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * What a replica says about itself.
+ * The status that a replica reports.
  *
  * @param leader the node that leads as far as it knows; 0 if it knows none
  * @param leaderAddress host:port of that node; empty if it knows none
  * @param current the last order ID applied
- * @param floor the oldest order ID that can be read at
- * @param digest of the journal, at {@code current} or at the order ID that was asked for
+ * @param floor the oldest order ID that can be read
+ * @param digest the journal's digest at {@code current}, or at the requested order ID
  */
 public record ReplicaStatus(
     int node,
@@ -29,7 +29,7 @@ public record ReplicaStatus(
     members = List.copyOf(members);
   }
 
-  /** What a replica does in the consensus protocol. */
+  /** A replica's role in consensus. */
   public enum Role {
     FOLLOWER,
     CANDIDATE,
@@ -40,8 +40,8 @@ public record ReplicaStatus(
   }
 
   /**
-   * Slots: the last in this replica's log, the last decided, the last applied; the one behind which
-   * the log begins, and about what it takes on the disk.
+   * The replica's log: its last slot, the last decided and applied slots, the slot through which it
+   * is compacted, and its approximate size on disk.
    */
   public record Log(long length, long decidedSlot, long appliedSlot, long base, long diskBytes) {}
 
@@ -51,8 +51,8 @@ public record ReplicaStatus(
   /**
    * Counts since the process started.
    *
-   * @param refused transactions that were in the log
-   * @param refusedAtDoor transactions that were refused before
+   * @param refused transactions refused when they were applied
+   * @param refusedAtDoor transactions refused by the leader's precheck, before the log
    */
   public record Figures(
       long committed,

@@ -17,11 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The replicas that are known, a channel to each that is used, and which one is thought to lead.
- * Belongs to the loop.
+ * The known replicas, their channels and the presumed leader. Confined to the event loop.
  *
- * <p>Channels run everything on the loop ({@code directExecutor}), so that a reply reaches its
- * future without a change of thread.
+ * <p>Channels run their callbacks on the loop ({@code directExecutor}), so a reply reaches its
+ * future without a thread switch.
  */
 final class Replicas {
   /**
@@ -32,13 +31,11 @@ final class Replicas {
 
   private static final int KNOWN_MAX = 64;
 
-  /**
-   * How long a replica may be silent: longer than a change of leaders, shorter than people wait.
-   */
-  static final Duration PATIENCE_MAX = Duration.ofSeconds(3);
+  /** The longest timeout for one attempt. It exceeds the time of a normal leader election. */
+  static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(3);
 
-  /** How many replicas get their turn before a call's time is over. */
-  private static final int TURNS = 3;
+  /** A call's timeout is divided so that this many replicas can be tried. */
+  private static final int REPLICAS_TRIED = 3;
 
   private static final long KEEP_ALIVE_SECONDS = 10;
   private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
@@ -58,12 +55,12 @@ final class Replicas {
   private String leader;
   private String reader;
 
-  /** Of the certificate that the channels show. */
+  /** The certificate chain that the channels present. */
   private List<X509Certificate> shown;
 
   private String problem = "no replica could be reached";
 
-  /** Which of the known was last thought to lead without a hint. */
+  /** The index of the last replica that was guessed to lead without a hint. */
   private int guess;
 
   /**
@@ -79,36 +76,36 @@ final class Replicas {
     this.shown = ownCertificates();
   }
 
-  /** How long one replica may take for a commit before another is turned to. */
-  Duration commitPatience() {
-    return patience(settings.commitTimeout());
+  /** The timeout for a commit at one replica, before failing over. */
+  Duration commitAttemptTimeout() {
+    return attemptTimeout(settings.commitTimeout());
   }
 
-  /** How long one replica may take for anything else before another is turned to. */
-  Duration readPatience() {
-    return patience(settings.readTimeout());
+  /** The timeout for any other call at one replica, before failing over. */
+  Duration readAttemptTimeout() {
+    return attemptTimeout(settings.readTimeout());
   }
 
-  private Duration patience(Duration timeout) {
-    Duration turn = part(timeout);
-    return turn.compareTo(PATIENCE_MAX) < 0 ? turn : PATIENCE_MAX;
+  private Duration attemptTimeout(Duration timeout) {
+    Duration perReplica = part(timeout);
+    return perReplica.compareTo(ATTEMPT_TIMEOUT_MAX) < 0 ? perReplica : ATTEMPT_TIMEOUT_MAX;
   }
 
   /**
-   * The part of {@code patience} for one that is not connected. It goes on connecting while others
-   * have their turn, so that a slow one loses nothing and a mute one takes little.
+   * The shorter timeout for a replica that is not connected yet. It keeps connecting while others
+   * are tried, so a slow replica loses nothing and a dead one costs little.
    */
-  Duration unconnected(Duration patience) {
-    return part(patience);
+  Duration unconnected(Duration attemptTimeout) {
+    return part(attemptTimeout);
   }
 
-  /** Duration divides with big decimals, which a short program would load for this alone. */
+  /** Duration.dividedBy would load BigDecimal, which slows the start of short programs. */
   private Duration part(Duration whole) {
-    return Duration.ofNanos(whole.toNanos() / turns());
+    return Duration.ofNanos(whole.toNanos() / replicasTried());
   }
 
-  private int turns() {
-    return Math.min(known.size(), TURNS);
+  private int replicasTried() {
+    return Math.min(known.size(), REPLICAS_TRIED);
   }
 
   /** Where commits and linearizable reads go: the leader, or the next guess. */
@@ -122,8 +119,8 @@ final class Replicas {
   }
 
   /**
-   * {@code from} does not lead, and says that {@code address} does. Nothing changes if another was
-   * turned to since {@code from} was asked: its word is older than that.
+   * Follows a redirect from {@code from} to {@code address}. The hint is stale, and ignored, if the
+   * client has already moved on from {@code from}.
    */
   void hinted(String from, String address) {
     if (!leader.equals(from)) {
@@ -140,9 +137,9 @@ final class Replicas {
   }
 
   /**
-   * These are the members now, of which only those count that have an address. Others that were
-   * learned are forgotten, unless they are in use; what was given at the start stays, as it may be
-   * another name of a member.
+   * Updates the known replicas from a member list. Discovered addresses that are not in it are
+   * dropped, unless they are in use. Configured addresses stay, because they may be aliases of
+   * members.
    */
   void learn(List<String> members) {
     List<String> reachable = members.stream().filter(Address::isOne).toList();
@@ -159,7 +156,7 @@ final class Replicas {
     retire(address -> !known.contains(address));
   }
 
-  /** Lets the channels of these addresses finish their calls, and then end. */
+  /** Shuts down the channels of these addresses gracefully. */
   private void retire(Predicate<String> addresses) {
     retired.removeIf(ManagedChannel::isTerminated);
     channels.forEach((address, channel) -> {
@@ -171,9 +168,9 @@ final class Replicas {
   }
 
   /**
-   * {@code address} could not be used as the leader: if it still is the guess, try the next.
-   * Guesses take turns, whatever was hinted between them: hints to a leader that is dead, or that
-   * cannot be reached from here, must not keep anyone from being asked.
+   * Tries the next replica as the leader, if {@code address} is still the presumed one. Guesses go
+   * round-robin regardless of hints, so hints to a dead or unreachable leader cannot keep a replica
+   * from being tried.
    */
   void leaderFailed(String address) {
     if (!leader.equals(address)) {
@@ -192,12 +189,12 @@ final class Replicas {
     }
   }
 
-  /** Why a call failed last, for those that were never sent. */
+  /** The last failure, reported for transactions that were never sent. */
   String problem() {
     return problem;
   }
 
-  /** An outcome came, so what failed before explains nothing any more. */
+  /** An outcome arrived, so earlier failures no longer explain a timeout. */
   void answered() {
     problem = "the store did not answer in time: send less at once, or allow a longer timeout";
   }
@@ -215,8 +212,8 @@ final class Replicas {
   }
 
   /**
-   * The channel, made to connect at once if an earlier attempt has failed. A connection shows the
-   * certificate that it began with: once that was renewed, new ones take over.
+   * Returns the channel, and makes it reconnect at once after a failure. A connection keeps the
+   * certificate of its handshake, so all channels are replaced after a renewal.
    */
   ManagedChannel channelAfterFailure(String address) {
     List<X509Certificate> present = ownCertificates();
@@ -258,8 +255,8 @@ final class Replicas {
   }
 
   /**
-   * Ends the channels, and then the loop. A channel may still set timers there while a thread of
-   * gRPC looks up its name, and logs a panic if the loop has ended.
+   * Closes the channels, and then the loop. A channel may still schedule timers while gRPC resolves
+   * its name, and logs a panic if the loop has ended.
    */
   void closeWithLoop() {
     closeWithLoop(CLOSING_LOOKS_MAX);

@@ -3,19 +3,19 @@ package dev.ordinal.client;
 import java.time.Duration;
 
 /**
- * How much of its past the store keeps. The floor is the oldest order ID that can be read at, and
- * after which a subscription can resume. It only rises: the leader moves it as the policy says, at
- * most about once a second, and never above a hold. Changes throw {@link OrdinalException} if the
- * store refuses them.
+ * Controls how much history the store retains. The <em>floor</em>, like etcd's compaction revision,
+ * is the oldest order ID that can be read, and after which a subscription can resume. It only
+ * rises. The leader raises it by the policy, about once a second at most, and never above a hold.
+ * Changes throw {@link OrdinalException} if the store refuses them.
  */
 public interface Retention {
-  /** What some replica says. */
+  /** The retention status of any replica. */
   RetentionStatus status();
 
-  /** What the replica at {@code address} (host:port) says. */
+  /** The retention status of the replica at {@code address} (host:port). */
   RetentionStatus status(String address);
 
-  /** Keeps so much from now on. */
+  /** Sets the retention policy. */
   RetentionStatus setPolicy(RetentionPolicy policy);
 
   /**
@@ -32,14 +32,14 @@ public interface Retention {
   RetentionStatus moveFloor(OrderId order);
 
   /**
-   * Keeps the state at {@code order} and all records after it. A hold of the same name is replaced,
-   * so that a hold is renewed by placing it again.
+   * Places a hold, which retains the state at {@code order} and all records after it. It replaces a
+   * hold of the same name, which is how a hold is renewed.
    *
    * @param name 1 to 128 bytes
-   * @param lease of replicated time, after which it ends by itself; zero: it has to be released
+   * @param lease its lifetime in replicated time; zero: until it is released
    */
   RetentionStatus hold(String name, OrderId order, Duration lease);
 
-  /** Takes a hold away; one that is not there is as good as released. */
+  /** Releases a hold. A missing hold is not an error. */
   RetentionStatus release(String name);
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one replica says about what is retained.
+ * The retention status of one replica.
  *
  * @param range the order IDs that can be read at
  * @param clock replicated time, since the store was made
@@ -22,18 +22,19 @@ public record RetentionStatus(
   }
 
   /**
-   * What the floor may not pass.
+   * A hold, which the floor may not pass.
    *
-   * @param until where the clock stands when it ends; empty: it has to be released
+   * @param until the replicated time at which it expires; empty: it must be released
    */
   public record Hold(String name, OrderId order, Optional<Duration> until) {}
 
   /**
-   * What this replica has removed below the floor.
+   * The progress of this replica's garbage collection of versions below the floor.
    *
-   * @param through the order ID up to which it did
+   * @param through the order ID through which it has collected
    * @param removed versions, since the process started
-   * @param longestWait of a commit for a step of it, since the process started
+   * @param longestWait the longest time that a commit waited for a collection step, since the
+   *     process started
    */
   public record Collection(OrderId through, long removed, Duration longestWait) {}
 }

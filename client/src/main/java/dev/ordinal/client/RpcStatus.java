@@ -25,12 +25,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The one place that knows what gRPC statuses and their typed details mean. */
+/** Maps gRPC statuses and their typed details to the client's failures and answers. */
 final class RpcStatus {
   private static final String EXPIRED = "EXPIRED";
   private static final List<String> SESSION_LOST = List.of("SESSION_UNKNOWN", "SEQUENCE_FORGOTTEN");
 
-  /** What the other side said as its last word (RFC 9113, 6.8), between words of gRPC. */
+  /** Extracts the debug data of a GOAWAY frame (RFC 9113, 6.8) from gRPC's description. */
   private static final Pattern LAST_WORD = Pattern.compile("GOAWAY.* debug data: (.*)");
 
   private final Status status;
@@ -41,7 +41,7 @@ final class RpcStatus {
     this.details = StatusProto.fromStatusAndTrailers(status, trailers);
   }
 
-  /** What the end of a call other than a commit means. */
+  /** Classifies the failure of a call other than a commit. */
   Failure failure(String address) {
     String text = text(address);
     return switch (status.getCode()) {
@@ -105,12 +105,12 @@ final class RpcStatus {
     return new Failure(remedy, new OrdinalException(kind, text), null, 0);
   }
 
-  /** The order IDs that are retained, if that is what the call ran into. */
+  /** The retained order IDs, if the call failed for being outside them. */
   @Nullable Retained retained() {
     return status.getCode() == Status.Code.OUT_OF_RANGE ? detail(Retained.class) : null;
   }
 
-  /** What the error end of a unary commit means. */
+  /** Classifies the failure of a unary commit. */
   CommitAnswer commitAnswer(String address) {
     return switch (status.getCode()) {
       case ABORTED, FAILED_PRECONDITION -> refusedOrUndetermined();
@@ -183,7 +183,7 @@ final class RpcStatus {
             : new Outcome.OutOfRange(current, new HistoryId(retained.getHistory())));
   }
 
-  /** The address of a hint, if it names a leader that can be turned to. */
+  /** The address in a leader hint; null if it is missing or invalid. */
   static @Nullable String address(LeaderHint hint) {
     return Address.isOne(hint.getAddress()) ? hint.getAddress() : null;
   }
@@ -192,7 +192,7 @@ final class RpcStatus {
     if (status.getCode() == Status.Code.UNIMPLEMENTED) {
       return ("%s does not know this call: it is a replica of an older version, a replica's port"
               + " for peers, or another program; name a replica's port for clients")
-          .formatted(address.isEmpty() ? "who answered" : address);
+          .formatted(address.isEmpty() ? "the server" : address);
     }
     String description = status.getDescription();
     Throwable cause = status.getCause();
@@ -207,7 +207,7 @@ final class RpcStatus {
     return address.isEmpty() ? text : text + " (" + address + ")";
   }
 
-  /** Of a broken connection, gRPC says how it was built, and not what happened to it. */
+  /** Replaces gRPC's internal descriptions of a broken connection with plain ones. */
   private static String plain(String description) {
     Matcher said = LAST_WORD.matcher(description);
     if (said.find()) {

@@ -3,13 +3,12 @@ package dev.ordinal.client;
 import java.util.BitSet;
 
 /**
- * One session with the store: hands out sequences, and knows through which one every outcome is
- * known. Belongs to the loop.
+ * A client session, which makes retries idempotent. It assigns sequence numbers and tracks which
+ * outcomes have arrived. Confined to the event loop.
  *
- * <p>The store keeps the outcome of a sequence until the client acknowledges it, at most {@value
- * #WINDOW} of them. A session in which an outcome stays unknown is retired: nothing of it is
- * acknowledged past that sequence, so that the outcome can still be asked for, and the client goes
- * on in a new session.
+ * <p>The store keeps each outcome until the client acknowledges it, at most {@value #WINDOW} of
+ * them. If an outcome stays unknown, the session is retired and the client opens a new one. That
+ * sequence is never acknowledged, so its outcome can still be queried.
  */
 final class Session {
   /** How many sequences may be unacknowledged. */
@@ -43,7 +42,7 @@ final class Session {
     return next++;
   }
 
-  /** The outcome of {@code sequence} is known, and nobody will ask for it again. */
+  /** Records that the outcome of {@code sequence} has arrived, so the store may forget it. */
   void known(long sequence) {
     if (sequence <= acknowledgedThrough || sequence >= next) {
       throw new IllegalStateException(

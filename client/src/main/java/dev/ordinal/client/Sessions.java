@@ -12,9 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The session that new transactions go into; opened on first use. Belongs to the loop. */
+/**
+ * Holds the session for new transactions, and opens it on first use. Confined to the event loop.
+ */
 final class Sessions {
-  /** How long the end of a client waits for the end of its session. */
+  /** How long closing the client waits for the session to close. */
   static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
   private static final Duration TTL = Duration.ofMinutes(5);
@@ -29,12 +31,12 @@ final class Sessions {
     this.name = name;
   }
 
-  /** The session to go into, or null if one must be opened first. */
+  /** The current session, or null if one must be opened first. */
   @Nullable Session current() {
     return session == null || session.isRetired() ? null : session;
   }
 
-  /** Opens one unless that is under way; one of the two is called on the loop when it ended. */
+  /** Opens a session unless that is in progress. One of the callbacks then runs on the loop. */
   void open(Runnable onOpened, Consumer<OrdinalException> onFailed) {
     if (opening) {
       return;
@@ -62,7 +64,7 @@ final class Sessions {
             });
   }
 
-  /** Closes the session if every outcome of it is known; ends whether or not that worked. */
+  /** Closes the session if all its outcomes are known. The future completes even if that fails. */
   CompletableFuture<Void> close() {
     Session last = current();
     if (last == null) {

@@ -16,26 +16,26 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Linearizable reads of single keys and of a few: a call costs much more than a key in it. A read
- * is sent at once while few calls are under way; those that come meanwhile share the next call.
- * Belongs to the loop, but for {@link #read}.
+ * Batches small linearizable reads, because an RPC costs much more than an extra key. A read is
+ * sent at once while few calls are in flight; otherwise it joins the next batch. Except for {@link
+ * #read}, it is confined to the event loop.
  */
 final class SharedReads {
-  /** With fewer under way, nobody waits for others. */
+  /** With fewer calls in flight, reads are not delayed. */
   private static final int CALLS_MAX = 4;
 
-  /** Of one call. Who reads more than this shares nothing. */
+  /** The limit for one call. Larger reads are not batched. */
   static final int KEYS_MAX = 128;
 
-  /** Nobody waits for longer, whatever keeps the calls that are under way. */
+  /** The longest batching delay, however slow the calls in flight are. */
   private static final Duration WAIT_MAX = Duration.ofMillis(5);
 
   private final Calls calls;
   private final ClientLoop loop;
   private final Queue<Waiting> waiting = new ArrayDeque<>();
-  private int underWay;
+  private int inFlight;
 
-  /** Lower where replies are cut off because the values are large. */
+  /** Reduced while large values cause truncated replies. */
   private int keysMax = KEYS_MAX;
 
   private boolean sending;
@@ -48,7 +48,7 @@ final class SharedReads {
     this.loop = loop;
   }
 
-  /** What a read of {@code keys}, begun now, answers. May be called on any thread. */
+  /** Starts a linearizable read of {@code keys}. May be called on any thread. */
   CompletableFuture<ReadReply> read(List<ByteString> keys) {
     Waiting read = new Waiting(keys, calls.promiseUntilClosed());
     loop.run(() -> add(read));
@@ -62,7 +62,7 @@ final class SharedReads {
 
   /** At once while few calls are under way, otherwise after {@link #WAIT_MAX}. */
   private void sendInTime() {
-    if (underWay < CALLS_MAX) {
+    if (inFlight < CALLS_MAX) {
       sendSoon();
     } else if (!timing && !waiting.isEmpty()) {
       timing = true;
@@ -77,7 +77,7 @@ final class SharedReads {
     }
   }
 
-  /** After what the loop is doing now: that may be about to ask for more. */
+  /** Sends after the loop's current work, which may add more reads. */
   private void sendSoon() {
     if (!sending && !waiting.isEmpty()) {
       sending = true;
@@ -98,11 +98,11 @@ final class SharedReads {
     if (together.isEmpty()) {
       return;
     }
-    underWay++;
+    inFlight++;
     var unused =
         ask(together.stream().flatMap(read -> read.keys().stream()).toList())
             .whenComplete((reply, failure) -> {
-              underWay--;
+              inFlight--;
               sendSoon();
               if (failure == null) {
                 answer(together, reply);
@@ -152,7 +152,7 @@ final class SharedReads {
     return part.build();
   }
 
-  /** What is wrong with one read must not end the others. */
+  /** Retries the reads one by one if the failure may concern only one of them. */
   private void fail(List<Waiting> together, OrdinalException failure) {
     boolean concernsAll =
         switch (failure.kind()) {

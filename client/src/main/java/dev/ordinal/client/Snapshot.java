@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A {@link ReadView} that reads from the store, at one order ID, on any replica.
+ * A {@link ReadView} that reads from any replica, at one order ID (an MVCC snapshot).
  *
- * <p>The first read fixes the order ID by the {@link Consistency} that was asked for; {@link
- * #order()} before any read fixes it too. It holds nothing in the store and needs no closing; when
- * its order ID is no longer retained, reads fail with {@link OrdinalException.Kind#OUT_OF_RANGE}.
+ * <p>The first read, or the first call of {@link #order()}, fixes the order ID by the requested
+ * {@link Consistency}. A snapshot holds no resources in the store and needs no closing. Once its
+ * order ID is no longer retained, reads fail with {@link OrdinalException.Kind#OUT_OF_RANGE}.
  *
- * <p>Blocking methods throw {@link OrdinalException}; futures end with it. {@link #scan} fetches
- * page after page while it is consumed.
+ * <p>Blocking methods throw {@link OrdinalException}, and futures fail with it. {@link #scan}
+ * fetches pages lazily.
  */
 public interface Snapshot extends ReadView {
   /** {@link #get} without waiting; completes on the client's own thread. */
@@ -23,8 +23,8 @@ public interface Snapshot extends ReadView {
   }
 
   /**
-   * The row of a key with when the key was created, and how often it was written since. A snapshot
-   * that knows rows alone takes the version it sees for the first.
+   * The row of a key with its creation order ID and write count. The default implementation reports
+   * the visible version as the first.
    */
   default Optional<KeyInfo> info(Key key) {
     return get(key).map(row -> new KeyInfo(row, row.modifiedAt(), 1));

@@ -6,7 +6,7 @@ import dev.ordinal.proto.store.v1.Space;
 import dev.ordinal.proto.store.v1.StatusReply;
 import java.util.Optional;
 
-/** Reads what a replica says about itself. */
+/** Decodes the status of a replica. */
 final class StatusCodec {
   private StatusCodec() {}
 

@@ -15,7 +15,7 @@ import dev.ordinal.proto.admin.v1.TokenKey;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks replicas, and the leader to change something. */
+/** Implements {@link AccessControl}: reads go to any replica, changes to the leader. */
 final class StoreAccess implements AccessControl {
   /** How a replica of version 0.2 refuses an {@link AccessRule.IssuerKey}. */
   private static final String UNKNOWN_KIND = "a rule needs a kind that is known here";

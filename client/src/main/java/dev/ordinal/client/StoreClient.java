@@ -22,21 +22,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The client: wires the parts together, waits where the caller wants to wait. */
+/**
+ * Implements {@link OrdinalClient}: wires the components together, and adds the blocking methods.
+ */
 final class StoreClient implements OrdinalClient {
   private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
 
-  /** Who keeps the client's thread for longer is not waited for when the client is closed. */
-  private static final Duration SIGN_OF_LIFE_MAX = Duration.ofSeconds(2);
+  /** On close, a callback that blocks the event loop for longer is abandoned. */
+  private static final Duration PING_MAX = Duration.ofSeconds(2);
 
   private final ClientSettings settings;
   private final ClientLoop loop;
   private final Replicas replicas;
 
-  /** The caller's, which end as soon as the client is closed. */
+  /** The application's calls, which fail as soon as the client is closed. */
   private final Calls calls;
 
-  /** The client's own, which outcomes under way may still need then. */
+  /** The client's internal calls, which pending commits may still need during close. */
   private final Calls own;
 
   private final SharedReads reads;
@@ -45,9 +47,9 @@ final class StoreClient implements OrdinalClient {
   private final Locks locks;
   private final ContendedKeys contended = new ContendedKeys();
 
-  /** The last order ID of all that is acknowledged. */
-  private final SharedQuestion<OrderId> current =
-      new SharedQuestion<>(
+  /** Fetches an order ID that covers every acknowledged commit. */
+  private final CoalescedRequest<OrderId> current =
+      new CoalescedRequest<>(
           () -> snapshot(Consistency.linearizable(), Calls.Route.LEADER).orderAsync());
 
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -96,7 +98,7 @@ final class StoreClient implements OrdinalClient {
     return outcome(() -> commitAsync(transaction), unknown -> unknown);
   }
 
-  /** Waits for the end of a commit, whatever happens. */
+  /** Waits for a commit. An interrupt or a blocked loop gives an unknown outcome. */
   private <T> T outcome(Supplier<CompletableFuture<T>> commit, Function<Outcome, T> unknown) {
     loop.checkMayWait();
     try {
@@ -104,8 +106,9 @@ final class StoreClient implements OrdinalClient {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return unknown.apply(new Outcome.Unknown(0, 0, "interrupted while waiting for the outcome"));
-    } catch (OrdinalException keptByCallback) {
-      return unknown.apply(new Outcome.Unknown(0, 0, String.valueOf(keptByCallback.getMessage())));
+    } catch (OrdinalException blockedByCallback) {
+      return unknown.apply(
+          new Outcome.Unknown(0, 0, String.valueOf(blockedByCallback.getMessage())));
     }
   }
 
@@ -138,7 +141,7 @@ final class StoreClient implements OrdinalClient {
           }
 
           @Override
-          public Optional<ReadView> atHand() {
+          public Optional<ReadView> cached() {
             Mirror.View view = mirror.view();
             return view.order().equals(OrderId.NONE) ? Optional.empty() : Optional.of(view);
           }
@@ -154,20 +157,18 @@ final class StoreClient implements OrdinalClient {
     return new Transactor(views, commit, contended, settings.bounds().transactAttempts()).run(body);
   }
 
-  /**
-   * The mirror's, or from the store where the mirror is cut off from it or waits for the caller.
-   */
+  /** A current view of the mirror, or of the store if the mirror lags or this is its thread. */
   private ReadView current(Mirror mirror) {
     ReadView asked = snapshot(Consistency.linearizable(), Calls.Route.LEADER);
     if (mirror instanceof LocalMirror local && local.inOwnThread()) {
       return asked;
     }
-    long patience = settings.readTimeout().dividedBy(2).toNanos();
+    long timeout = settings.readTimeout().dividedBy(2).toNanos();
     return calls.await(() ->
         mirror
             .awaitCurrent()
             .thenApply(ReadView.class::cast)
-            .completeOnTimeout(asked, patience, TimeUnit.NANOSECONDS));
+            .completeOnTimeout(asked, timeout, TimeUnit.NANOSECONDS));
   }
 
   @Override
@@ -349,13 +350,13 @@ final class StoreClient implements OrdinalClient {
       return;
     }
     try {
-      loop.await(CompletableFuture.anyOf(loop.signOfLife(), ended), SIGN_OF_LIFE_MAX);
+      loop.await(CompletableFuture.anyOf(loop.ping(), ended), PING_MAX);
       loop.await(ended, settings.commitTimeout().plus(Sessions.CLOSE_MAX));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       loop.run(this::end);
-    } catch (OrdinalException keptByCallback) {
-      LOG.atWarn().setCause(keptByCallback).log("closed without waiting for outcomes");
+    } catch (OrdinalException blockedByCallback) {
+      LOG.atWarn().setCause(blockedByCallback).log("closed without waiting for outcomes");
       ForkJoinPool.commonPool().execute(this::endWithoutLoop);
       loop.run(this::end);
     }
@@ -379,7 +380,7 @@ final class StoreClient implements OrdinalClient {
     leases.endWithoutLoop();
   }
 
-  /** Takes in what follows the store, and is closed with the client. */
+  /** Starts a mirror or subscription, and registers it to be closed with the client. */
   private void follow(Follower follower) {
     followers.add(follower);
     if (closed.get()) {

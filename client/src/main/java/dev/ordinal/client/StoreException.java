@@ -1,6 +1,6 @@
 package dev.ordinal.client;
 
-/** What a client throws when the store cannot do, or has not done, what it was asked for. */
+/** The base class of the exceptions that report a failed request to the store. */
 public abstract sealed class StoreException extends RuntimeException
     permits NotCommittedException, OrdinalException {
   private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the leader, wherever it is by then. */
+/** Implements {@link Membership} by calls to the current leader. */
 final class StoreMembership implements Membership {
   private final Calls calls;
   private final ClientLoop loop;

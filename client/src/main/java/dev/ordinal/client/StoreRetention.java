@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks replicas, and the leader to change something. */
+/** Implements {@link Retention}: reads go to any replica, changes to the leader. */
 final class StoreRetention implements Retention {
   private final Calls calls;
 
@@ -83,7 +83,7 @@ final class StoreRetention implements Retention {
         RetentionChange.newBuilder().setReleaseHold(ReleaseHold.newBuilder().setName(name)));
   }
 
-  /** Each change can be repeated: what it says is the same when it was made before. */
+  /** Every change is idempotent, so it is safe to retry. */
   private RetentionStatus change(RetentionChange.Builder change) {
     ChangeRetentionRequest request = ChangeRetentionRequest.newBuilder().setChange(change).build();
     return status(calls.ask(RetentionGrpc.getChangeMethod(), request, Calls.Route.LEADER));

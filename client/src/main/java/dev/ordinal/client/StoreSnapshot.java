@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot that asks the store, page by page. The first reply fixes the order ID. */
+/** A snapshot that reads from the store, page by page. The first reply fixes the order ID. */
 final class StoreSnapshot implements Snapshot {
   /** Read only for the order ID in the reply. The store allows that to anybody with a right. */
   private static final Key PROBE = Key.of(new byte[1]);
@@ -33,19 +33,19 @@ final class StoreSnapshot implements Snapshot {
   private final Consistency consistency;
   private final Calls.Route route;
 
-  /** Whose turns are asked for with the first read; null: none. */
+  /** The hot keys for which the first read requests a turn; null: it requests none. */
   private final @Nullable ContendedKeys contended;
 
-  /** Who makes the first read together with those of others, if it is of few keys; null: nobody. */
+  /** Batches a small first read with those of other snapshots; null: no batching. */
   private final @Nullable SharedReads shared;
 
-  /** What needs no reading: keys, each with its row if it exists. */
+  /** Keys whose rows are already known; empty where a key does not exist. */
   private final Map<Key, Optional<Row>> known;
 
   private final AtomicReference<@Nullable CompletableFuture<Pin>> pin = new AtomicReference<>();
 
   /**
-   * @param route who is asked first; every replica can answer
+   * @param route which replica to ask first; every replica can answer
    */
   StoreSnapshot(Calls calls, Consistency consistency, Calls.Route route) {
     this(calls, consistency, route, null, null);
@@ -65,7 +65,7 @@ final class StoreSnapshot implements Snapshot {
     this.known = Map.of();
   }
 
-  /** One that reads where {@code reply} did, which answers what {@code keys} hold. */
+  /** A snapshot at the order ID of {@code reply}, which has the rows of {@code keys}. */
   StoreSnapshot(Calls calls, ReadReply reply, Collection<Key> keys) {
     Pin at = Pin.of(reply);
     this.calls = calls;
@@ -81,24 +81,24 @@ final class StoreSnapshot implements Snapshot {
     this.pin.set(CompletableFuture.completedFuture(at));
   }
 
-  /** One that asks for turns: for those who are going to change what they read. */
+  /** A snapshot for a read-modify-write transaction. It requests turns for hot keys. */
   static StoreSnapshot toChange(Calls calls, ContendedKeys contended) {
     return new StoreSnapshot(
         calls, Consistency.linearizable(), Calls.Route.LEADER, contended, null);
   }
 
-  /** A linearizable one, whose first read may share a call with others. */
+  /** A linearizable snapshot whose first read may be batched with others. */
   static StoreSnapshot sharing(Calls calls, SharedReads shared) {
     return new StoreSnapshot(calls, Consistency.linearizable(), Calls.Route.ANY, null, shared);
   }
 
-  /** The same after its first read, which was one of all {@code keys}. */
+  /** Prefetches {@code keys} in the first read, and returns a snapshot that knows their rows. */
   StoreSnapshot having(Collection<Key> keys) {
     ReadReply reply = calls.await(() -> read(request(keys)));
     return reply.getContinuation().isEmpty() ? new StoreSnapshot(calls, reply, keys) : this;
   }
 
-  /** Where the snapshot reads, once that is known. */
+  /** The snapshot's history and order ID, once the first read has fixed them. */
   private record Pin(HistoryId history, OrderId order) {
     static Pin of(ReadReply reply) {
       return new Pin(new HistoryId(reply.getHistory()), OrderId.of(reply.getOrder()));
@@ -120,7 +120,7 @@ final class StoreSnapshot implements Snapshot {
     return pinAsync().thenApply(Pin::order);
   }
 
-  /** On any thread once it is known, the client's own as well. */
+  /** Does not block once the pin is known, so it is then safe on the event loop. */
   private Pin pinned() {
     CompletableFuture<Pin> present = pin.get();
     if (present != null && present.isDone() && !present.isCompletedExceptionally()) {
@@ -220,7 +220,7 @@ final class StoreSnapshot implements Snapshot {
     return StreamSupport.stream(rows, false);
   }
 
-  /** One page: the first of all reads as the consistency says, the others where that one read. */
+  /** Reads one page. The first read uses the consistency level, all later ones its order ID. */
   private CompletableFuture<ReadReply> read(ReadRequest request) {
     CompletableFuture<Pin> present = pin.get();
     if (present == null) {
@@ -234,7 +234,7 @@ final class StoreSnapshot implements Snapshot {
     return present.thenCompose(at -> send(at(request, at)));
   }
 
-  /** The first read, which fixes where the snapshot reads; if it fails the next one does. */
+  /** Sends the first read, which fixes the order ID. If it fails, the next read does. */
   private CompletableFuture<ReadReply> send(ReadRequest first, CompletableFuture<Pin> mine) {
     boolean few = first.getKeysCount() > 0 && first.getKeysCount() <= SharedReads.KEYS_MAX;
     return (shared != null && few ? shared.read(first.getKeysList()) : send(first))

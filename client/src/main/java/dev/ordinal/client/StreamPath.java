@@ -17,11 +17,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One CommitStream: frames of many transactions out, bundles of outcomes back.
+ * One CommitStream RPC: it sends frames of transactions and receives batches of outcomes.
  *
- * <p>The replica grants credit: how many more transactions may be unanswered. {@value
- * #CREDIT_AT_START} need none, so that nothing waits for a round trip when the stream opens; a
- * grant that comes before any outcome takes the place of these.
+ * <p>Flow control is credit-based: the replica grants how many more transactions may be in flight.
+ * A new stream starts with a credit of {@value #CREDIT_AT_START}, so it need not wait for a round
+ * trip. A grant that arrives before any outcome replaces that initial credit.
  */
 final class StreamPath implements CommitPath {
   /** How many transactions one frame carries at most. */
@@ -44,7 +44,7 @@ final class StreamPath implements CommitPath {
 
   private long credit = CREDIT_AT_START;
 
-  /** The oldest that was unanswered when {@link #isStalled} last looked, by its number here. */
+  /** The number of the oldest unanswered copy at the last call of {@link #isStalled}. */
   private long oldest = NONE;
 
   private long waitingSinceNanos;
@@ -79,7 +79,7 @@ final class StreamPath implements CommitPath {
   }
 
   @Override
-  public int underWay() {
+  public int inFlight() {
     return unanswered.size();
   }
 
@@ -95,11 +95,11 @@ final class StreamPath implements CommitPath {
   }
 
   /**
-   * It is the oldest that is waited for: answers come in the order of the log, so one that is
-   * passed over, or that only refusals at the door come after, will not be answered any more.
+   * Measures the wait of the oldest unanswered transaction. Outcomes come in log order, so one that
+   * was skipped will never be answered, even while later ones are refused by the precheck.
    */
   @Override
-  public boolean isStalled(Duration patience, long nowNanos) {
+  public boolean isStalled(Duration timeout, long nowNanos) {
     long first = NONE;
     for (PendingCommit commit : unanswered.values()) {
       first = Math.min(first, commit.lastCopy());
@@ -109,7 +109,7 @@ final class StreamPath implements CommitPath {
       waitingSinceNanos = nowNanos;
     }
     boolean isWaiting = first != NONE || room() == 0;
-    return isWaiting && nowNanos - waitingSinceNanos >= patience.toNanos();
+    return isWaiting && nowNanos - waitingSinceNanos >= timeout.toNanos();
   }
 
   @Override
@@ -134,7 +134,7 @@ final class StreamPath implements CommitPath {
       }
     }
     for (TaggedOutcome outcome : frame.getOutcomesList()) {
-      // A tag that is not there any more was answered before: a repeated reply says nothing new.
+      // An unknown tag was answered before, so this reply is a duplicate.
       PendingCommit commit = unanswered.remove(outcome.getTag());
       if (commit != null) {
         if (outcome.hasPresent()) {
@@ -155,9 +155,10 @@ final class StreamPath implements CommitPath {
   }
 
   /**
-   * The store refuses a stream at its start or at a frame, and takes nothing from there on. So it
-   * has not taken the last frame. A stream that has worked before is replaced, since the token may
-   * have been renewed; the refusal of a new one is final, unless it asks for a renewal.
+   * Handles a denied stream. The store denies it at its start or at a frame and processes nothing
+   * after that, so the last frame had no effect. If the stream worked before, the frame is retried
+   * on a new one, because the token may have been renewed. Denial of a new stream is final, unless
+   * it asks for a renewal.
    */
   private void refused(Failure failure, String reason) {
     end(

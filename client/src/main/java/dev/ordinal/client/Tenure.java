@@ -2,7 +2,7 @@ package dev.ordinal.client;
 
 import java.time.Duration;
 
-/** How long a value that is put stays, unless something else writes or deletes its key before. */
+/** The lifetime of a value that is put, unless its key is written or deleted earlier. */
 public sealed interface Tenure {
   static Tenure forever() {
     return Forever.INSTANCE;
@@ -13,7 +13,7 @@ public sealed interface Tenure {
     return new Leased(lease.id());
   }
 
-  /** For so long, in whole milliseconds, 1 ms to a year; the store may take a second more. */
+  /** A time to live of 1 ms to a year, in whole milliseconds. Expiry may take a second longer. */
   static Tenure limited(Duration ttl) {
     return new Limited(LeaseTimes.checkedMillis(ttl));
   }
@@ -23,9 +23,9 @@ public sealed interface Tenure {
     INSTANCE
   }
 
-  /** Until the lease of this number ends. */
+  /** Until the lease with this ID ends. */
   record Leased(long lease) implements Tenure {}
 
-  /** For a time of its own. */
+  /** Until its time to live has passed. */
   record Limited(long ttlMillis) implements Tenure {}
 }

@@ -20,11 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the store a signed token with each call. Its file is read again once a second at most, so
- * that another program can renew it.
+ * Sends a bearer token with each call. Its file is reread once a second at most, so that another
+ * program can renew it.
  *
- * <p>Token and keys are not renewed at the same moment. So after a refusal the file is read at
- * once, and the call is retried with a newer token, or else with the last one that was accepted.
+ * <p>A token and the store's keys are not rotated at the same moment. So after a refusal the file
+ * is reread at once, and the call is retried with a newer token, or else with the last accepted
+ * one.
  */
 final class TokenFile implements ClientInterceptor {
   private static final Metadata.Key<String> AUTHORIZATION =
@@ -55,8 +56,8 @@ final class TokenFile implements ClientInterceptor {
   }
 
   /**
-   * The one that this process was told: in the system property {@code ordinal.token.file}, or else
-   * in the environment variable {@code ORDINAL_TOKEN_FILE}.
+   * The token file of this process: the system property {@code ordinal.token.file}, or else the
+   * environment variable {@code ORDINAL_TOKEN_FILE}.
    */
   static Optional<Path> ofProcess() {
     String property = System.getProperty("ordinal.token.file");
@@ -65,15 +66,15 @@ final class TokenFile implements ClientInterceptor {
   }
 
   /**
-   * A token is visible ASCII. What else is there, editors and shells have added: line ends, a byte
-   * order mark, the zero bytes of UTF-16.
+   * A token is visible ASCII. Everything else is stripped, because editors and shells add line
+   * ends, byte order marks and the zero bytes of UTF-16.
    */
   private String read() throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
         .replaceAll("[^!-~]", "");
   }
 
-  /** Ends all calls to {@code address}: on the way there, others could read the token. */
+  /** Fails all calls to {@code address}, because the token would cross the network in plaintext. */
   static ClientInterceptor withheldFrom(String address) {
     Status why =
         Status.UNAUTHENTICATED.withDescription(

@@ -3,10 +3,10 @@ package dev.ordinal.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a {@link OrdinalClient#transact} ended.
+ * The result of {@link OrdinalClient#transact}.
  *
  * @param value what the body returned in its last attempt
- * @param outcome what became of the last attempt; earlier ones took no effect
+ * @param outcome the outcome of the last attempt; earlier ones took no effect
  * @param attempts how often the body ran, at least 1
  */
 public record Transacted<T extends @Nullable Object>(T value, Outcome outcome, int attempts) {

@@ -66,11 +66,11 @@ public final class Transaction {
   }
 
   /**
-   * A transaction that rests on the one that was handed to the same client just before, whose
-   * outcome need not be known: it is refused unless that was accepted and nothing at all has
-   * committed since. So one who writes alone can send one after the other, each as if it had read
-   * the last. All of a client's transactions count, whoever hands them over: use a client for it
-   * that does nothing else. After a refusal begin again with {@link #reading}.
+   * A transaction that is pipelined behind this client's previous one, whose outcome need not be
+   * known yet. It is refused unless that one committed and nothing else has committed since. So a
+   * single writer can send a chain of transactions without waiting. Every transaction of the client
+   * counts, from any thread, so use a dedicated client. After a refusal, start again with {@link
+   * #reading}.
    */
   public static Builder afterPrevious() {
     return new Builder(HistoryId.ANY, null).mode(Mode.AFTER_PREVIOUS);
@@ -98,7 +98,7 @@ public final class Transaction {
     return header.policy();
   }
 
-  /** The keys that it says it has read, without ranges. */
+  /** The keys in its read set, without ranges. */
   Set<Key> keysRead() {
     Set<Key> keys = new HashSet<>();
     groups.forEach(group -> group.readKeys().forEach(read -> keys.add(read.key())));
@@ -115,8 +115,8 @@ public final class Transaction {
   }
 
   /**
-   * The transaction as {@code transaction.proto} has it, without a session: for whoever judges
-   * transactions without a server.
+   * The transaction encoded as in {@code transaction.proto}, without a session. Programs that
+   * validate transactions without a server use it.
    */
   public byte[] toBytes() {
     return encoded.toByteArray();
@@ -139,7 +139,7 @@ public final class Transaction {
     }
   }
 
-  /** Collects a transaction. */
+  /** Builds a transaction. */
   public static final class Builder implements GroupSteps<Builder> {
     private final HistoryId history;
     private final @Nullable OrderId readOrder;
@@ -155,7 +155,7 @@ public final class Transaction {
       this.readOrder = readOrder;
     }
 
-    /** The next group, after what was said on this builder itself. */
+    /** Adds a group. The steps called on this builder itself form the first group. */
     public Builder group(Group group) {
       more.add(group);
       return this;
@@ -176,15 +176,15 @@ public final class Transaction {
       return this;
     }
 
-    /** A word that the journal keeps with the record; at most 16, 1 KiB together. */
+    /** Adds a label, which the journal stores with the record. At most 16, and 1 KiB in total. */
     public Builder label(String name, String value) {
       labels.put(name, value);
       return this;
     }
 
     /**
-     * Commits it outside the client's session: one round trip less for a program that commits only
-     * once, but it is not repeated when its reply is lost; the outcome is then {@link
+     * Commits without a session. That saves a round trip in a program that commits only once. But
+     * the transaction is not retried if its reply is lost; the outcome is then {@link
      * Outcome.Unknown}.
      */
     public Builder withoutSession() {
@@ -235,7 +235,7 @@ public final class Transaction {
       }
       if (mode == Mode.AFTER_PREVIOUS && (readOrder != null || !session)) {
         throw new IllegalArgumentException(
-            "mode AFTER_PREVIOUS rests on the session: it has one, and no order ID that was read");
+            "mode AFTER_PREVIOUS needs a session and no snapshot; start with afterPrevious()");
       }
       return new Transaction(this);
     }

@@ -1,9 +1,9 @@
 package dev.ordinal.client;
 
 /**
- * What the store remembers a transaction by, to be kept for {@link OrdinalClient#queryOutcome}.
+ * Identifies a transaction for {@link OrdinalClient#queryOutcome}.
  *
- * @param session of the client that committed it
- * @param sequence its place among the transactions of that session
+ * @param session the session of the client that committed it
+ * @param sequence its sequence number in that session
  */
 public record TransactionId(long session, long sequence) {}

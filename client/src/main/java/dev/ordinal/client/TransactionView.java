@@ -1,9 +1,9 @@
 package dev.ordinal.client;
 
 /**
- * What the body of {@link OrdinalClient#transact} works on: reads come from one snapshot and are
- * remembered as what the transaction read, scans as whole ranges; writes are collected and
- * committed when the body returns. A read does not see the body's own writes.
+ * The view that the body of {@link OrdinalClient#transact} works on. Reads come from one snapshot
+ * and join the read set, scans as whole ranges. Writes are buffered and committed when the body
+ * returns. A read does not see the body's own writes.
  */
 public interface TransactionView extends ReadView {
   void put(Key key, Value value);
@@ -20,6 +20,6 @@ public interface TransactionView extends ReadView {
   /** A condition that must hold when the transaction is applied. */
   void require(Guard guard);
 
-  /** A word that the journal keeps with the record. */
+  /** Adds a label, which the journal stores with the record. */
   void label(String name, String value);
 }

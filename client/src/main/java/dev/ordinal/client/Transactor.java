@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The read, decide, commit loop. */
+/** The retry loop of optimistic transactions: read, run the body, commit. */
 final class Transactor {
   /*
-   * A first refusal comes with the rows that the next attempt needs. Who is refused again for a key
-   * that it wants to change has many rivals, and asks for its turn: nobody then loses a round for
-   * nothing. Waiting at random remains for what has no turns: ranges, keys that are only read, and
-   * keys that others change without asking.
+   * Conflicts are handled in three stages. The first refusal returns the rows for the next attempt,
+   * which saves a read. A second conflict on a written key marks it as hot, and the next read
+   * queues for a turn at the leader. Randomised backoff covers what turns cannot: ranges, keys that
+   * are only read, and writers that do not ask for turns.
    */
 
   private final Views views;
@@ -33,9 +33,9 @@ final class Transactor {
     this.attemptsMax = attemptsMax;
   }
 
-  /** What a body can look at. */
+  /** The source of the views that a body reads. */
   interface Views {
-    /** Not older than any commit acknowledged before. */
+    /** A linearizable view. */
     ReadView current();
 
     /** As {@link #current()}, for a body that will read {@code keys}. */
@@ -43,21 +43,21 @@ final class Transactor {
       return current();
     }
 
-    /** One that costs nothing, perhaps older; empty: there is none. */
-    default Optional<ReadView> atHand() {
+    /** A local view that may be stale; empty if there is none. */
+    default Optional<ReadView> cached() {
       return Optional.empty();
     }
   }
 
   <T extends @Nullable Object> Transacted<T> run(Function<TransactionView, T> body) {
-    Optional<ReadView> atHand = views.atHand();
-    Optional<Transacted<T>> quick = atHand.flatMap(view -> tryOn(view, body));
-    return quick.isPresent() ? quick.get() : runOnCurrent(body, atHand.isPresent() ? 1 : 0);
+    Optional<ReadView> cached = views.cached();
+    Optional<Transacted<T>> quick = cached.flatMap(view -> tryOn(view, body));
+    return quick.isPresent() ? quick.get() : runOnCurrent(body, cached.isPresent() ? 1 : 0);
   }
 
   /**
-   * The store checks what was read when it commits, so that a view's age does not matter if
-   * something was written. Whatever else came of an old view may be wrong: empty.
+   * Tries the body on a view that may be stale. That is safe if it writes, because the commit
+   * validates its reads. Any other result may be wrong, so it returns empty.
    */
   private <T extends @Nullable Object> Optional<Transacted<T>> tryOn(
       ReadView source, Function<TransactionView, T> body) {
@@ -72,7 +72,7 @@ final class Transactor {
       return Optional.empty();
     }
     Outcome outcome = commit.apply(view.transaction()).outcome();
-    boolean outdated = isWorthAnother(outcome) || outcome instanceof Outcome.OutOfRange;
+    boolean outdated = isRetryable(outcome) || outcome instanceof Outcome.OutOfRange;
     return outdated ? Optional.empty() : Optional.of(new Transacted<>(value, outcome, 1));
   }
 
@@ -92,7 +92,7 @@ final class Transactor {
           view.isReadOnly()
               ? CommitAttempt.of(new Outcome.Committed(view.order(), List.of()))
               : repeats.commit(view);
-      if (attempt < attemptsMax && isWorthAnother(done.outcome())) {
+      if (attempt < attemptsMax && isRetryable(done.outcome())) {
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         source = repeats.next(attempt, view, done, took);
       } else {
@@ -104,12 +104,12 @@ final class Transactor {
     }
   }
 
-  private static boolean isWorthAnother(Outcome outcome) {
+  private static boolean isRetryable(Outcome outcome) {
     return outcome instanceof Outcome.TooOld
         || (outcome instanceof Outcome.Refused refused && refused.isConflict());
   }
 
-  /** What the attempts of one call know of those before them. */
+  /** The state that the attempts of one call share. */
   private final class Repeats {
     private final Backoff backoff = new Backoff();
     private OrderId atLeast = OrderId.NONE;
@@ -126,7 +126,7 @@ final class Transactor {
       return commit.apply(transaction);
     }
 
-    /** What the next attempt works on; empty if the thread was interrupted, which stays so. */
+    /** The view for the next attempt; empty after an interrupt, whose flag stays set. */
     Optional<ReadView> next(int attempt, RecordingView view, CommitAttempt refused, Duration took) {
       if (refused.outcome() instanceof Outcome.Refused conflict) {
         atLeast = atLeast.max(conflict.beatenAt());
@@ -146,7 +146,7 @@ final class Transactor {
       return Optional.of(views.current(view.keys()));
     }
 
-    /** Lets others finish; false if the thread was interrupted. */
+    /** Backs off; returns false if the thread was interrupted. */
     private static boolean pause(Duration duration) {
       try {
         TimeUnit.NANOSECONDS.sleep(duration.toNanos());

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Each transaction as a unary call of its own. */
+/** Sends each transaction as a unary call. */
 final class UnaryPath implements CommitPath {
   private static final int UNANSWERED_MAX = Session.WINDOW;
 
@@ -36,7 +36,7 @@ final class UnaryPath implements CommitPath {
     return address;
   }
 
-  /** Nothing: each call connects for itself. */
+  /** Does nothing: each call connects on demand. */
   @Override
   public void start() {}
 
@@ -46,19 +46,19 @@ final class UnaryPath implements CommitPath {
   }
 
   @Override
-  public int underWay() {
+  public int inFlight() {
     return unanswered.size();
   }
 
   @Override
   public void send(List<PendingCommit> batch) {
     ManagedChannel channel = replicas.channelAfterFailure(address);
-    Duration patience = replicas.commitPatience();
+    Duration timeout = replicas.commitAttemptTimeout();
     for (PendingCommit commit : batch) {
       ClientCall<EncodedFrame, CommitReply> call =
           channel.newCall(
               EncodedFrame.UNARY,
-              CallOptions.DEFAULT.withDeadlineAfter(patience.toNanos(), TimeUnit.NANOSECONDS));
+              CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS));
       commit.sent(0);
       unanswered.put(commit, call);
       call.start(new Reply(commit), new Metadata());
@@ -70,7 +70,7 @@ final class UnaryPath implements CommitPath {
 
   /** Never: each call has a deadline of its own. */
   @Override
-  public boolean isStalled(Duration patience, long nowNanos) {
+  public boolean isStalled(Duration timeout, long nowNanos) {
     return false;
   }
 

@@ -2,13 +2,13 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 
-/** Text as the bytes that are stored. */
+/** Encodes text as UTF-8, strictly. */
 final class Utf8 {
   private Utf8() {}
 
   /**
-   * The bytes of {@code text}. Refuses half of a surrogate pair, which is no character: in its
-   * place a question mark would be stored.
+   * Encodes {@code text}. An unpaired surrogate is refused, because it would be stored as a
+   * question mark.
    */
   static ByteString of(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -16,7 +16,7 @@ final class Utf8 {
         int letter = text.codePointAt(i);
         if (!Character.isSupplementaryCodePoint(letter)) {
           throw new IllegalArgumentException(
-              "no character is U+%04X, at index %d of '%s'"
+              "unpaired surrogate U+%04X at index %d of '%s'"
                   .formatted(letter, i, Printable.of(text)));
         }
         i++;

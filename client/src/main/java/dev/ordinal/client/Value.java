@@ -61,7 +61,7 @@ public final class Value implements Content {
     return bytes.hashCode();
   }
 
-  /** The value for people; a long one is cut. */
+  /** The value for display; a long one is truncated. */
   @Override
   public String toString() {
     return bytes.size() <= SHOWN_MAX

@@ -1,6 +1,6 @@
 package dev.ordinal.client;
 
-/** Which characters of a text are seen where they stand, and do nothing else. */
+/** Decides which characters of a text are visible and have no side effect on a terminal. */
 final class Visibility {
   private static final int ZERO_WIDTH_NON_JOINER = 0x200C;
   private static final int ZERO_WIDTH_JOINER = 0x200D;

@@ -1,5 +1,5 @@
 /**
- * The public Java door to the store.
+ * The Java client of the store.
  *
  * <p><b>Connect.</b> One client serves a whole program. It finds the leader among the addresses it
  * is given, and the next one when that is lost.
@@ -12,8 +12,8 @@
  * }</pre>
  *
  * <p><b>Commit.</b> A {@link dev.ordinal.client.Transaction} says what it read, what must hold, and
- * what it changes. Its {@link dev.ordinal.client.Outcome} says what became of it; nothing is thrown
- * for what can be expected.
+ * what it changes. Its {@link dev.ordinal.client.Outcome} is the result; nothing is thrown for what
+ * can be expected.
  *
  * <pre>{@code
  * Key cpu = Key.of("node/n1/cpu");
@@ -73,7 +73,7 @@
  * effect, or may still. Until then the client has repeated it under the same session and sequence,
  * which the store applies once. {@link dev.ordinal.client.OrdinalClient#queryOutcome} asks later.
  *
- * <p>What is not public lives here too: in Java 17 a package is the only thing that hides it.
+ * <p>The implementation is in this package too, so that it can be package-private.
  */
 @NullMarked
 package dev.ordinal.client;

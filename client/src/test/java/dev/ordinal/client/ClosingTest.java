@@ -130,7 +130,7 @@ class ClosingTest {
   @Test
   void commitsOfManyThreadsAllHaveAnOutcome() throws InterruptedException {
     OrdinalClient busy = OrdinalClient.connect(List.of(store.address()));
-    CountDownLatch underWay = new CountDownLatch(500);
+    CountDownLatch inFlight = new CountDownLatch(500);
     List<CompletableFuture<Outcome>> last = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       last.add(
@@ -138,14 +138,14 @@ class ClosingTest {
               () -> {
                 Outcome outcome = busy.commit(put());
                 while (outcome.isCommitted()) {
-                  underWay.countDown();
+                  inFlight.countDown();
                   outcome = busy.commit(put());
                 }
                 return outcome;
               },
               task -> new Thread(task).start()));
     }
-    underWay.await();
+    inFlight.await();
     busy.close();
     assertThat(last)
         .allSatisfy(each ->

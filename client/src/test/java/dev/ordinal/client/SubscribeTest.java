@@ -162,7 +162,7 @@ class SubscribeTest {
   }
 
   @Test
-  void closedByItsHandlerItDeliversNothingMore() throws MisfitException {
+  void closedByItsHandlerItDeliversNothingMore() throws StreamGapException {
     ClientLoop loop = new ClientLoop();
     Replicas replicas =
         new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);

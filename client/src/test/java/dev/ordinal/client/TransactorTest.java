@@ -28,7 +28,7 @@ class TransactorTest {
             }
 
             @Override
-            public Optional<ReadView> atHand() {
+            public Optional<ReadView> cached() {
               return Optional.of(view(5, "old"));
             }
           },

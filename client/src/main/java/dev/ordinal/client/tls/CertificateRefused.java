@@ -26,7 +26,7 @@ public final class CertificateRefused extends CertificateException {
     this(why, false);
   }
 
-  /** Whether a renewal is the cure. */
+  /** Whether renewing the certificate would fix it. */
   public boolean hasExpired() {
     return expired;
   }

@@ -3,8 +3,8 @@ package dev.ordinal.client.tls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether connections are encrypted. While a running store changes to TLS, a port answers both, and
- * who dials uses plaintext where that is all that answers.
+ * Whether connections are encrypted. While a running store migrates to TLS, a port accepts both
+ * protocols, and a caller falls back to plaintext if the other side has no TLS.
  *
  * @param credentials null: plaintext only
  * @param required whether plaintext is refused, and not used
@@ -23,7 +23,7 @@ public record Encryption(@Nullable TlsCredentials credentials, boolean required)
     }
   }
 
-  /** Of the HTTP ports of this process, with the certificate that {@link TlsSettings} finds. */
+  /** The setting for this process's HTTP ports, with the certificate from {@link TlsSettings}. */
   public static Encryption ofProcess() {
     return new Encryption(
         TlsSettings.ofProcess()

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells by the first byte of a connection whether the caller speaks TLS, and makes way. */
+/** Detects TLS from the first byte of a connection, then replaces itself with the right handler. */
 public abstract class FirstByte extends ByteToMessageDecoder {
   /** Every TLS connection begins with a record of this type (RFC 8446, 5.1). */
   private static final byte HANDSHAKE = 0x16;
@@ -19,16 +19,16 @@ public abstract class FirstByte extends ByteToMessageDecoder {
 
   protected FirstByte() {}
 
-  /** Who goes on with a caller that speaks TLS. */
+  /** The handler for a TLS caller. */
   protected abstract ChannelHandler tls();
 
-  /** Who goes on with one that does not; null: who is there already. */
+  /** The handler for a plaintext caller; null: the existing pipeline. */
   protected abstract @Nullable ChannelHandler plaintext();
 
-  /** What one that does not is told before the connection ends; null: it may go on. */
+  /** The bytes to send to a plaintext caller before closing; null: plaintext is allowed. */
   protected abstract byte @Nullable [] refusal();
 
-  /** Kept for who goes on. */
+  /** Buffers events for the next handler. */
   @Override
   public final void userEventTriggered(ChannelHandlerContext context, Object event) {
     events.add(event);
@@ -52,7 +52,7 @@ public abstract class FirstByte extends ByteToMessageDecoder {
             .addListener(ChannelFutureListener.CLOSE);
   }
 
-  /** What was read goes to who stands behind this when it is removed. */
+  /** Removing this handler passes the buffered bytes to the next one. */
   private void makeWay(ChannelHandlerContext context, @Nullable ChannelHandler next) {
     if (next != null) {
       context.pipeline().addAfter(context.name(), null, next);

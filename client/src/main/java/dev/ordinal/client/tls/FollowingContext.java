@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Does everything by the context that is present when it is asked. */
+/** An SSL context that delegates to the current one, so that certificates can be reloaded. */
 final class FollowingContext extends SSLContextSpi {
   private final Supplier<SSLContext> present;
 

@@ -37,12 +37,12 @@ public final class HttpTls {
     }
   }
 
-  /** How the HTTP ports of this process are called best: {@code https} if they answer that. */
+  /** The URL scheme of this process's HTTP ports: {@code https} if they have a certificate. */
   public static String scheme() {
     return Encryption.ofProcess().credentials() == null ? "http" : "https";
   }
 
-  /** A client that uses what this process was told for {@code https} addresses. */
+  /** An HTTP client that uses this process's TLS settings for {@code https} addresses. */
   public static HttpClient client() {
     HttpClient.Builder builder = HttpClient.newBuilder();
     TlsSettings.ofProcess()

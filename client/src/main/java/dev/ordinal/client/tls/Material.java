@@ -16,7 +16,7 @@ import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files of {@link TlsSettings} say at one moment, checked.
+ * The parsed and checked content of the files of {@link TlsSettings} at one moment.
  *
  * @param chain the own certificate, then those between it and its authority; may be empty
  * @param key null if {@code chain} is empty
@@ -30,7 +30,7 @@ record Material(
     boolean trustsSystem) {
   private static final char[] NO_PASSWORD = new char[0];
 
-  /** The texts of the files: as long as they are the same, so is what is made of them. */
+  /** The raw content of the files, compared to detect a change. */
   record Texts(
       @Nullable Pem certificate, @Nullable Pem key, @Nullable Pem authorities, boolean system) {
     static Texts read(TlsSettings settings) {
@@ -87,7 +87,7 @@ record Material(
     return trustsSystem || !authorities.isEmpty();
   }
 
-  /** Of the chain and the authorities. An authority does not count if its renewal is beside it. */
+  /** The first to expire in the chain and the authorities, except authorities that are renewed. */
   Optional<X509Certificate> firstToExpire() {
     return Stream.concat(chain.stream(), authorities.stream().filter(each -> !isRenewed(each)))
         .min(Comparator.comparing(Certificates::end));

@@ -7,7 +7,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.util.List;
 
-/** {@link TlsCredentials} as Netty wants them. */
+/** Adapts {@link TlsCredentials} to Netty. */
 public final class NettyTls {
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 

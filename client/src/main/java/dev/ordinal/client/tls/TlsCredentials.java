@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate, key and authorities of a program, as its files have them now. The files are read
- * again when they are needed, at most once a second. If their new content does not fit together, or
- * would not work where the previous one does, the previous one stays in use.
+ * The current certificate, key and authorities of a program. The files are reloaded on demand, at
+ * most once a second. If the new content is inconsistent, or would fail where the previous content
+ * works, the previous content stays in use.
  */
 public final class TlsCredentials {
   private static final Logger LOG = LoggerFactory.getLogger(TlsCredentials.class);
@@ -24,7 +24,7 @@ public final class TlsCredentials {
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(14);
   private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
-  /** A connection that resumes another's session shows no certificate: not for long, then. */
+  /** A resumed TLS session presents no certificate, so sessions must expire soon. */
   private static final int SESSION_SECONDS_MAX = 300;
 
   /**
@@ -47,7 +47,7 @@ public final class TlsCredentials {
     }
   }
 
-  /** What was made of one reading of the files. */
+  /** The result of one load of the files. */
   private record Loaded(Material.Texts texts, Material material, Trust trust, SSLContext context) {}
 
   private final TlsSettings settings;
@@ -106,7 +106,7 @@ public final class TlsCredentials {
     present().trust().verifyCaller(chain.toArray(new X509Certificate[0]));
   }
 
-  /** Why the files do not work for their use, and the cure; empty if they do. */
+  /** Why the files do not work for their use, and how to fix it; empty if they work. */
   public Optional<String> defect() {
     return defect(present().material());
   }

@@ -5,11 +5,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** What to do about a TLS connection that did not come about. */
+/** Explains failed TLS handshakes. */
 public final class TlsFailure {
   private TlsFailure() {}
 
-  /** In words for people, if {@code failure} or one of its causes is one of TLS. */
+  /** A readable explanation, if {@code failure} or one of its causes is a TLS error. */
   public static Optional<String> explain(@Nullable Throwable failure) {
     String general = null;
     for (@Nullable Throwable each = failure; each != null; each = each.getCause()) {

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The PEM files that say who a program is and whom it trusts. One file may have it all, as those of
- * {@code ./ordinal cert} do.
+ * The PEM files with a program's identity and trusted authorities. One file may contain all of it,
+ * as those of {@code ./ordinal cert} do.
  *
- * @param certificate the program's own, and those between it and its authority; null: it has none
+ * @param certificate the program's certificate and its intermediates; null if it has none
  * @param key the private key of {@code certificate}; null: it is in the same file
  * @param authorities the certificates of all that are trusted, or {@link #SYSTEM}; null: the roots
  *     in the file of {@code certificate}. Without any, a client trusts the servers that Java
@@ -43,7 +43,7 @@ public record TlsSettings(
     return new TlsSettings(file, null, null);
   }
 
-  /** The same of what people typed; empty if that is nothing. */
+  /** Settings from optional command-line values; empty if all are null. */
   public static Optional<TlsSettings> of(
       @Nullable Path certificate, @Nullable Path key, @Nullable Path authorities) {
     return certificate == null && key == null && authorities == null

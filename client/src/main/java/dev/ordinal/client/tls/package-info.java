@@ -1,6 +1,6 @@
 /**
- * TLS for all programs: which files say who a program is and whom it trusts, and what is made of
- * them. The files may change at any time; connections made from then on follow.
+ * TLS for all programs: loads certificates, keys and authorities from PEM files. The files may
+ * change at any time, and new connections then use the new content.
  */
 @NullMarked
 package dev.ordinal.client.tls;

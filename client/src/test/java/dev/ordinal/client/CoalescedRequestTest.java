@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Many who want to know the same cost the store one question. */
-class SharedQuestionTest {
+class CoalescedRequestTest {
   private final List<CompletableFuture<String>> asked = new ArrayList<>();
-  private final SharedQuestion<String> question =
-      new SharedQuestion<>(() -> {
+  private final CoalescedRequest<String> question =
+      new CoalescedRequest<>(() -> {
         CompletableFuture<String> answer = new CompletableFuture<>();
         asked.add(answer);
         return answer;

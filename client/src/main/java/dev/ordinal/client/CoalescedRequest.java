@@ -5,24 +5,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question to the store for all who want to know the same at about the same time. What was
- * asked before a call does not answer it: who comes while a question is on its way shares the next.
+ * Coalesces concurrent identical requests into one. A caller never gets the answer to a request
+ * that was sent before its call: while one is in flight, new callers share the next.
  */
-final class SharedQuestion<T> {
+final class CoalescedRequest<T> {
   private final Supplier<CompletableFuture<T>> question;
   private boolean asking;
 
-  /** For those who wait for the next question; null: nobody does. */
+  /** The result of the next request; null if no caller waits for one. */
   private @Nullable CompletableFuture<T> next;
 
   /**
-   * @param question asks anew each time; never throws
+   * @param question sends a new request each time; never throws
    */
-  SharedQuestion(Supplier<CompletableFuture<T>> question) {
+  CoalescedRequest(Supplier<CompletableFuture<T>> question) {
     this.question = question;
   }
 
-  /** The answer to a question that is asked after this call. */
+  /** The answer to a request that is sent after this call. */
   CompletableFuture<T> ask() {
     CompletableFuture<T> mine;
     boolean first;

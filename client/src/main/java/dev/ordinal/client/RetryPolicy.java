@@ -1,0 +1,74 @@
+package dev.ordinal.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether, where and when a transaction is sent again after an answer without an outcome.
+ *
+ * <p>A retry reuses the transaction's session and sequence number, and the store answers a
+ * duplicate with the outcome of the first copy. Only that makes a retry safe. So a transaction that
+ * has no session, or has lost it, is retried only if no copy can have entered the log.
+ */
+final class RetryPolicy {
+  private RetryPolicy() {}
+
+  /** What happens to the transaction. */
+  enum Action {
+    RESEND,
+    /** Its session is lost, so it gets a sequence number in a new one. */
+    RESEND_IN_NEW_SESSION,
+    /** A retry could apply it twice, so its outcome is {@link Outcome.Unknown}. */
+    GIVE_UP
+  }
+
+  /**
+   * The reaction to one answer.
+   *
+   * @param failOver whether to leave the replica that was asked
+   * @param leader the replica to fail over to; null for the next one
+   * @param pauseMillisMin the delay that the store asked for; the client's backoff may be longer
+   * @param reason reported to the caller if the transaction ends without an outcome
+   */
+  record Decision(
+      Action action,
+      boolean failOver,
+      @Nullable String leader,
+      long pauseMillisMin,
+      String reason) {}
+
+  /** Whether the copy that got {@code answer} may be in the log. */
+  static boolean mayBeInLog(CommitAnswer answer) {
+    return answer instanceof CommitAnswer.Undetermined || answer instanceof CommitAnswer.Lost;
+  }
+
+  /**
+   * Decides on {@code answer}, which must not be {@link CommitAnswer.Final}.
+   *
+   * @param from the address of the replica that was asked
+   * @param mayHaveHappened whether any copy of the transaction may be in the log, this one included
+   */
+  static Decision decide(
+      CommitAnswer answer, String from, boolean usesSession, boolean mayHaveHappened) {
+    Action action = usesSession || !mayHaveHappened ? Action.RESEND : Action.GIVE_UP;
+    if (answer instanceof CommitAnswer.NotLeader refusal) {
+      String leader = refusal.leader();
+      return leader == null || leader.equals(from)
+          ? new Decision(action, true, null, refusal.retryAfterMillis(), refusal.reason())
+          : new Decision(action, true, leader, 0, refusal.reason());
+    }
+    if (answer instanceof CommitAnswer.Overloaded refusal) {
+      return new Decision(action, false, null, refusal.retryAfterMillis(), refusal.reason());
+    }
+    if (answer instanceof CommitAnswer.Undetermined) {
+      return new Decision(action, false, null, 0, "its leader was lost before it was decided");
+    }
+    if (answer instanceof CommitAnswer.Lost lost) {
+      return new Decision(action, true, null, 0, lost.reason());
+    }
+    if (answer instanceof CommitAnswer.SessionLost lost) {
+      Action restart = mayHaveHappened ? Action.GIVE_UP : Action.RESEND_IN_NEW_SESSION;
+      return new Decision(restart, false, null, 0, lost.reason());
+    }
+    throw new IllegalArgumentException("an outcome is not retried: " + answer);
+  }
+}
