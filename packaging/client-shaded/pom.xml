@@ -86,11 +86,21 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
+                    <!-- Each library has its own. The transformer above writes this jar's manifest. -->
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>**/*.proto</exclude>
                     <!-- Annotations that nothing reads at run time. On the module path they would be split packages. -->
                     <exclude>android/**</exclude>
                     <exclude>javax/**</exclude>
                     <exclude>org/codehaus/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- A part of Guava, whose jar brings the same licence. -->
+                  <artifact>com.google.guava:failureaccess</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -123,7 +133,9 @@
                 <configuration>
                   <sourcepath>${project.basedir}/../../client/src/main/java</sourcepath>
                   <subpackages>dev.ordinal.client</subpackages>
-                  <doclint>none</doclint>
+                  <!-- Broken references and HTML fail the build. A tag that would only repeat a name may be left out. -->
+                  <doclint>all,-missing</doclint>
+                  <failOnWarnings>true</failOnWarnings>
                   <quiet>true</quiet>
                   <additionalJOptions>
                     <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>

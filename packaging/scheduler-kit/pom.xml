@@ -20,7 +20,7 @@
   </dependencies>
 
   <build>
-    <!-- Empty: the usual folder may still have the classes of an older checkout, when this module had some. -->
+    <!-- No classes: the usual folder may still have the classes of an older checkout, when this module had some. -->
     <outputDirectory>${project.build.directory}/nothing</outputDirectory>
   </build>
 </project>
