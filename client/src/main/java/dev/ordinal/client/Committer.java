@@ -193,7 +193,7 @@ final class Committer implements CommitPath.Events {
       if (commit == null) {
         break;
       }
-      bytes += EncodedFrame.bytesMax(commit);
+      bytes += CommitMessages.bytesMax(commit);
       if (bytes > FRAME_BYTES_MAX && !batch.isEmpty()) {
         break;
       }

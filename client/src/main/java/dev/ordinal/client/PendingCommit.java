@@ -1,13 +1,12 @@
 package dev.ordinal.client;
 
-import com.google.protobuf.ByteString;
 import dev.ordinal.proto.store.v1.ReadReply;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that awaits its outcome. Confined to the event loop once submitted. */
 final class PendingCommit {
-  private final ByteString encoded;
+  private final dev.ordinal.proto.store.v1.Transaction message;
   private final boolean usesSession;
   private final boolean restsOnPrevious;
   private final long number;
@@ -36,7 +35,7 @@ final class PendingCommit {
       long number,
       long deadlineNanos,
       CompletableFuture<Outcome> future) {
-    this.encoded = transaction.encoded();
+    this.message = transaction.message();
     this.usesSession = transaction.usesSession();
     this.restsOnPrevious = transaction.mode() == Mode.AFTER_PREVIOUS;
     this.rowsWanted = rowsWanted;
@@ -45,8 +44,8 @@ final class PendingCommit {
     this.future = future;
   }
 
-  ByteString encoded() {
-    return encoded;
+  dev.ordinal.proto.store.v1.Transaction message() {
+    return message;
   }
 
   boolean usesSession() {

@@ -1,7 +1,9 @@
 package dev.ordinal.client;
 
+import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.Run;
+import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -34,7 +36,7 @@ final class StreamPath implements CommitPath {
   private final String address;
   private final Events events;
   private final ClientLoop loop;
-  private final ClientCall<EncodedFrame, CommitReplyFrame> call;
+  private final ClientCall<CommitFrame, CommitReplyFrame> call;
   private final LongObjectMap<PendingCommit> unanswered = new LongObjectHashMap<>();
 
   private long sent;
@@ -56,7 +58,7 @@ final class StreamPath implements CommitPath {
     this.address = address;
     this.events = events;
     this.loop = loop;
-    this.call = channel.newCall(EncodedFrame.STREAM, CallOptions.DEFAULT);
+    this.call = channel.newCall(StoreGrpc.getCommitStreamMethod(), CallOptions.DEFAULT);
   }
 
   @Override
@@ -91,7 +93,7 @@ final class StreamPath implements CommitPath {
       unanswered.put(commit.tag(), commit);
     }
     credit -= batch.size();
-    call.sendMessage(EncodedFrame.frame(batch));
+    call.sendMessage(CommitMessages.frame(batch));
   }
 
   /**

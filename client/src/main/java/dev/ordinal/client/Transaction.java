@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -24,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  *         .build();
  * }</pre>
  *
- * <p>What is said on the builder itself is the first group; {@link Builder#group} adds others.
- * Immutable, encoded once when it is built, and may be committed any number of times: each commit
- * is a transaction of its own.
+ * <p>What is said on the builder itself is the first group; {@link Builder#group} adds others. It
+ * is immutable, and may be committed any number of times: each commit is a transaction of its own.
  */
 public final class Transaction {
   /** The largest transaction, in encoded bytes: 4 MiB. */
@@ -44,15 +42,15 @@ public final class Transaction {
   private final Header header;
   private final List<Group> groups;
   private final boolean session;
-  private final ByteString encoded;
+  private final dev.ordinal.proto.store.v1.Transaction message;
 
   private Transaction(Builder builder) {
     this.header = builder.header();
     this.groups = builder.allGroups();
     this.session = builder.session;
     Limits.check(groups, builder.policy, builder.labels);
-    this.encoded = TransactionCodec.encode(header, groups);
-    Limits.checkSize(encoded.size());
+    this.message = TransactionCodec.encode(header, groups);
+    Limits.checkSize(message.getSerializedSize());
   }
 
   /** A transaction that read at {@code view}'s order ID. */
@@ -110,8 +108,8 @@ public final class Transaction {
   }
 
   /** Everything but the session, the sequence and what is acknowledged. */
-  ByteString encoded() {
-    return encoded;
+  dev.ordinal.proto.store.v1.Transaction message() {
+    return message;
   }
 
   /**
@@ -119,7 +117,7 @@ public final class Transaction {
    * validate transactions without a server use it.
    */
   public byte[] toBytes() {
-    return encoded.toByteArray();
+    return message.toByteArray();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.ordinal.client;
 
 import dev.ordinal.proto.store.v1.CommitReply;
+import dev.ordinal.proto.store.v1.CommitRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -21,7 +23,7 @@ final class UnaryPath implements CommitPath {
   private final Replicas replicas;
   private final ClientLoop loop;
   private final Events events;
-  private final Map<PendingCommit, ClientCall<EncodedFrame, CommitReply>> unanswered =
+  private final Map<PendingCommit, ClientCall<CommitRequest, CommitReply>> unanswered =
       new LinkedHashMap<>();
 
   UnaryPath(String address, Replicas replicas, ClientLoop loop, Events events) {
@@ -55,15 +57,15 @@ final class UnaryPath implements CommitPath {
     ManagedChannel channel = replicas.channelAfterFailure(address);
     Duration timeout = replicas.commitAttemptTimeout();
     for (PendingCommit commit : batch) {
-      ClientCall<EncodedFrame, CommitReply> call =
+      ClientCall<CommitRequest, CommitReply> call =
           channel.newCall(
-              EncodedFrame.UNARY,
+              StoreGrpc.getCommitMethod(),
               CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS));
       commit.sent(0);
       unanswered.put(commit, call);
       call.start(new Reply(commit), new Metadata());
       call.request(2);
-      call.sendMessage(EncodedFrame.request(commit));
+      call.sendMessage(CommitMessages.request(commit));
       call.halfClose();
     }
   }
@@ -76,7 +78,7 @@ final class UnaryPath implements CommitPath {
 
   @Override
   public void abandon(String reason) {
-    Map<PendingCommit, ClientCall<EncodedFrame, CommitReply>> lost =
+    Map<PendingCommit, ClientCall<CommitRequest, CommitReply>> lost =
         new LinkedHashMap<>(unanswered);
     unanswered.clear();
     lost.forEach((commit, call) -> {

@@ -7,7 +7,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Transactions are written by hand, in the very bytes that protobuf writes. */
+/** Every part of a transaction reaches its protobuf message. */
 class TransactionCodecTest {
   private static final Key KEY = Key.of("key");
   private static final Counter COUNTER = new Counter(0, Long.MIN_VALUE, Long.MAX_VALUE);
@@ -15,8 +15,6 @@ class TransactionCodecTest {
   private static dev.ordinal.proto.store.v1.Transaction parsed(Transaction transaction) {
     try {
       var message = dev.ordinal.proto.store.v1.Transaction.parseFrom(transaction.toBytes());
-      assertThat(message.toByteArray()).isEqualTo(transaction.toBytes());
-      assertThat(message.getUnknownFields().asMap()).isEmpty();
       return message;
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError(e);
