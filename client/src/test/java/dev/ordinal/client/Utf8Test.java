@@ -18,7 +18,7 @@ class Utf8Test {
   void halfACharacterIsRefusedAndNotReplaced(String text) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Key.of(text))
-        .withMessageContaining("no character is U+D");
+        .withMessageContaining("unpaired surrogate U+D");
     assertThatIllegalArgumentException().isThrownBy(() -> Value.of(text));
     Transaction.Builder labelled =
         Transaction.blind().put(Key.of("k"), Value.of("v")).label("who", text);

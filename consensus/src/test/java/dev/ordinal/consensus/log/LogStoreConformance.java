@@ -122,7 +122,7 @@ abstract class LogStoreConformance {
     write(new LogChange.SetBallots(first, first), begins, new LogChange.SetDecided(2));
 
     assertThatThrownBy(() -> log.write(3, List.of(begins)))
-        .hasMessageContaining("expected a stretch after");
+        .hasMessageContaining("expected a configuration after");
     reopen();
     assertThat(image.stretch()).isEqualTo(next);
     assertThat(image.promised()).isEqualTo(new Ballot(2, 0, 2));

@@ -65,8 +65,8 @@ class ConfigurationTest {
     refused("twice", 2, 1, ONE, member(1, Role.LEARNER, 99));
     refused("twice", 2, 1, ONE, member(2, Role.VOTER, 11));
     refused("1 to 7 voters", 2, 3, THREE);
-    refused("a voter does that", 2, 3, ONE, THREE);
-    refused("a voter does that", 2, 0, ONE);
+    refused("need a voter", 2, 3, ONE, THREE);
+    refused("need a voter", 2, 0, ONE);
     refused("or 0 in the first", 1, 1, ONE);
     assertThatThrownBy(
             () -> new Configuration(2, List.of(ONE, TWO), 1, CountingQuorums.majorities(3)))
