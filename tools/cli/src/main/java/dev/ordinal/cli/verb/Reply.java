@@ -6,6 +6,7 @@ import dev.ordinal.cli.ExitCode;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
+import dev.ordinal.client.ReplicaStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +30,8 @@ record Reply<T>(
     @Nullable String problem,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean refused) {
   /**
-   * Asks all replicas at once. When one has given an answer that is {@code enough}, the others have
-   * {@code rest} to give theirs.
+   * Asks all replicas concurrently. Once one answer is {@code enough}, the others get {@code rest}
+   * to arrive.
    */
   static <T> List<Reply<T>> ofAll(
       OrdinalClient client, Function<String, T> question, Predicate<T> enough, Duration rest) {
@@ -60,7 +62,30 @@ record Reply<T>(
         .toList();
   }
 
-  /** The same with another form of the answer. */
+  /**
+   * Adds the reply of the leader if none of {@code replies} is from it, but one names it. So the
+   * address of any one replica is enough.
+   *
+   * @param status the replica's status within an answer
+   */
+  static <T> List<Reply<T>> withLeader(
+      List<Reply<T>> replies, Function<String, T> question, Function<T, ReplicaStatus> status) {
+    List<ReplicaStatus> known =
+        replies.stream().flatMap(reply -> Stream.ofNullable(reply.answer)).map(status).toList();
+    if (known.stream().anyMatch(one -> one.role() == ReplicaStatus.Role.LEADER)) {
+      return replies;
+    }
+    Stream<Reply<T>> leader =
+        known.stream()
+            .map(ReplicaStatus::leaderAddress)
+            .filter(address -> !address.isEmpty())
+            .filter(address -> replies.stream().noneMatch(reply -> reply.address.equals(address)))
+            .limit(1)
+            .map(address -> of(address, question));
+    return Stream.concat(replies.stream(), leader).toList();
+  }
+
+  /** The same reply with its answer converted. */
   <F> Reply<F> as(Function<T, F> form) {
     return new Reply<>(address, answer == null ? null : form.apply(answer), problem, refused);
   }

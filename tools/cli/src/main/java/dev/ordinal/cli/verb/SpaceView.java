@@ -40,7 +40,10 @@ final class SpaceView {
   /** Sets the quota, unless {@code bytes} is null. Asks the leader, which has applied it first. */
   static ExitCode setAndShow(OrdinalClient client, Printer out, Store store, @Nullable Long bytes) {
     List<Reply<ReplicaStatus>> replies =
-        Reply.ofAll(client, client::status, SpaceView::leads, Duration.ZERO);
+        Reply.withLeader(
+            Reply.ofAll(client, client::status, SpaceView::leads, Duration.ZERO),
+            client::status,
+            status -> status);
     Optional<Reply<ReplicaStatus>> leader =
         replies.stream().filter(reply -> reply.answer() != null && leads(reply.answer())).findAny();
     if (leader.isEmpty()) {

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
 public final class StatusVerb extends StoreVerb {
   private static final int DIGEST_SHOWN = 12;
 
-  /** What replicas have to answer once the leader has: people wait for the verb. */
+  /** How long the other replicas may take once the leader has answered. */
   private static final Duration AFTER_THE_LEADER = Duration.ofMillis(700);
 
   @Option(
@@ -87,12 +88,11 @@ public final class StatusVerb extends StoreVerb {
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
+    Function<String, Answer> question = address -> Answer.of(client, address);
+    Duration rest = strict ? store.timeout() : AFTER_THE_LEADER;
     List<Reply<Answer>> replies =
-        Reply.ofAll(
-            client,
-            address -> Answer.of(client, address),
-            StatusVerb::leads,
-            strict ? store.timeout() : AFTER_THE_LEADER);
+        Reply.withLeader(
+            Reply.ofAll(client, question, StatusVerb::leads, rest), question, Answer::status);
     out.print(replies.stream().map(reply -> reply.as(Standing::of)).toList(), () -> text(replies));
     List<Answer> up = answers(replies);
     if (up.stream().noneMatch(StatusVerb::leads)) {

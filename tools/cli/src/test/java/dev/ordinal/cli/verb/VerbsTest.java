@@ -47,7 +47,7 @@ class VerbsTest {
   @BeforeAll
   static void start() {
     store = TestCluster.start(folder.resolve("store"), 1);
-    client = OrdinalClient.builder(store.addresses()).connect();
+    client = OrdinalClient.builder(store.addresses()).build();
   }
 
   @AfterAll
@@ -111,6 +111,20 @@ class VerbsTest {
     assertThat(out.toString()).contains(nobody + " is down: no process listens there");
     assertThat(run("status", "--strict", "--addresses", all)).isEqualTo(3);
     assertThat(run("status", "--strict")).isZero();
+  }
+
+  @Test
+  void theAddressOfAFollowerIsEnoughToFindTheLeader() {
+    try (TestCluster three = TestCluster.start(folder.resolve("three"), 3)) {
+      String leader = three.addresses().get(three.awaitLeader() - 1);
+      String follower = three.addresses().get(three.aFollower() - 1);
+      // A linearizable read succeeds only once the follower knows its leader.
+      assertThat(run("scan", "--addresses", follower)).isZero();
+
+      assertThat(run("status", "--addresses", follower)).isZero();
+      assertThat(out.toString()).contains(follower).containsPattern(leader + " +leader");
+      assertThat(run("journal", "quota", "--addresses", follower)).isZero();
+    }
   }
 
   @Test
