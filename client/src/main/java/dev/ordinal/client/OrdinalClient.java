@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public interface OrdinalClient extends AutoCloseable {
   /** A client with the defaults of {@link ClientBuilder}. */
   static OrdinalClient connect(List<String> addresses) {
-    return builder(addresses).connect();
+    return builder(addresses).build();
   }
 
   /**

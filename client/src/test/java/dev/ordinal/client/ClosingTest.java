@@ -48,7 +48,7 @@ class ClosingTest {
     return OrdinalClient.builder(List.of(address))
         .readTimeout(Duration.ofSeconds(Long.MAX_VALUE))
         .commitTimeout(Duration.ofMillis(500))
-        .connect();
+        .build();
   }
 
   private static Transaction put() {

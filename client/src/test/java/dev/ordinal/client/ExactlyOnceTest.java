@@ -303,7 +303,7 @@ class ExactlyOnceTest {
   void unaryCommitsAreRepeatedInTheSameWay() {
     first.follow(Script.first(Script.commitAndDrop(), Script.commitUndetermined()));
     try (OrdinalClient client =
-        OrdinalClient.builder(List.of(first.address())).unary(true).connect()) {
+        OrdinalClient.builder(List.of(first.address())).unary(true).build()) {
       List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
       IntStream.range(0, 50).forEach(i -> outcomes.add(client.commitAsync(put("k" + i))));
       assertThat(outcomes).allSatisfy(each -> assertThat(each.join().isCommitted()).isTrue());
@@ -402,7 +402,7 @@ class ExactlyOnceTest {
   private OrdinalClient impatient() {
     return OrdinalClient.builder(List.of(first.address()))
         .commitTimeout(Duration.ofSeconds(3))
-        .connect();
+        .build();
   }
 
   private static Outcome.Committed committedAt(long order) {

@@ -126,7 +126,7 @@ class FramesTest {
         OrdinalClient.builder(List.of(store.address()))
             .outstandingMax(2)
             .commitTimeout(Duration.ofSeconds(3))
-            .connect()) {
+            .build()) {
       var a = small.commitAsync(put("a", 1));
       var b = small.commitAsync(put("b", 1));
       assertThat(small.commitAsync(put("c", 1)).join()).isInstanceOf(Outcome.NotAccepted.class);

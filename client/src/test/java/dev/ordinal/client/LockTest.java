@@ -22,9 +22,7 @@ class LockTest {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
   private final OrdinalClient client =
-      OrdinalClient.builder(List.of(store.address()))
-          .commitTimeout(Duration.ofSeconds(3))
-          .connect();
+      OrdinalClient.builder(List.of(store.address())).commitTimeout(Duration.ofSeconds(3)).build();
   private final Lease lease = client.lease(Duration.ofMinutes(5));
 
   @AfterEach

@@ -110,7 +110,7 @@ class WaitingTest {
         OrdinalClient.builder(List.of(store.address()))
             .commitTimeout(Duration.ofMillis(300))
             .outstandingMax(1)
-            .connect();
+            .build();
     try (narrow) {
       CompletableFuture<Outcome> given = narrow.commitAsync(put());
       given.cancel(true);
@@ -128,7 +128,7 @@ class WaitingTest {
         .commitTimeout(Duration.ofSeconds(10))
         .readTimeout(Duration.ofSeconds(10))
         .unary(unary)
-        .connect();
+        .build();
   }
 
   @Test

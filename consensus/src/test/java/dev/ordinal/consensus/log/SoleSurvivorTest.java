@@ -56,7 +56,7 @@ class SoleSurvivorTest {
   @Test
   void aDiskThatKnowsNobodyCannotGoOn() {
     assertThatThrownBy(() -> SoleSurvivor.changes(Image.empty(Configuration.NONE), 2, DISK))
-        .hasMessageContaining("has learnt nothing");
+        .hasMessageContaining("has not received any data");
   }
 
   /** In one group, of which the first entry is decided. */

@@ -48,7 +48,7 @@ public final class OrdinalMain {
           Map.entry("access", AccessVerb.class),
           Map.entry("completion", CompletionVerb.class));
 
-  /** Held, or its level would be lost with it. gRPC tells its log what a verb says better. */
+  /** A strong reference keeps the level set. Verbs report errors better than gRPC's log does. */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private OrdinalMain() {}
@@ -58,7 +58,7 @@ public final class OrdinalMain {
     System.exit(commandLine(args).execute(args));
   }
 
-  /** The whole command, ready to run. */
+  /** The command line with all verbs. */
   public static CommandLine commandLine() {
     Stream<Object> others = OtherProgram.NAMES.stream().map(OtherProgram::commandLine);
     return CommandLines.of(
@@ -67,7 +67,7 @@ public final class OrdinalMain {
         Stream.concat(VERBS.values().stream(), others).toArray());
   }
 
-  /** The part of it that {@code words} need: reading what a verb can do takes time. */
+  /** The command line with only the verb in {@code words}, because reflecting on a verb is slow. */
   private static CommandLine commandLine(String[] words) {
     Class<?> verb = words.length == 0 ? null : VERBS.get(words[0]);
     return verb == null

@@ -5,8 +5,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * A verb that the script {@code ordinal} carries out, or starts another program for. Here it has
- * only its name, so that it can be completed, and suggested after a typing mistake.
+ * A placeholder for a verb that the launcher runs itself or in another program. It exists for shell
+ * completion and for suggestions after a typo.
  */
 record OtherProgram(String name) implements Runnable {
   static final List<String> NAMES =

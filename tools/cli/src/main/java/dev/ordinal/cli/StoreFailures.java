@@ -7,7 +7,7 @@ import dev.ordinal.terminal.Failures;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** Which {@link ExitCode} a failure of a verb has. */
+/** Maps the failures of verbs to an {@link ExitCode}. */
 final class StoreFailures implements Failures {
   @Override
   public OptionalInt exitCode(Exception failure) {

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 /** {@code ordinal up}: a local cluster that stays up until it is interrupted. */
 @Command(
     name = "up",
-    description = "Runs a local cluster until interrupted; what ends is started again.")
+    description =
+        "Runs a store on this machine until interrupted, and restarts replicas that exit.")
 public final class UpVerb extends Verb {
   private static final String CERTIFICATES = "certs";
 
@@ -48,7 +49,7 @@ public final class UpVerb extends Verb {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Where the data is kept, also for the next time (default: ${DEFAULT-VALUE}).")
+      description = "The data folder, which later runs reuse (default: ${DEFAULT-VALUE}).")
   private Path data = Path.of(".ordinal/up");
 
   @Override
@@ -68,7 +69,7 @@ public final class UpVerb extends Verb {
         () -> {
           supervisor.close();
           cluster.close();
-          // Being told to end is how it ends: that is no failure.
+          // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());
         });
   }
@@ -87,9 +88,9 @@ public final class UpVerb extends Verb {
   }
 
   /**
-   * What to type next: verbs find the usual addresses by themselves, others they must be told.
+   * The commands to try next. Addresses other than the default must be exported first.
    *
-   * @param certificates the folder with those that clients need; null: none
+   * @param certificates the folder with the clients' certificates; null without TLS
    */
   static String firstSteps(List<String> addresses, @Nullable Path certificates) {
     List<String> usual = List.of(StoreOptions.OF_UP.split(","));

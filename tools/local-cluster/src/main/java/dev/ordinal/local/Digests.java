@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** What each replica makes of the journal: equal digests mean equal journals. */
+/** Fetches the journal digests of replicas. Equal digests mean equal journals. */
 public final class Digests {
   private static final long LOOK_MILLIS = 50;
 

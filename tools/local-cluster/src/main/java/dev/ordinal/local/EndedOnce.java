@@ -1,9 +1,6 @@
 package dev.ordinal.local;
 
-/**
- * Ends what would outlive this process: when it is closed, or when the process is told to end,
- * whichever comes first.
- */
+/** Runs a cleanup exactly once: on close or in a shutdown hook, whichever comes first. */
 public final class EndedOnce implements AutoCloseable {
   private final Runnable end;
   private final Thread atExit = Thread.ofPlatform().name("at-exit").unstarted(this::end);
@@ -13,7 +10,7 @@ public final class EndedOnce implements AutoCloseable {
     this.end = end;
   }
 
-  /** {@code end} runs once, sooner or later. */
+  /** Registers the cleanup {@code end}. */
   public static EndedOnce by(Runnable end) {
     EndedOnce guard = new EndedOnce(end);
     Runtime.getRuntime().addShutdownHook(guard.atExit);
@@ -33,7 +30,7 @@ public final class EndedOnce implements AutoCloseable {
     try {
       boolean _ = Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException exiting) {
-      // It runs already, and finds nothing to do.
+      // The JVM is shutting down, and the hook will find nothing to do.
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Formats the directories of a cluster that is new; leaves one that exists as it is. */
 final class Formatting {
-  /** All directories or none: some alone would be taken for a cluster, and never start. */
+  /** Directories are formatted here and then moved. A partial cluster would never start. */
   private static final String DRAFT = "formatting";
 
   private Formatting() {}

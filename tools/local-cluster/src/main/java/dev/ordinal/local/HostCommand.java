@@ -5,14 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs a program of this machine to its end. */
+/** Runs a local command to completion. */
 public final class HostCommand {
   private HostCommand() {}
 
   /**
-   * Runs {@code words} and returns what they say.
+   * Runs {@code words} and returns the output.
    *
-   * @throws IllegalStateException if that ends with anything but 0
+   * @throws IllegalStateException if the exit code is not 0
    */
   public static String run(String... words) {
     return run("", List.of(words));

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a verb of {@code ordinal} is started as a process of its own.
+ * The command that starts a verb of {@code ordinal} in a new process.
  *
  * @param words the command that the verb and its arguments follow
- * @param serverOptions what replicas are told beside who they are
+ * @param serverOptions extra options for replicas
  */
 public record Launcher(List<String> words, List<String> serverOptions) {
   private static final String VARIABLE = "ORDINAL_LAUNCHER";
@@ -20,7 +20,7 @@ public record Launcher(List<String> words, List<String> serverOptions) {
     }
   }
 
-  /** The script that started this program, which holds the JVM flags of every verb. */
+  /** The launcher script that started this program. It chooses the JVM flags of every verb. */
   public static Launcher ofThisProgram() {
     String script = System.getenv(VARIABLE);
     if (script == null) {

@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Who leads a store, by what its replicas say. */
+/** Finds the leader of a store by asking its replicas. */
 public final class Leaders {
   private static final long LOOK_MILLIS = 20;
 
   private Leaders() {}
 
   /**
-   * Those that say they lead: none during an election, two while one that was replaced has not
-   * heard of it. One that does not answer is left out.
+   * The replicas that claim to lead: none during an election, two while a deposed leader has not
+   * noticed. Replicas that do not answer are omitted.
    */
   public static List<ReplicaStatus> present(OrdinalClient client) {
     List<ReplicaStatus> leaders = new ArrayList<>();

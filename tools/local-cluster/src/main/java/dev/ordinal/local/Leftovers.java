@@ -17,22 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicas that run on because whoever started them was killed. Each has a note beside its folder:
- * its process, since when that runs, and who started it.
+ * Finds orphaned replicas, whose parent was killed. Each replica has a PID file beside its folder,
+ * with its process ID, its start time and its parent's process ID.
  */
 final class Leftovers {
   private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
   private static final String NOTE = ".pid";
   private static final Pattern WORDS = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18})");
 
-  /** The system reckons the start of a process from its clock, which may have been set since. */
+  /** The system derives a process's start time from the clock, which may have been set since. */
   private static final long SAME_MILLIS = 5_000;
 
   private Leftovers() {}
 
   /**
-   * Writes the note of a process that has just been started, whose words go to {@code output}. It
-   * runs without one too, as on a full disk.
+   * Writes the PID file of a new process beside its log {@code output}. A failure, as on a full
+   * disk, is only logged.
    */
   static void note(ProcessHandle process, Path output) {
     String words =
@@ -40,11 +40,12 @@ final class Leftovers {
     try {
       Files.writeString(noteBeside(output), words);
     } catch (IOException e) {
-      LOG.warn("no note of process {}: whoever starts next will not find it", process.pid(), e);
+      LOG.warn(
+          "cannot write the PID file of process {}: later runs will not find it", process.pid(), e);
     }
   }
 
-  /** Removes the note of a process that has ended as it should. */
+  /** Removes the PID file of a process that was stopped normally. */
   static void forget(Path output) {
     try {
       Files.deleteIfExists(noteBeside(output));
@@ -53,7 +54,7 @@ final class Leftovers {
     }
   }
 
-  /** Those of the replicas whose folders are in {@code data}. */
+  /** The orphans among the replicas whose folders are in {@code data}. */
   static List<ProcessHandle> in(Path data) {
     List<ProcessHandle> found = new ArrayList<>();
     try (DirectoryStream<Path> notes = Files.newDirectoryStream(data, "node-*" + NOTE)) {
@@ -82,7 +83,7 @@ final class Leftovers {
       return Optional.empty();
     }
     if (!words.matches()) {
-      return Optional.empty(); // Whoever wrote it was killed at that.
+      return Optional.empty(); // Its writer was killed while writing.
     }
     long started = Long.parseLong(words.group(2));
     long starter = Long.parseLong(words.group(3));
@@ -91,7 +92,7 @@ final class Leftovers {
         .filter(process -> process.parent().map(ProcessHandle::pid).orElse(0L) != starter);
   }
 
-  /** With it a process is told from a later one of the same number. */
+  /** The start time distinguishes a process from a later one with the same ID. */
   private static long started(ProcessHandle process) {
     return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
   }

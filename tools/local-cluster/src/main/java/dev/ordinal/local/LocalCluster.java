@@ -49,7 +49,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Where everything lies.
+   * The folder and the ports of a cluster.
    *
    * @param data a folder for each node: {@code node-1}, {@code node-2}, …
    * @param clientPorts one for each node, in order
@@ -162,10 +162,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * As {@link #start(int, Path)}, with everything said; formats what is not formatted.
+   * As {@link #start(int, Path)}, with an explicit launcher and layout. Formats a new cluster.
    *
-   * @throws IllegalArgumentException if somebody listens on one of the ports: whoever asked there
-   *     would be answered by a stranger
+   * @throws IllegalArgumentException if one of the ports is in use
    * @throws ReplicaEnded if a replica does not stay up
    */
   public static LocalCluster start(Launcher launcher, Layout layout, boolean temporary)
@@ -173,7 +172,7 @@ public final class LocalCluster implements AutoCloseable {
     return start(launcher, layout, temporary, null);
   }
 
-  /** As {@link #start(Launcher, Layout, boolean)}, with {@code proxy} before all ports. */
+  /** As {@link #start(Launcher, Layout, boolean)}, with {@code proxy} in front of all ports. */
   public static LocalCluster start(Launcher launcher, Layout layout, ReplicaProxy proxy)
       throws InterruptedException {
     return start(launcher, layout, false, proxy);
@@ -258,7 +257,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Replica {@code node}, which does not run, comes back with an empty folder.
+   * Restarts the stopped replica {@code node} with a wiped disk.
    *
    * @param cluster as in {@link #join}
    */
@@ -270,7 +269,7 @@ public final class LocalCluster implements AutoCloseable {
     return replica;
   }
 
-  /** Replica {@code node}, which is a member, is stopped and goes on as {@code other} starts it. */
+  /** Stops the member {@code node}, and starts it again with the launcher {@code other}. */
   public ReplicaProcess restart(int node, Launcher other) {
     replica(node).stop();
     ReplicaProcess replica = started(other, spec(node), spec(node).server());
@@ -294,7 +293,7 @@ public final class LocalCluster implements AutoCloseable {
   public void awaitLeader() throws InterruptedException {
     long until = System.nanoTime() + READY_MAX.toNanos();
     try (OrdinalClient client =
-        OrdinalClient.builder(addresses()).name("local-cluster").readTimeout(LOOK).connect()) {
+        OrdinalClient.builder(addresses()).name("local-cluster").readTimeout(LOOK).build()) {
       while (!answers(client)) {
         checkAlive();
         if (System.nanoTime() > until) {
@@ -308,8 +307,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Stops every replica, so that nobody starts it again, and deletes a temporary folder. So does
-   * the end of this process.
+   * Stops every replica for good, and deletes a temporary folder. A shutdown hook does the same.
    */
   @Override
   public void close() {
@@ -330,7 +328,7 @@ public final class LocalCluster implements AutoCloseable {
       client.snapshot(Consistency.linearizable()).order();
       return true;
     } catch (OrdinalException notYet) {
-      // Who lacks a right is told so by the first real call, not after minutes here.
+      // A denial counts as an answer, so that the first real call reports it without a long wait.
       return notYet.kind() == OrdinalException.Kind.REFUSED;
     }
   }
@@ -349,7 +347,7 @@ public final class LocalCluster implements AutoCloseable {
       return Files.readAllLines(output).stream()
           .filter(line -> !line.isBlank())
           .reduce((_, later) -> later)
-          .orElse("it said nothing");
+          .orElse("no output");
     } catch (IOException e) {
       return "its output cannot be read: " + e;
     }
@@ -366,7 +364,7 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Says which replicas still run in temporary folders of others. */
+  /** Warns of orphaned replicas in the temporary folders of earlier runs. */
   private static void warnOfLeftovers(Path parent) throws IOException {
     try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, TEMPORARY + "*")) {
       List<ProcessHandle> leftovers = new ArrayList<>();

@@ -32,12 +32,12 @@ public final class LocalTls {
             .toArray(String[]::new));
   }
 
-  /** What to type so that the programs of a shell speak to the replicas, too. */
+  /** The shell command that makes other programs use these certificates. */
   public static String forPrograms(Path folder) {
     return export("ORDINAL_TLS_CERT", folder.resolve(NODE + ".pem"));
   }
 
-  /** What to type so that the AWS CLI of a shell trusts the manager of the replicas. */
+  /** The shell command that makes the AWS CLI trust these certificates. */
   public static String forAws(Path folder) {
     return export("AWS_CA_BUNDLE", folder.resolve("ca.pem"));
   }
@@ -49,7 +49,7 @@ public final class LocalTls {
     return "export %s=%s".formatted(variable, Printable.of(word));
   }
 
-  /** What the environment says is for other stores, if the replicas here speak plaintext. */
+  /** Ignores the environment's TLS settings if these replicas use plaintext. */
   static void follow(Launcher launcher) {
     if (launcher.serverOptions().stream().noneMatch(option -> option.startsWith(OPTION))) {
       System.setProperty(TlsSettings.CERTIFICATE, "");

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who one replica is, and where. All ports are of loopback.
+ * The identity and the loopback ports of one replica.
  *
- * @param data the folder that its own lies in
+ * @param data the parent of its data directory
  * @param listening what the server binds to
- * @param found where others find it: the same, unless a proxy stands between
+ * @param found the ports that others connect to: the same, unless there is a proxy
  * @param origin the address that it dials from, as the proxy wants it; null: there is no proxy
  */
 record NodeSpec(
@@ -55,7 +55,7 @@ record NodeSpec(
     return data.resolve("node-" + node + ".log");
   }
 
-  /** Who it is, in the words of the verbs {@code format} and {@code server}. */
+  /** Its identity, as options of {@code format} and {@code server}. */
   List<String> identity() {
     return List.of("--dir", directory().toString(), "--node", Integer.toString(node));
   }

@@ -25,13 +25,13 @@ public final class Ports {
 
   private static final int PORT_MAX = 65_535;
 
-  /** Below it are the ports that programs are known by. */
+  /** Well-known ports are below this. */
   private static final int FREE_FROM = 10_000;
 
   /** Released test data and the script learn use ports from here on without reserving them. */
   private static final int FREE_UNTIL = 23_000;
 
-  /** What systems use that do not say: outgoing connections get a port from here on. */
+  /** The start of the ephemeral range, on systems that do not report it. */
   private static final int EPHEMERAL_FROM = 32_768;
 
   private static final int ENOUGH = 1_000;
@@ -43,13 +43,13 @@ public final class Ports {
   private Ports() {}
 
   /**
-   * {@code count} different ports that nobody listens on now, below those that the system gives to
-   * outgoing connections, if it leaves enough: else any connection of this machine could take one
-   * before it is used, or while its replica is down.
+   * Returns {@code count} free ports. They are below the ephemeral range, if that leaves enough:
+   * otherwise an outgoing connection could take one before it is used, or while its replica is
+   * down.
    *
    * <p>The 500 ports that this process got most recently stay reserved: no other call returns them,
-   * in any process. Another program may still take one; a replica that finds its port taken says so
-   * and ends.
+   * in any process. Another program may still take one; a replica that finds its port taken reports
+   * that and exits.
    */
   public static synchronized List<Integer> free(int count) {
     int ephemeralFrom = ephemeralFrom();

@@ -17,7 +17,7 @@ public final class ReplicaProcess {
   private final Path output;
   private @Nullable Process process;
 
-  /** Started, and not ended since by who started it. */
+  /** Whether it should be running: it was started and not stopped on purpose. */
   private boolean wanted;
 
   private volatile boolean paused;
@@ -33,7 +33,7 @@ public final class ReplicaProcess {
     return node;
   }
 
-  /** Where the process writes what it says. */
+  /** The file with the process's output. */
   public Path output() {
     return output;
   }
@@ -62,7 +62,7 @@ public final class ReplicaProcess {
     }
   }
 
-  /** Whether it should run: whoever started it has not ended it. */
+  /** Whether it should be running: it was started and not stopped on purpose. */
   synchronized boolean isWanted() {
     return wanted;
   }
@@ -107,7 +107,7 @@ public final class ReplicaProcess {
     }
   }
 
-  /** As {@link #stop}, for good: whoever still holds it cannot start it again. */
+  /** As {@link #stop}, and prevents any later start. */
   void retire() {
     synchronized (this) {
       retired = true;
@@ -128,7 +128,7 @@ public final class ReplicaProcess {
     paused = false;
   }
 
-  /** Ends with the exit code of the present process. */
+  /** Completes with the exit code of the current process. */
   public CompletableFuture<Integer> onExit() {
     return started().onExit().thenApply(Process::exitValue);
   }

@@ -1,15 +1,10 @@
 package dev.ordinal.local;
 
-/**
- * Forwards all connections to replicas: a place to hold up and to disturb what they say to each
- * other.
- */
+/** A proxy in front of all replicas, with which tests delay and corrupt their traffic. */
 public interface ReplicaProxy {
-  /**
-   * The port of loopback at which others shall find what {@code node} listens to at {@code port}.
-   */
+  /** The loopback port of the proxy that forwards to {@code port} of {@code node}. */
   int before(int node, int port);
 
-  /** The loopback address that {@code node} dials others from, so that it is known who comes. */
+  /** The source address of {@code node}'s connections, by which the proxy identifies it. */
   String origin(int node);
 }

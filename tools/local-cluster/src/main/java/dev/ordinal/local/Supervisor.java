@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts a replica again when its process ends, later each time it ends soon. A replica fails by
- * ending; somebody has to be there who starts it.
+ * Restarts replicas that exit, with exponential backoff. Replicas are crash-only, so they need a
+ * supervisor.
  */
 public final class Supervisor implements AutoCloseable {
   private static final Duration PAUSE_MIN = Duration.ofMillis(250);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
-  /** A process that lived so long is not failing at its start: the next pause is the shortest. */
+  /** A process that lived this long is not crash-looping, so the backoff is reset. */
   private static final Duration HEALTHY = Duration.ofSeconds(30);
 
   /** Wrong arguments; a directory that is unformatted, another's, newer or damaged. */
@@ -27,18 +27,18 @@ public final class Supervisor implements AutoCloseable {
           Thread.ofPlatform().daemon().name("supervisor").factory());
   private final Consumer<String> say;
 
-  /** {@code say} is told each end and each start, in words. */
+  /** {@code say} gets a message for each exit and each restart. */
   public Supervisor(Consumer<String> say) {
-    // The folders that it names were typed by somebody.
+    // The messages contain paths from the user.
     this.say = line -> say.accept(Printable.line(line));
   }
 
-  /** Watches a running replica from now on, until it is ended with its own methods. */
+  /** Supervises a running replica, until it is stopped or killed through its own methods. */
   public void watch(ReplicaProcess replica) {
     watch(replica, PAUSE_MIN);
   }
 
-  /** Ends no replica, and starts none any more. */
+  /** Stops supervising, and leaves the replicas running. */
   @Override
   public void close() {
     thread.shutdownNow();
@@ -55,14 +55,14 @@ public final class Supervisor implements AutoCloseable {
     }
     if (NEEDS_A_PERSON.contains(code)) {
       say.accept(
-          "replica %d ended with exit code %d, which another start does not mend: see %s"
+          "replica %d ended with exit code %d, which a restart cannot fix: see %s"
               .formatted(replica.node(), code, replica.output()));
       return;
     }
     boolean healthy = System.nanoTime() - startedNanos > HEALTHY.toNanos();
     Duration now = healthy ? PAUSE_MIN : pause;
     say.accept(
-        "replica %d ended with exit code %d, starts again in %d ms; its words: %s"
+        "replica %d ended with exit code %d, starts again in %d ms; its log: %s"
             .formatted(replica.node(), code, now.toMillis(), replica.output()));
     var _ =
         thread.schedule(() -> restart(replica, next(now)), now.toMillis(), TimeUnit.MILLISECONDS);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Takes an address to connect to as it is, unless it ends with a port that cannot exist. */
+/** Accepts an address unchanged, unless its port is out of range. */
 public final class CheckedPort implements ITypeConverter<String> {
   private static final Pattern PORT = Pattern.compile(".*:(-?[0-9]+)");
   private static final BigDecimal PORT_MAX = BigDecimal.valueOf(65_535);

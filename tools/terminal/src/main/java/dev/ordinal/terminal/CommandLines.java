@@ -7,15 +7,17 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/** Makes the command line of each program: the same rules for what is typed and what is told. */
+/**
+ * Creates the command line of each program, so that all parse arguments and report errors alike.
+ */
 public final class CommandLines {
   private CommandLines() {}
 
   /**
-   * The command line of {@code program}. Words are taken as they are typed: one that begins with
-   * {@code @} names no file, but for an option that {@link FromFile} reads.
+   * The command line of {@code program}. An argument that begins with {@code @} is taken literally,
+   * except for options that use {@link FromFile}.
    *
-   * @param verbs those that {@code program} does not name itself
+   * @param verbs subcommands in addition to those that {@code program} declares
    */
   public static CommandLine of(Object program, Failures failures, Object... verbs) {
     // Numbers look the same everywhere, and other programs can read them.
@@ -24,7 +26,7 @@ public final class CommandLines {
     for (Object verb : verbs) {
       line.addSubcommand(verb);
     }
-    // Each of these holds for all verbs that are there by now.
+    // These settings reach only the subcommands that are added by now.
     return Numbers.readBy(line)
         .setExpandAtFiles(false)
         .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))

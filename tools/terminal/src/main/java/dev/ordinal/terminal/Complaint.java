@@ -11,12 +11,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What a program could not do, on standard error; nothing that it quotes acts on a terminal. */
+/**
+ * Prints errors on standard error, with quoted text escaped so that it cannot affect a terminal.
+ */
 public final class Complaint {
-  /** The exit code of a fault of the program. */
+  /** The exit code for a bug. */
   private static final int FAULT = 70;
 
-  /** As a process ends that the system has killed for its memory; the script has the same. */
+  /** The exit code after the kernel's OOM killer; the launcher uses it too. */
   private static final int OUT_OF_MEMORY = 137;
 
   private static final int WRONG_ARGUMENTS = 2;
@@ -27,14 +29,14 @@ public final class Complaint {
     return fault instanceof OutOfMemoryError ? OUT_OF_MEMORY : FAULT;
   }
 
-  /** Prints one line: which verb complains, and {@code message}. */
+  /** Prints one line with the verb's name and {@code message}. */
   public static void print(CommandLine line, String message) {
     PrintWriter err = line.getErr();
     err.println(Printable.line(name(line) + ": " + message));
     err.flush();
   }
 
-  /** The complaint and where to read on; the whole usage would bury it. */
+  /** Prints a usage error and a pointer to the help. The full usage would bury the error. */
   static int of(ParameterException refusal) {
     CommandLine line = refusal.getCommandLine();
     String words =
@@ -70,7 +72,7 @@ public final class Complaint {
     return " (did you mean '%s'?)".formatted(word);
   }
 
-  /** Prints the stack trace, for who can mend the program. */
+  /** Prints the stack trace of a bug. */
   static void trace(CommandLine line, Throwable fault) {
     print(line, "a fault of this program: " + fault);
     frames(line.getErr(), fault);
@@ -87,7 +89,7 @@ public final class Complaint {
     }
   }
 
-  /** The message for people: some exceptions of files have only a path in theirs. */
+  /** A readable message. Some file exceptions have only a path in theirs. */
   public static String words(Exception failure) {
     return switch (failure) {
       case NoSuchFileException missing -> "there is no file " + missing.getFile();

@@ -6,16 +6,16 @@ import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** Which failures of a program people can mend, and its exit codes. */
+/** Maps a program's expected failures to exit codes. Any other failure is a bug. */
 @FunctionalInterface
 public interface Failures extends IExecutionExceptionHandler {
-  /** Of a program whose every failure is a fault of its own. */
+  /** For a program that expects no failures. */
   Failures NONE_EXPECTED = _ -> OptionalInt.empty();
 
-  /** The exit code where the message alone tells what to do; empty for a fault of the program. */
+  /** The exit code of an expected failure; empty for a bug. */
   OptionalInt exitCode(Exception failure);
 
-  /** Tells of a fault of the program, with its stack trace, and returns the exit code. */
+  /** Reports a bug with its stack trace, and returns the exit code. */
   default int fault(Throwable fault, CommandLine line) {
     if (fault instanceof OutOfMemoryError) {
       Complaint.print(line, "out of memory: " + fault.getMessage());
@@ -30,9 +30,9 @@ public interface Failures extends IExecutionExceptionHandler {
     return explain(failure, line);
   }
 
-  /** Tells what {@code line} could not do, and returns the exit code. */
+  /** Reports a failure of {@code line}, and returns the exit code. */
   default int explain(Exception failure, CommandLine line) {
-    // So picocli hands on what is no exception, where the verb is a method.
+    // Picocli wraps an Error like this if the verb is a method.
     if (failure instanceof ExecutionException && failure.getCause() instanceof Error error) {
       return fault(error, line);
     }

@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a program that serves others when one of its threads meets an {@link Error}, so that it is
- * started again: whoever needs that thread would wait for ever.
+ * Halts a server when one of its threads dies of an {@link Error}, so that its supervisor restarts
+ * it. Otherwise, whatever needs that thread would wait forever.
  *
- * <p>A library that owns the thread catches the error and logs it, so this is where all of them
- * come by. Of those, only an exhausted or broken JVM counts: a library may do without a class.
+ * <p>Libraries catch and log errors on their own threads, so this class also watches the logs.
+ * There, only a {@link VirtualMachineError} counts, because a library may survive a missing class.
  */
 public final class FatalErrors {
   private static final Logger LOG = LoggerFactory.getLogger(FatalErrors.class);
@@ -29,7 +29,7 @@ public final class FatalErrors {
     this.exitCode = exitCode;
   }
 
-  /** From now on, for all threads. No shutdown hook runs: it might need what has failed. */
+  /** Installs the handlers for all threads. They skip shutdown hooks, which might hang. */
   public static void endTheProcess(ToIntFunction<Error> exitCode) {
     FatalErrors errors = new FatalErrors(exitCode);
     Thread.setDefaultUncaughtExceptionHandler(errors::uncaught);
@@ -39,7 +39,7 @@ public final class FatalErrors {
     }
   }
 
-  /** The same, with the code of a fault of the program, or that of an exhausted memory. */
+  /** The same, with the exit code for a bug or for running out of memory. */
   public static void endTheProcess() {
     endTheProcess(Complaint::exitCode);
   }
@@ -66,7 +66,7 @@ public final class FatalErrors {
     Runtime.getRuntime().halt(exitCode.applyAsInt(error));
   }
 
-  /** Nothing else here knows Logback: a program may log with another library, or not at all. */
+  /** The only class that needs Logback, so that a program can run without it. */
   private static final class OfLogback extends AppenderBase<ILoggingEvent> {
     private final FatalErrors errors;
 

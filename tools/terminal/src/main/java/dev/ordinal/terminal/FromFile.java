@@ -11,8 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * For an option whose help promises {@code @FILE}: the words of that file stand where it stood, so
- * that a secret is in no list of processes. Lines that begin with {@code #} are comments.
+ * Expands {@code @FILE} to the words in that file, for options that document it. This keeps secrets
+ * out of the process list. Lines that begin with {@code #} are comments.
  */
 public final class FromFile implements IParameterPreprocessor {
   @Override

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Finds the word that somebody meant to type. Picocli has suggestions too, but none for two letters
- * that changed places, as in {@code gte}.
+ * Suggests a correction for a typo. Picocli's own suggestions miss transposed letters, as in {@code
+ * gte}.
  */
 final class Nearest {
   private Nearest() {}
@@ -18,7 +18,7 @@ final class Nearest {
         .min(Comparator.comparingInt(word -> mistakes(typed, word)));
   }
 
-  /** Letters left out, added, mistaken for another, or swapped with their neighbour. */
+  /** The edit distance, counting insertions, deletions, substitutions and transpositions. */
   private static int mistakes(String typed, String word) {
     int[][] least = new int[typed.length() + 1][word.length() + 1];
     for (int i = 0; i <= typed.length(); i++) {

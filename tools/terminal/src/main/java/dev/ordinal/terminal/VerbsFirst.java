@@ -49,7 +49,7 @@ final class VerbsFirst {
         .toArray(String[]::new);
   }
 
-  /** The last of {@code path} that has this option; the last of all complains if none has it. */
+  /** The index of the innermost command with this option, or of the last if none has it. */
   private int place(String option) {
     String name = option.split("=", 2)[0];
     for (int i = path.size() - 1; i > 0; i--) {

@@ -1,4 +1,4 @@
-/** How every program of {@code ./ordinal} reads its words, and tells what it could not do. */
+/** Argument parsing and error reporting for every program of {@code ./ordinal}. */
 @NullMarked
 package dev.ordinal.terminal;
 

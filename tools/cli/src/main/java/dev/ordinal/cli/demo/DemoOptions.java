@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** What the demo is asked to do. */
+/** The options of the demo. */
 final class DemoOptions {
   private static final int REPLICAS_TO_LOSE_ONE = 3;
   private static final long SEED = 1;
@@ -57,7 +57,8 @@ final class DemoOptions {
       names = "--commit",
       paramLabel = "MODE",
       defaultValue = "incremental",
-      description = "Of a transaction's tasks place those that fit, or all or none (gang).")
+      description =
+          "incremental (place the tasks of a transaction that fit) or gang (all or none).")
   private CommitMode commit = CommitMode.INCREMENTAL;
 
   @Within(min = 1, max = 100)
@@ -77,7 +78,7 @@ final class DemoOptions {
   private int alternatives = 1;
 
   @Within(min = 0)
-  @Option(names = "--tasks", paramLabel = "N", description = "Only the first so many tasks.")
+  @Option(names = "--tasks", paramLabel = "N", description = "Place only the first N tasks.")
   private @Nullable Integer tasks;
 
   @Option(
@@ -112,7 +113,7 @@ final class DemoOptions {
   void check() {
     if (killsLeader(false) && replicas < REPLICAS_TO_LOSE_ONE) {
       throw new IllegalArgumentException(
-          "--kill-leader needs at least %d replicas to go on without one, was %d"
+          "--kill-leader needs at least %d replicas to survive the loss of one, was %d"
               .formatted(REPLICAS_TO_LOSE_ONE, replicas));
     }
     if (placements != null && !placements.resolveSibling(".").toFile().isDirectory()) {
@@ -130,7 +131,7 @@ final class DemoOptions {
     return schedulers;
   }
 
-  /** {@code told}: whether people watch, and not a program. */
+  /** {@code told}: whether the output is for people, not JSON. */
   boolean killsLeader(boolean told) {
     return killLeader == null ? told && replicas >= REPLICAS_TO_LOSE_ONE : killLeader;
   }
@@ -157,7 +158,7 @@ final class DemoOptions {
         SEED + scheduler);
   }
 
-  /** What is done, in words. */
+  /** A one-line summary of the options. */
   String description() {
     return "%d replicas, %d schedulers, %s, detection %s, commit %s, batch %d, alternatives %d"
         .formatted(replicas, schedulers, policy, detection, commit, batch, alternatives)

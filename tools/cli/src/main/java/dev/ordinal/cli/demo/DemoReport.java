@@ -67,7 +67,7 @@ record DemoReport(
     }
   }
 
-  /** One replica, as it described itself at the end. */
+  /** The final status of one replica. */
   record Replica(int node, String role, long order, ReplicaStatus.Figures figures) {
     static Replica of(ReplicaStatus status) {
       return new Replica(

@@ -67,7 +67,7 @@ public final class DemoVerb extends Verb {
   private DemoReport run(PlacementWorkload workload, LocalCluster cluster) throws Exception {
     List<String> addresses = cluster.addresses();
     long started = System.nanoTime();
-    try (OrdinalClient client = OrdinalClient.builder(addresses).name("demo").connect();
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name("demo").build();
         LeaderWatch leaders = new LeaderWatch(addresses)) {
       OrderId registered = ClusterRegistration.register(client, workload.cluster());
       List<SchedulerReport> members = work(workload, cluster, leaders, registered);

@@ -16,12 +16,12 @@ final class LeaderKill implements AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leader-kill").factory());
 
-  /** From now on it will happen. */
+  /** Starts a thread that kills the leader once {@code now} is true. */
   void arm(LocalCluster cluster, LeaderWatch leaders, BooleanSupplier now, Consumer<String> say) {
     thread.execute(() -> run(cluster, leaders, now, say));
   }
 
-  /** Waits until the killed replica is started again; if none was killed yet, none will be. */
+  /** Waits until the killed replica is restarted; cancels the kill if it has not happened. */
   @Override
   public void close() {
     thread.shutdownNow();

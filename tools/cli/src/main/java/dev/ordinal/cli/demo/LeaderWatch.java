@@ -18,7 +18,7 @@ final class LeaderWatch implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("leader-watch").factory());
 
-  /** The present leadership as its leader names it; written by the watch's thread only. */
+  /** The current leader and its ballot; written only by the polling thread. */
   private volatile Leadership leadership = new Leadership(0, "");
 
   private volatile int changes;
@@ -27,7 +27,7 @@ final class LeaderWatch implements AutoCloseable {
 
   LeaderWatch(List<String> addresses) {
     this.client =
-        OrdinalClient.builder(addresses).name("leader-watch").readTimeout(ANSWER_MAX).connect();
+        OrdinalClient.builder(addresses).name("leader-watch").readTimeout(ANSWER_MAX).build();
     var _ = thread.scheduleWithFixedDelay(this::look, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -36,7 +36,7 @@ final class LeaderWatch implements AutoCloseable {
     return leadership.node;
   }
 
-  /** How often another leadership was seen than before. */
+  /** The number of leader changes seen. */
   int changes() {
     return changes;
   }

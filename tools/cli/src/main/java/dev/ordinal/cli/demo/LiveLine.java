@@ -7,14 +7,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows on standard error how far the run is: in one line that is written anew on a terminal, else
- * in a new line now and then.
+ * Shows progress on standard error: one line that is overwritten on a terminal, and otherwise a new
+ * line every few seconds.
  */
 final class LiveLine implements AutoCloseable {
   private static final long TERMINAL_PERIOD_MILLIS = 200;
   private static final long LOG_PERIOD_MILLIS = 2_000;
 
-  /** To the start of the line, which is emptied. */
+  /** Moves to the start of the line and clears it. */
   private static final String ANEW = "\r\u001b[K";
 
   private final PrintStream out;
@@ -23,7 +23,7 @@ final class LiveLine implements AutoCloseable {
   private final int tasks;
   private final boolean terminal = Screen.isThere();
 
-  /** A line that reaches the last column may go on in the next. */
+  /** A line that reaches the last column may wrap. */
   private final int lettersMax = Screen.columns() - 1;
 
   private final ScheduledExecutorService thread =
@@ -42,7 +42,7 @@ final class LiveLine implements AutoCloseable {
     var _ = thread.scheduleWithFixedDelay(this::show, period, period, TimeUnit.MILLISECONDS);
   }
 
-  /** Tells of an event above the line, which stays the last. */
+  /** Prints an event above the progress line. */
   synchronized void say(String event) {
     out.println((terminal ? ANEW : "") + event);
     if (terminal) {

@@ -24,7 +24,7 @@ final class Progress implements SchedulerListener {
     return placed() + unplaced.sum();
   }
 
-  /** Tasks of transactions that were refused, each as often as it was. */
+  /** Refusals of tasks; a task counts once per refusal. */
   long refused() {
     return refused.sum();
   }

@@ -2,11 +2,11 @@ package dev.ordinal.cli.demo;
 
 import dev.ordinal.cli.print.Screen;
 
-/** What the demo tells people who see Ordinal for the first time. A line has 80 letters at most. */
+/** The demo's narrative for first-time users. Lines have at most 80 characters. */
 final class Story {
   private Story() {}
 
-  /** What competes for what. */
+  /** The opening: tasks, nodes, schedulers and replicas. */
   static String opening(int tasks, int nodes, int schedulers, int replicas) {
     return String.join(
         System.lineSeparator(),
@@ -20,7 +20,7 @@ final class Story {
             .formatted(count(replicas, "replica")));
   }
 
-  /** What came of it, in three sentences; or what is wrong. */
+  /** The result in three sentences, or the faults that were found. */
   static String ending(DemoReport report) {
     if (!report.verified()) {
       String indent = System.lineSeparator() + "  ";

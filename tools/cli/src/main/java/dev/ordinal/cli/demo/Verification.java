@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what the schedulers were told against what the replicas hold. Nothing here trusts what the
- * schedulers counted but for the list of placements that were acknowledged to them.
+ * Checks the replicas' content against the placements that were acknowledged to the schedulers. It
+ * uses none of the schedulers' own counts.
  */
 final class Verification {
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(60);
@@ -44,11 +44,11 @@ final class Verification {
   private final List<String> faults = new ArrayList<>();
 
   /**
-   * What was found.
+   * The result of the checks.
    *
    * @param order everything was compared at this order ID
    * @param digests of the journal at {@code order}, by address
-   * @param faults in words; none if all is well
+   * @param faults descriptions of the faults; empty if there are none
    */
   record Result(OrderId order, Map<String, String> digests, List<String> faults) {
     Result {
@@ -80,12 +80,12 @@ final class Verification {
     return new Result(order, digests, faults);
   }
 
-  /** Reads everything at one order ID from each replica by itself. */
+  /** Reads all rows at one order ID from each replica separately, and compares them. */
   private void checkSameRows(OrderId order) {
     @Nullable List<Row> first = null;
     for (String address : addresses) {
       try (OrdinalClient one =
-              OrdinalClient.builder(List.of(address)).name("verification").connect();
+              OrdinalClient.builder(List.of(address)).name("verification").build();
           Stream<Row> scan = one.snapshot(Consistency.at(order)).scan(KeyRange.all())) {
         List<Row> rows = scan.toList();
         first = first == null ? rows : first;
@@ -96,7 +96,7 @@ final class Verification {
     }
   }
 
-  /** Every placement was told and fits beside the others; every counter is what they leave. */
+  /** Every placement was acknowledged, none overcommits a node, and the counters match. */
   private void checkPlacements(Snapshot rows, List<Placement> acknowledged) {
     StoredPlacements stored = StoredPlacements.read(rows, workload.cluster(), workload.tasks());
     faults.addAll(stored.discrepancies());

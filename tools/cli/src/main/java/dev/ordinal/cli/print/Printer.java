@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Where a verb's result goes, in the form that was asked for. Whoever prints for long asks {@link
- * #isRead} and ends when nobody reads any more.
+ * Prints a verb's result as text or JSON. A verb with long output checks {@link #isRead} and stops
+ * when the pipe is closed.
  */
 public final class Printer {
   private static final Path STANDARD_OUTPUT = Path.of("/dev/fd/1");
@@ -17,7 +17,7 @@ public final class Printer {
   private static final int PIPE = 0010000;
   private static final int SOCKET = 0140000;
 
-  /** Letters of a long result between two looks at whether they arrive: each look is a write. */
+  /** Characters between two checks for write errors. Each check flushes. */
   private static final int UNSEEN_MAX = 1 << 16;
 
   private final PrintWriter out;
@@ -25,7 +25,7 @@ public final class Printer {
   private int unseen;
   private volatile boolean read = true;
 
-  /** The result could not be written where it should go. */
+  /** Standard output could not be written. */
   public static final class OutputLost extends RuntimeException {
     private OutputLost() {
       super("the result could not be written to standard output; its disk may be full");
@@ -41,7 +41,7 @@ public final class Printer {
     return json;
   }
 
-  /** False when whoever read the output has ended, as {@code head} does when it has enough. */
+  /** False once the reader has closed the pipe, as {@code head} does. */
   public boolean isRead() {
     return read;
   }
@@ -94,7 +94,7 @@ public final class Printer {
     read = false;
   }
 
-  /** The end of a reader is no failure; a disk that is full is one. */
+  /** A closed pipe is not a failure, but a full disk is. */
   private static boolean isPipe() {
     try {
       int kind = (int) Files.getAttribute(STANDARD_OUTPUT, "unix:mode") & KIND_OF_FILE;

@@ -15,7 +15,7 @@ public final class Screen {
     return console != null && console.isTerminal();
   }
 
-  /** How many letters it shows in a line; any number without a terminal. */
+  /** The terminal's width; unlimited without a terminal. */
   public static int columns() {
     return isThere() ? new UsageMessageSpec().autoWidth(true).width() : Integer.MAX_VALUE;
   }

@@ -84,12 +84,12 @@ public final class Shown {
     return Entry.of(change.key(), change.content(), order);
   }
 
-  /** What people read of a key before an equals sign, which it cannot have itself. */
+  /** A key for display before an equals sign. An equals sign within the key is escaped. */
   public static String text(Key key) {
     return key.toString().replace(" = ", " \\x3d ");
   }
 
-  /** What people read of a key's content. */
+  /** A key's content for display. */
   public static String text(@Nullable Content content) {
     return switch (content) {
       case null -> "(deleted)";
@@ -99,7 +99,7 @@ public final class Shown {
     };
   }
 
-  /** A value that reads like one of the other cases has its bracket as {@code \xNN}. */
+  /** A value that looks like a counter or a deletion gets its bracket escaped. */
   private static String text(Value value) {
     String text = value.toString();
     if (!OTHER_CONTENT.matcher(text).matches()) {

@@ -11,16 +11,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Columns of text, as wide as what they hold; numbers to the right. A long table can be taken in
- * parts: what follows keeps the columns of the first.
+ * A text table whose columns fit their content; numbers are right-aligned. A long table can be
+ * printed in parts, which keep the columns of the first.
  */
 public final class Table {
   private static final String GAP = "  ";
 
-  /** What every terminal shows in one line. */
+  /** The width that every terminal has. */
   private static final int COLUMNS_USUAL = 80;
 
-  /** No column of text is cut to less. */
+  /** Text columns are never truncated below this width. */
   private static final int CELL_MIN = 8;
 
   private static final String CUT = "…";
@@ -63,14 +63,14 @@ public final class Table {
   }
 
   /**
-   * The lines of all rows since the last call, without a line break after the last; at first the
-   * names above them. On a terminal, a long cell is cut rather than broken into two lines.
+   * Formats the rows added since the last call, without a final line break. The first call includes
+   * the header. On a terminal, long cells are truncated instead of wrapped.
    */
   public String text() {
     return text(Screen::columns);
   }
 
-  /** {@code columns}: what a line may take; asked only if it takes more than usual. */
+  /** {@code columns} supplies the maximum width; it is called only for a table wider than 80. */
   String text(IntSupplier columns) {
     boolean[] right = numbers;
     List<List<String>> lines = new ArrayList<>();
@@ -103,7 +103,7 @@ public final class Table {
     return found;
   }
 
-  /** The widths when the widest columns of text give way until a line has {@code columns}. */
+  /** Shrinks the widest text columns until a line fits into {@code columns}. */
   private int[] fitting(int columns, boolean[] numbers) {
     int[] shown = widths.clone();
     while (total(shown) > columns) {

@@ -13,7 +13,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
-/** What is wrong with a JSON file, in the words of the file: where, what, what is allowed. */
+/** Explains a JSON error in terms of the file: the place, the problem and what is allowed. */
 final class MalformedJson {
   private MalformedJson() {}
 
@@ -25,7 +25,7 @@ final class MalformedJson {
     String path = path(malformed.getPath());
     return switch (malformed) {
       case UnrecognizedPropertyException unknown ->
-          "there is no field %s; here may stand %s".formatted(path, known(unknown));
+          "there is no field %s; allowed here: %s".formatted(path, known(unknown));
       case MismatchedInputException _ when path.isEmpty() ->
           "the file must hold one JSON object, and nothing after it";
       case MismatchedInputException mismatch ->

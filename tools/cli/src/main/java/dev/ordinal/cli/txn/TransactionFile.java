@@ -55,7 +55,7 @@ public record TransactionFile(
           .withConfigOverride(
               long.class,
               number -> number.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.FAIL)))
-          // People write them, and what they mean is clear.
+          // People write these files by hand, so be lenient.
           .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .enable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
@@ -233,7 +233,7 @@ public record TransactionFile(
     long count = Arrays.stream(given).filter(Objects::nonNull).count();
     if (count != 1) {
       throw new IllegalArgumentException(
-          "a %s says exactly one thing beside its key, this one %d".formatted(what, count));
+          "the %s needs exactly one field beside its key, but has %d".formatted(what, count));
     }
   }
 }

@@ -31,7 +31,7 @@ public final class AccessVerb {
 
   @Command(
       name = "list",
-      description = "Shows all rules; to others than administrators, those about themselves.")
+      description = "Shows all rules. A non-administrator sees only the rules about itself.")
   int list(@Mixin Store store) {
     return store.run((client, out) -> {
       AccessRules rules = client.access().rules();
@@ -44,7 +44,10 @@ public final class AccessVerb {
   @Command(name = "show", description = "Shows what an identity may do.")
   int show(
       @Mixin Store store,
-      @Parameters(arity = "0..1", paramLabel = "IDENTITY", description = "Default: you.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "IDENTITY",
+              description = "The identity to show. Default: yours.")
           @Nullable String identity) {
     return store.run((client, out) -> {
       AccessRules all = client.access().rules();
@@ -69,28 +72,33 @@ public final class AccessVerb {
 
   /** The rights of a role. */
   static final class Role extends Store {
-    @Parameters(paramLabel = "ROLE", description = "Letters, digits, '-', '_' and '.'.")
+    @Parameters(
+        paramLabel = "ROLE",
+        description = "The role's name: letters, digits, '-', '_' and '.'.")
     private String role = "";
 
-    @Option(names = "--read", paramLabel = "PREFIX", description = "Reads the keys under it.")
+    @Option(
+        names = "--read",
+        paramLabel = "PREFIX",
+        description = "May read the keys under PREFIX.")
     private List<String> read = List.of();
 
     @Option(
         names = "--write",
         paramLabel = "PREFIX",
-        description = "Writes and reads the keys under it.")
+        description = "May write and read the keys under PREFIX.")
     private List<String> write = List.of();
 
     @Option(
         names = "--subscribe",
         paramLabel = "PREFIX",
-        description = "Hears of every change under it.")
+        description = "May subscribe to changes under PREFIX.")
     private List<String> subscribe = List.of();
 
     @Option(
         names = "--admin",
         paramLabel = "PREFIX",
-        description = "All of these, and giving them to roles. '' is every key, and the store.")
+        description = "Has all rights under PREFIX and may grant them. '' is the whole store.")
     private List<String> admin = List.of();
 
     /** The rules that were named; {@code identities} have the role. */
@@ -154,7 +162,7 @@ public final class AccessVerb {
               names = "--from",
               split = ",",
               paramLabel = "IDENTITY",
-              description = "Who loses the role.")
+              description = "The identities that lose the role.")
           @Nullable List<String> from,
       @Option(names = "--force", description = "Remove the rules even if others grant the same.")
           boolean force) {
@@ -164,12 +172,16 @@ public final class AccessVerb {
         : change(role, List.of(), rules);
   }
 
-  @Command(name = "on", description = "From now on, only what the rules allow is done.")
+  @Command(
+      name = "on",
+      description = "Turns access control on: the store allows only what the rules grant.")
   int on(@Mixin Store store) {
     return change(store, ENFORCED, List.of());
   }
 
-  @Command(name = "off", description = "From now on, everybody may do everything. The rules stay.")
+  @Command(
+      name = "off",
+      description = "Turns access control off: everybody may do everything. The rules stay.")
   int off(@Mixin Store store) {
     return change(store, List.of(), ENFORCED);
   }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Rules as they are printed.
+ * Access rules for display.
  *
- * @param identity who asked, or who was asked about
- * @param enforced whether rights are judged
+ * @param identity the caller, or the identity that was asked about
+ * @param enforced whether access control is on
  * @param tokenKeys the names of the token keys without an issuer
  */
 record AccessView(
@@ -61,7 +61,7 @@ record AccessView(
     return new AccessView(identity, enforced, grants, members, tokenKeys, issuerKeys);
   }
 
-  /** What of it gives rights to {@code who}. */
+  /** The rules that give rights to {@code who}. */
   AccessView about(String who) {
     List<Member> own =
         members.stream()

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How the outcome of a commit is shown. */
+/** Formats the outcome of a commit. */
 final class Committing {
   private Committing() {}
 
@@ -93,7 +93,7 @@ final class Committing {
               .map(Committing::explain)
               .collect(Collectors.joining("; ", "refused: ", ""));
       case Outcome.TooOld(var horizon, var current) ->
-          "refused: it read before order ID %s, the oldest still judged (now at %s)"
+          "refused: it read before order ID %s, the oldest that can be validated (now at %s)"
               .formatted(horizon, current);
       case Outcome.OutOfRange(var current, var history) ->
           "refused: it read beyond order ID %s, or in another history than %s"
@@ -118,11 +118,11 @@ final class Committing {
     return switch (group) {
       case GroupOutcome.Accepted(int alternative) -> "alternative " + alternative;
       case GroupOutcome.Refused(Refusal why) -> "refused (" + explain(why) + ")";
-      case GroupOutcome.NotJudged() -> "not judged";
+      case GroupOutcome.NotJudged() -> "not validated";
     };
   }
 
-  /** What stood in the way, in words. */
+  /** The reason for a refusal, as text. */
   static String explain(Refusal why) {
     String by =
         why.order().value() == 0
@@ -146,7 +146,7 @@ final class Committing {
       case RefusalReason.IsACounter(Key key) -> key + " is a counter, it cannot be put";
       case RefusalReason.CounterExists(Key key) -> key + " exists already";
       case RefusalReason.ValueExcluded(Key key, _) ->
-          "the bounds of " + key + " do not hold its value, now or when leases end";
+          "the bounds of " + key + " exclude its value, now or when its claims are released";
       case RefusalReason.RangeTooLarge(KeyRange range) ->
           "the range " + range + " holds more keys than one transaction may write";
       case RefusalReason.LeaseEnded() -> "the lease that it needs has ended";

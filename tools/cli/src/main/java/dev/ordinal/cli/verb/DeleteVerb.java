@@ -22,19 +22,19 @@ public final class DeleteVerb extends StoreVerb {
       names = "--prefix",
       paramLabel = "PREFIX",
       description = {
-        "Delete every key that starts with this: in one transaction while it fits, else in steps."
+        "Delete every key with this prefix: in one transaction if it fits, else in batches."
       })
   private @Nullable String prefix;
 
   @Option(
       names = "--all",
-      description = "Delete every key, as with --prefix. The rules of access stay.")
+      description = "Delete every key, as with --prefix. Access rules are kept.")
   private boolean all;
 
   @Option(names = "--if-exists", description = "Refuse if one of the keys does not exist.")
   private boolean ifExists;
 
-  @Parameters(paramLabel = "KEY", arity = "0..*")
+  @Parameters(paramLabel = "KEY", arity = "0..*", description = "The keys to delete.")
   private List<String> keys = List.of();
 
   @Override

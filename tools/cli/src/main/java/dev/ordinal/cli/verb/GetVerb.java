@@ -33,7 +33,7 @@ public final class GetVerb extends StoreVerb {
       description = "Print only the bytes of the value, with nothing added. Takes one KEY.")
   private boolean raw;
 
-  @Parameters(paramLabel = "KEY", arity = "1..*")
+  @Parameters(paramLabel = "KEY", arity = "1..*", description = "The keys to read.")
   private List<String> keys = List.of();
 
   private record Result(long order, List<Shown.Entry> rows, List<String> missing) {}

@@ -13,10 +13,10 @@ final class Input {
   private Input() {}
 
   /**
-   * What the file {@code name} holds, or standard input for {@code -}. Reads no more than {@code
-   * bytesMax}, also of a pipe or a device without end.
+   * Reads the file {@code name}, or standard input for {@code -}. It reads at most {@code
+   * bytesMax}, even from an endless pipe or device.
    *
-   * @param what is read, for the refusal of a longer one
+   * @param what names the content in the error for a longer file
    */
   static byte[] read(String name, int bytesMax, String what) throws IOException {
     try (InputStream in =

@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal journal}: the transactions themselves, as they stand in the journal. */
 @Command(
     name = "journal",
-    description =
-        "Describes committed transactions in order: whose, what, and which version before.")
+    description = "Lists committed transactions in order, with their session and their changes.")
 public final class JournalVerb extends StoreVerb {
   private static final long MIB = 1L << 20;
   private static final long QUOTA_MIB_MIN = 16;
@@ -42,7 +41,7 @@ public final class JournalVerb extends StoreVerb {
       description = "How many transactions (default: ${DEFAULT-VALUE}; with --follow: no limit).")
   private long count = 10;
 
-  @Option(names = "--follow", description = "Go on with new transactions as they commit.")
+  @Option(names = "--follow", description = "Keep printing new transactions as they commit.")
   private boolean follow;
 
   @Option(
@@ -85,7 +84,7 @@ public final class JournalVerb extends StoreVerb {
       mixinStandardHelpOptions = true,
       description =
           "Shows the oldest order ID that can be read at, the policy, the holds, and how"
-              + " far each replica has collected.")
+              + " far each replica has garbage-collected.")
   int floor(
       @Mixin Store store,
       @Within(min = 0)
@@ -95,7 +94,7 @@ public final class JournalVerb extends StoreVerb {
               converter = LastOrder.class,
               description =
                   "First raise the floor to this order ID, or as far as holds allow."
-                      + " 'last' drops all of the past, which frees its disk space.")
+                      + " 'last' drops all history, which frees its disk space.")
           @Nullable Long wanted) {
     return store.run((client, out) -> {
       if (wanted != null) {
@@ -134,7 +133,7 @@ public final class JournalVerb extends StoreVerb {
               names = "--mib",
               paramLabel = "N",
               description =
-                  "The state takes at most so many MiB on each disk: 16 or more."
+                  "The limit for the state on each disk, in MiB: 16 or more."
                       + " 0: only the disks limit it.")
           @Nullable Long mebibytes) {
     if (mebibytes != null && mebibytes != 0 && mebibytes < QUOTA_MIB_MIN) {
@@ -149,27 +148,27 @@ public final class JournalVerb extends StoreVerb {
       name = "retention",
       mixinStandardHelpOptions = true,
       description =
-          "Sets how much of the past is kept: what exceeds any of the bounds goes. 0 is no"
-              + " bound; a bound that is not given stays as it is.")
+          "Sets how much history is retained. History beyond any limit is removed. 0 is no"
+              + " limit; a limit that is not given stays as it is.")
   int retention(
       @Mixin Store store,
       @Within(min = 0)
           @Option(
               names = "--orders",
               paramLabel = "N",
-              description = "At most so many transactions.")
+              description = "Retain at most N transactions.")
           @Nullable Long orders,
       @Within(min = 0, max = Long.MAX_VALUE / MIB)
           @Option(
               names = "--mib",
               paramLabel = "N",
-              description = "At most so many MiB of keys and values that transactions wrote.")
+              description = "Retain at most N MiB of written keys and values.")
           @Nullable Long mebibytes,
       @Within(min = 0, max = Long.MAX_VALUE / 1000)
           @Option(
               names = "--seconds",
               paramLabel = "N",
-              description = "Nothing older than so many seconds of replicated time.")
+              description = "Retain at most N seconds of replicated time.")
           @Nullable Long seconds) {
     return store.run((client, out) -> {
       if (orders != null || mebibytes != null || seconds != null) {
@@ -190,11 +189,12 @@ public final class JournalVerb extends StoreVerb {
       mixinStandardHelpOptions = true,
       description = {
         "Keeps the state at an order ID and the records after it: the floor does not pass a hold.",
-        "Placed again, a hold of the same name is replaced, or renewed."
+        "A hold with the same name is replaced, which renews it."
       })
   int hold(
       @Mixin Store store,
-      @Parameters(paramLabel = "NAME", description = "1 to 128 bytes.") String name,
+      @Parameters(paramLabel = "NAME", description = "The hold's name: 1 to 128 bytes.")
+          String name,
       @Within(min = 0)
           @Option(
               names = "--at",
@@ -206,7 +206,7 @@ public final class JournalVerb extends StoreVerb {
               names = "--lease",
               paramLabel = "SECONDS",
               defaultValue = "0",
-              description = "It ends by itself after this time. Default: when it is released.")
+              description = "The hold expires after this time. Default: it stays until released.")
           long leaseSeconds) {
     return store.run((client, out) -> {
       OrderId held = order == null ? client.snapshot().order() : OrderId.of(order);
@@ -218,10 +218,10 @@ public final class JournalVerb extends StoreVerb {
   @Command(
       name = "release",
       mixinStandardHelpOptions = true,
-      description = "Ends a hold; one that is not there is as good as released.")
+      description = "Releases a hold. A missing hold is not an error.")
   int release(
       @Mixin Store store,
-      @Parameters(paramLabel = "NAME", description = "As it was placed.") String name) {
+      @Parameters(paramLabel = "NAME", description = "The hold's name.") String name) {
     return store.run((client, out) -> {
       var _ = client.retention().release(name);
       return RetentionView.show(client, out);

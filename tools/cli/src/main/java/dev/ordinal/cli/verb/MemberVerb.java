@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** {@code ordinal member}: who the replicas are, and how they change. */
+/** {@code ordinal member}: lists and changes the members. */
 @Command(
     name = "member",
     mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ public final class MemberVerb {
 
   @Command(
       name = "list",
-      description = "Shows the members, how far each is, and the nodes that wait to be added.")
+      description = "Shows the members, their progress, and the nodes that wait to be added.")
   int list(@Mixin Store store) {
     return store.run((client, out) -> {
       MemberList list = client.membership().list();
@@ -100,12 +100,11 @@ public final class MemberVerb {
         : "not ready, heard %,d ms ago".formatted(progress.silentMillis());
   }
 
-  /** Asks for a change, or what would become of it. */
+  /** Requests a membership change, or its dry run. */
   static final class Change extends Store {
     @Option(
         names = "--dry-run",
-        description =
-            "Say what would become of it, and which quorum would be left; change nothing.")
+        description = "Show the resulting members and quorum, and change nothing.")
     private boolean dryRun;
 
     int ask(MemberChange change) {
@@ -136,7 +135,7 @@ public final class MemberVerb {
     }
   }
 
-  /** Says which node may come in. */
+  /** Restricts which node may join. */
   static final class Newcomer {
     @Option(
         names = "--name",
@@ -151,7 +150,7 @@ public final class MemberVerb {
       @Mixin Change change,
       @Mixin Newcomer newcomer,
       @Within(min = 1)
-          @Parameters(paramLabel = "NODE", description = "The number it was formatted with.")
+          @Parameters(paramLabel = "NODE", description = "The node ID that it was formatted with.")
           int node) {
     return change.ask(new MemberChange.Add(node, newcomer.name));
   }
@@ -173,18 +172,18 @@ public final class MemberVerb {
   @Command(
       name = "replace",
       description = {
-        "Puts a node that waits, or a learner, in the place of a member, in one step.",
+        "Replaces a member with a waiting node or a learner, in one step.",
         "A node that waits for admission is admitted first.",
-        "With the same number twice: a new disk or certificate name in the place of the old one."
+        "If OLD and NEW are equal, a new disk or certificate name replaces the old one."
       })
   int replace(
       @Mixin Change change,
       @Mixin Newcomer newcomer,
       @Within(min = 1)
-          @Parameters(index = "0", paramLabel = "OLD", description = "The member that goes.")
+          @Parameters(index = "0", paramLabel = "OLD", description = "The member to replace.")
           int old,
       @Within(min = 1)
-          @Parameters(index = "1", paramLabel = "NEW", description = "The node that comes.")
+          @Parameters(index = "1", paramLabel = "NEW", description = "The node that replaces it.")
           int with) {
     return change.ask(new MemberChange.Replace(old, with, newcomer.name));
   }
@@ -204,22 +203,24 @@ public final class MemberVerb {
 
   @Command(
       name = "priority",
-      description = "Sets a member's priority: a leader hands over to a voter of a higher one.")
+      description = "Sets a member's priority. Leadership moves to the voter with the highest.")
   int priority(
       @Mixin Change change,
       @Within(min = 1) @Parameters(index = "0", paramLabel = "NODE", description = "The member.")
           int node,
       @Within(min = Long.MIN_VALUE)
-          @Parameters(index = "1", paramLabel = "PRIORITY", description = "0 unless it was set.")
+          @Parameters(
+              index = "1",
+              paramLabel = "PRIORITY",
+              description = "Any whole number; members start with 0.")
           int priority) {
     return change.ask(new MemberChange.SetPriority(node, priority));
   }
 
-  @Command(name = "transfer", description = "Hands leadership to another voter.")
+  @Command(name = "transfer", description = "Transfers leadership to another voter.")
   int transfer(
       @Mixin Store store,
-      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The voter that shall lead.")
-          int node) {
+      @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The new leader.") int node) {
     return store.run((client, out) -> {
       client.membership().transferLeadership(node);
       out.print(node, () -> "node %d leads".formatted(node));

@@ -12,16 +12,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Deletes a range of any size: in one transaction while it fits, else from its start on in steps,
- * each a transaction of its own. Whoever is interrupted can do the same again.
+ * Deletes a range of any size: in one transaction if it fits, and otherwise in batches from its
+ * start. An interrupted deletion can simply be repeated.
  */
 record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
-  /** Half of what a transaction may delete: others may add keys before a step is judged. */
+  /** Half of a transaction's limit, because others may add keys before a batch is applied. */
   private static final int KEYS_A_STEP = Transaction.OPERATIONS_MAX / 2;
 
   private static final int STEPS_A_WORD = 50;
 
-  /** No deletion touches the store's own keys, and one of nothing else is refused. */
+  /** Range deletions skip the store's own keys, and a range with only those is refused. */
   private static final KeyRange STORE_KEYS = KeyRange.prefix("ordinal.access/");
 
   /** The outcome of the last transaction: the first that did not commit, if there is one. */
@@ -31,7 +31,7 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
       return whole;
     }
     say.accept(
-        "more keys than one transaction can delete: in steps of %,d, each for itself"
+        "more keys than one transaction can delete: in steps of %,d, each committed separately"
             .formatted(KEYS_A_STEP));
     return inSteps(range);
   }
@@ -56,7 +56,7 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
     }
   }
 
-  /** The first key that the next step leaves; none if it reaches the end. */
+  /** The first key after the next batch; empty if that batch reaches the end. */
   private Optional<Key> keyAfterStep(KeyRange range) {
     try (Stream<Row> rows = client.snapshot().scan(range)) {
       return rows.map(Row::key)

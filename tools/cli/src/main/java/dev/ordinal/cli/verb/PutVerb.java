@@ -35,10 +35,14 @@ public final class PutVerb extends StoreVerb {
       description = "Take the value from this file; - is standard input.")
   private @Nullable String file;
 
-  @Parameters(index = "0", paramLabel = "KEY")
+  @Parameters(index = "0", paramLabel = "KEY", description = "The key to write.")
   private String key = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "VALUE",
+      description = "The value, unless --file is given.")
   private @Nullable String value;
 
   @Override

@@ -15,26 +15,26 @@ final class ReadOptions {
   @Option(
       names = "--at",
       paramLabel = "ORDER",
-      description = "Read at this order ID. Default: not older than any acknowledged commit.")
+      description = "Read at this order ID. Default: a linearizable read of the current state.")
   private @Nullable Long at;
 
   @Option(
       names = "--latest",
-      description = "Read what the first replica that answers has applied; may be stale.")
+      description = "Read the latest state of any replica, which may be stale.")
   private boolean latest;
 
   @Within(min = 0)
   @Option(
       names = "--max-age",
       paramLabel = "MILLIS",
-      description = "Read what may be so old: all that was acknowledged before is in it.")
+      description = "Accept a state that is stale by at most MILLIS (bounded staleness).")
   private @Nullable Long ageMillisMax;
 
   @Within(min = 0)
   @Option(
       names = "--max-missing",
       paramLabel = "N",
-      description = "Read what may lack the last N order IDs of that; without --max-age of all.")
+      description = "Accept a state that misses at most N commits, beyond what --max-age allows.")
   private @Nullable Long missingMax;
 
   /** Throws {@link IllegalArgumentException} if what was given does not go together. */

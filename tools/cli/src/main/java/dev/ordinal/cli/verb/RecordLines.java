@@ -36,7 +36,7 @@ final class RecordLines implements Subscription.Handler {
     this.until = until;
   }
 
-  /** The last order ID there is: nobody waits for more. */
+  /** An order ID that is never reached, for following without an end. */
   static final OrderId FOR_EVER = OrderId.of(Long.MAX_VALUE);
 
   void follow(OrdinalClient client, OrderId after, List<String> prefixes)
@@ -46,7 +46,7 @@ final class RecordLines implements Subscription.Handler {
     }
     finished = new CountDownLatch(1);
     ended = null;
-    // An empty prefix is that of every key.
+    // An empty prefix matches every key.
     List<Key> under = prefixes.contains("") ? List.of() : prefixes.stream().map(Key::of).toList();
     try (Subscription _ = client.subscribe(after, under, this)) {
       finished.await();

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What each replica says about what is retained, as the verbs about it print it. */
+/** Prints the retention status of each replica. */
 final class RetentionView {
   private RetentionView() {}
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal scan}: a range of keys at one order ID. */
 @Command(name = "scan", description = "Lists the keys of a range in order, all at one order ID.")
 public final class ScanVerb extends StoreVerb {
-  /** So many rows decide how wide the columns are. */
+  /** The number of rows that determine the column widths. */
   private static final int ROWS_A_PART = 1_000;
 
   @Mixin private ReadOptions reading = new ReadOptions();
@@ -39,10 +39,18 @@ public final class ScanVerb extends StoreVerb {
       description = "The most rows to show (default: ${DEFAULT-VALUE}).")
   private long limit = 1000;
 
-  @Parameters(index = "0", arity = "0..1", paramLabel = "START", description = "Inclusive.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "START",
+      description = "The first key, inclusive.")
   private @Nullable String start;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "END", description = "Exclusive.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "END",
+      description = "The end of the range, exclusive.")
   private @Nullable String end;
 
   @Override
@@ -60,7 +68,7 @@ public final class ScanVerb extends StoreVerb {
     return ExitCode.OK;
   }
 
-  /** One object in one line, row by row: it can be longer than the memory. */
+  /** Streams one JSON object row by row, because it may not fit into memory. */
   private void printJson(long order, Iterator<Row> rows, Printer out) {
     out.write("{\"order\":" + order + ",\"rows\":[");
     for (long count = 0; count < limit && out.isRead() && rows.hasNext(); count++) {

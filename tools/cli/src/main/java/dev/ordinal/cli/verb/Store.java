@@ -33,7 +33,7 @@ class Store extends StoreOptions {
   @Option(names = "--json", description = "Print JSON, one object a line.")
   private boolean json;
 
-  /** What a verb does with a store. */
+  /** The work of a verb on a store. */
   interface Work<X extends Exception> {
     ExitCode with(OrdinalClient client, Printer out) throws X;
   }
@@ -45,7 +45,7 @@ class Store extends StoreOptions {
             .name("ordinal " + verb.name())
             .commitTimeout(timeout())
             .readTimeout(timeout())
-            .connect()) {
+            .build()) {
       ExitCode code = work.with(client, new Printer(verb.commandLine().getOut(), json));
       if (code == ExitCode.UNAVAILABLE) {
         say(advice());
@@ -74,12 +74,12 @@ class Store extends StoreOptions {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /** An error of usage, which also says where to read how the verb is used. */
+  /** A usage error, which is printed with a pointer to the verb's help. */
   ParameterException usage(String message) {
     return new ParameterException(verb.commandLine(), message);
   }
 
-  /** A line for people beside the result, on standard error. */
+  /** Prints a note on standard error. */
   void say(String line) {
     verb.commandLine().getErr().println(Printable.line(line));
     verb.commandLine().getErr().flush();

@@ -16,7 +16,7 @@ final class TokenKeyOptions extends Store {
       index = "0",
       arity = "0..1",
       paramLabel = "NAME",
-      description = "What tokens say as 'kid'.")
+      description = "The key's ID: the 'kid' of its tokens.")
   private String name = "";
 
   @Parameters(

@@ -35,7 +35,10 @@ public final class WatchVerb extends StoreVerb {
       description = "End after this many transactions. Default: never.")
   private @Nullable Long count;
 
-  @Parameters(paramLabel = "PREFIX", arity = "0..*", description = "None: everything.")
+  @Parameters(
+      paramLabel = "PREFIX",
+      arity = "0..*",
+      description = "The prefixes to watch. Default: all keys.")
   private List<String> prefixes = List.of();
 
   @Override
@@ -52,7 +55,7 @@ public final class WatchVerb extends StoreVerb {
     return ExitCode.OK;
   }
 
-  /** False: what follows is no longer retained. Whoever asks for that at first is told so. */
+  /** Returns false if the next records are no longer retained. Throws if --after named them. */
   private boolean follow(RecordLines lines, OrdinalClient client, OrderId start, boolean first)
       throws InterruptedException {
     try {
@@ -62,12 +65,12 @@ public final class WatchVerb extends StoreVerb {
       if (trimmed.retained().isEmpty() || (first && lines.isUntouched() && after != null)) {
         throw trimmed;
       }
-      store.say(trimmed.getMessage() + "; here is what there is now, and then its changes");
+      store.say(trimmed.getMessage() + "; printing the current rows, and then their changes");
       return false;
     }
   }
 
-  /** Everything under the prefixes, and the order ID at which it was so. */
+  /** Prints all rows under the prefixes, and returns their order ID. */
   private OrderId showState(OrdinalClient client, Printer out) {
     Snapshot snapshot = client.snapshot(Consistency.linearizable());
     List<KeyRange> ranges =

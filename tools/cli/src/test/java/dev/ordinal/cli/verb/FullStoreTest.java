@@ -67,8 +67,7 @@ class FullStoreTest {
   @BeforeEach
   void start(@TempDir Path folder) {
     store = TestCluster.start(folder, REPLICAS, UnaryOperator.identity(), _ -> new SmallDisk());
-    client =
-        OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMinutes(1)).connect();
+    client = OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMinutes(1)).build();
   }
 
   @AfterEach
@@ -103,7 +102,7 @@ class FullStoreTest {
         .until(
             () -> fill(_ -> "report") == 0 && run("put", "k", "v") == ExitCode.STORE_FULL.code());
     assertThat(printed).contains("ordinal journal retention --mib", "ordinal journal quota --mib");
-    try (OrdinalClient unary = OrdinalClient.builder(store.addresses()).unary(true).connect()) {
+    try (OrdinalClient unary = OrdinalClient.builder(store.addresses()).unary(true).build()) {
       await().until(() -> isStoreFull(unary.commit(put("report"))));
     }
 

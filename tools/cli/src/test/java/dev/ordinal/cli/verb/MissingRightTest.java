@@ -67,7 +67,7 @@ class MissingRightTest {
   @Test
   void aMirrorFailsItsWaitsUntilItMaySubscribe() {
     store.grant("mirror", APP, WRITE);
-    try (OrdinalClient client = store.as("mirror").connect()) {
+    try (OrdinalClient client = store.as("mirror").build()) {
       OrderId written = client.commit(PUT).orThrow().order();
       Mirror mirror = client.mirror(PREFIXES);
       assertRefused(mirror.awaitLoaded(), "may not subscribe");
@@ -83,7 +83,7 @@ class MissingRightTest {
   @Test
   void aMirrorThatLosesItsRightSaysSo() {
     store.grant("loser", APP, WRITE, SUBSCRIBE);
-    try (OrdinalClient client = store.as("loser").connect()) {
+    try (OrdinalClient client = store.as("loser").build()) {
       Mirror mirror = client.mirror(PREFIXES);
       CompletableFuture<Void> told = new CompletableFuture<>();
       mirror.listenForRefusals(told::completeExceptionally);
@@ -99,7 +99,7 @@ class MissingRightTest {
   @Test
   void aSubscriptionEnds() {
     store.grant("subscriber", APP, WRITE);
-    try (OrdinalClient client = store.as("subscriber").connect()) {
+    try (OrdinalClient client = store.as("subscriber").build()) {
       CompletableFuture<Void> ended = new CompletableFuture<>();
       client.subscribe(
           OrderId.NONE,
@@ -122,7 +122,7 @@ class MissingRightTest {
   @Test
   void locksAndElectionsFailWithoutWrite() {
     store.grant("reader", APP, READ, SUBSCRIBE);
-    try (OrdinalClient client = store.as("reader").connect()) {
+    try (OrdinalClient client = store.as("reader").build()) {
       Lease lease = client.lease(LONG);
       assertThatThrownBy(() -> client.lock(KEY, lease)).hasMessageContaining("may not write app/a");
       assertThatThrownBy(() -> client.campaign(KEY, Value.of("me"), lease))
@@ -133,7 +133,7 @@ class MissingRightTest {
   @Test
   void aLockIsHandedOverWithoutSubscribe() throws InterruptedException {
     store.grant("locker", APP, WRITE);
-    try (OrdinalClient client = store.as("locker").connect()) {
+    try (OrdinalClient client = store.as("locker").build()) {
       Key key = Key.of("app/lock");
       Lease lease = client.lease(LONG);
       Lock first = client.lock(key, lease);
@@ -146,7 +146,7 @@ class MissingRightTest {
   @Test
   void aLeaseThatMayNotBeKeptAliveIsLostWithTheReason() {
     store.grant("tenant", APP, WRITE);
-    try (OrdinalClient client = store.as("tenant").connect()) {
+    try (OrdinalClient client = store.as("tenant").build()) {
       Lease lease = client.lease(Duration.ofSeconds(9));
       store.revoke("tenant", APP, WRITE);
       assertThat(lease.lost().join()).contains("tenant is refused");
@@ -158,7 +158,7 @@ class MissingRightTest {
   void aCommitAfterTheLastRightIsGoneIsInvalid(boolean unary) {
     String writer = "writer-" + unary;
     store.grant(writer, APP, WRITE);
-    try (OrdinalClient client = store.as(writer).unary(unary).connect()) {
+    try (OrdinalClient client = store.as(writer).unary(unary).build()) {
       assertThat(client.commit(PUT).isCommitted()).isTrue();
       store.revoke(writer, APP, WRITE);
       assertThat(client.commit(PUT))

@@ -169,7 +169,7 @@ class OnePrefixTest {
   void everyCallWorks(boolean unary) throws InterruptedException {
     CallRecorder calls = new CallRecorder(API);
     try (OrdinalClient client =
-        calls.of(OrdinalClient.class, store.as("app").unary(unary).connect())) {
+        calls.of(OrdinalClient.class, store.as("app").unary(unary).build())) {
       commits(client);
       reads(client);
       transacts(client, calls);
@@ -345,7 +345,7 @@ class OnePrefixTest {
   void theRightToSubscribeIsEnoughForAMirror() {
     store.grant("watcher", "app/", SUBSCRIBE);
     OrderId written = store.administrator().commit(PUT).orThrow().order();
-    try (OrdinalClient client = store.as("watcher").connect()) {
+    try (OrdinalClient client = store.as("watcher").build()) {
       assertThat(client.mirror(PREFIXES).awaitCurrent().join().order().isBefore(written)).isFalse();
     }
   }
@@ -358,8 +358,8 @@ class OnePrefixTest {
         .commit(Transaction.blind().put(probe, VALUE).put(KEY, VALUE).build())
         .orThrow();
     assertThat(store.administrator().snapshot().get(probe)).isPresent();
-    try (OrdinalClient client = store.as("app").connect();
-        OrdinalClient stranger = store.as("stranger").connect()) {
+    try (OrdinalClient client = store.as("app").build();
+        OrdinalClient stranger = store.as("stranger").build()) {
       assertThat(client.snapshot().get(probe)).isEmpty();
       assertThat(client.snapshot().getAll(List.of(probe, KEY))).containsOnlyKeys(KEY);
       assertThatThrownBy(() -> client.snapshot().scan(KeyRange.between(probe, KEY)).toList())
@@ -377,7 +377,7 @@ class OnePrefixTest {
         "ordinal/campaigx/0123456789abcdef/app/leader"
       })
   void theRowsOfOtherElectionsAreRefused(String key) {
-    try (OrdinalClient client = store.as("app").connect()) {
+    try (OrdinalClient client = store.as("app").build()) {
       assertThat(client.commit(Transaction.blind().delete(Key.of(key)).build()))
           .isInstanceOf(Outcome.Invalid.class);
     }
@@ -388,7 +388,7 @@ class OnePrefixTest {
     KeyRange range =
         KeyRange.between(
             Key.of("ordinal/campaign/0000000000000000/app/a"), Key.of("ordinal/campaign0"));
-    try (OrdinalClient client = store.as("app").connect()) {
+    try (OrdinalClient client = store.as("app").build()) {
       assertThat(client.commit(Transaction.blind().deleteRange(range).build()))
           .isInstanceOf(Outcome.Invalid.class);
     }

@@ -37,7 +37,7 @@ final class StoreWithRules implements AutoCloseable {
     store.awaitLeader();
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
-    this.administrator = as("boss").connect();
+    this.administrator = as("boss").build();
   }
 
   String address() {

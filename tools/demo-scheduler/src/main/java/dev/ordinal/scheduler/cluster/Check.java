@@ -5,7 +5,7 @@ public final class Check {
   private Check() {}
 
   /**
-   * Holds a value to a range.
+   * Checks that a value is within a range.
    *
    * @throws IllegalArgumentException if {@code value} is not in {@code low..high}
    */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The nodes, in their order, with what follows from their capacities alone. Immutable. */
+/** The nodes in order, with figures derived from their capacities. Immutable. */
 public final class NodePool {
   private final List<Node> nodes;
   private final Map<String, Node> nodesByName = new HashMap<>();
@@ -79,7 +79,7 @@ public final class NodePool {
     return models[position];
   }
 
-  /** For each number of a model whether it is one of {@code wanted}; all of them if none is. */
+  /** For each model number, whether {@code wanted} contains it. An empty list allows all. */
   public boolean[] modelsIn(List<String> wanted) {
     boolean[] allowed = new boolean[modelNumbers.size()];
     for (Map.Entry<String, Integer> model : modelNumbers.entrySet()) {
@@ -88,17 +88,17 @@ public final class NodePool {
     return allowed;
   }
 
-  /** At least 1, so that it can divide. */
+  /** At least 1, so that it is safe as a divisor. */
   public long largestCpuMilli() {
     return Math.max(1, largestCpuMilli);
   }
 
-  /** At least 1, so that it can divide. */
+  /** At least 1, so that it is safe as a divisor. */
   public long largestMemoryMib() {
     return Math.max(1, largestMemoryMib);
   }
 
-  /** At least 1, so that it can divide. */
+  /** At least 1, so that it is safe as a divisor. */
   public long largestGpuMilli() {
     return Math.max(1, largestGpuMilli);
   }

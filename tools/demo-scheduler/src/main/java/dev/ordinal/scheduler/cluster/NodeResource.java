@@ -1,6 +1,6 @@
 package dev.ordinal.scheduler.cluster;
 
-/** One thing of a node that is divided among tasks: each is a counter of its own in the store. */
+/** A resource of a node that tasks share. Each is a separate counter in the store. */
 public sealed interface NodeResource {
   /** In thousandths of a core. */
   record Cpu() implements NodeResource {}

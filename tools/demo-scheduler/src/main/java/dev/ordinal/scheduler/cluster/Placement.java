@@ -20,13 +20,13 @@ public record Placement(PendingTask task, Node node, DeviceSet devices) {
         devices);
     checkArgument(
         devices.mask() >>> node.shape().gpus() == 0,
-        "node %s has %s devices, none of them is the last of {%s}",
+        "node %s has %s devices, too few for the indices {%s}",
         node.name(),
         node.shape().gpus(),
         devices);
   }
 
-  /** Tells each resource of the node that the task takes some of, and how much. */
+  /** Passes each resource that the task uses, and the amount, to {@code claim}. */
   public void forEachClaim(ObjLongConsumer<NodeResource> claim) {
     ResourceRequest request = task.request();
     if (request.cpuMilli() > 0) {

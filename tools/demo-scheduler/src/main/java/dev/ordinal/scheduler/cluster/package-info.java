@@ -1,4 +1,4 @@
-/** What there is: nodes with their capacities, tasks with their requests, tasks on nodes. PURE. */
+/** The model: nodes with capacities, tasks with requests, and placements. PURE. */
 @NullMarked
 package dev.ordinal.scheduler.cluster;
 

@@ -16,19 +16,19 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What is free on each node, as one scheduler sees it: the one feasibility function for proposing,
- * gang planning and explaining. Not thread-safe.
+ * One scheduler's view of the free resources of each node. Proposing, gang planning and explaining
+ * all use its feasibility check. Not thread-safe.
  *
- * <p>It starts with everything free. A scheduler claims its own plans, releases what was refused,
- * and adjusts single resources by what the store reports of others. Between the moment at which a
- * plan of somebody else arrives and the refusal of an own plan that it beat, a resource may be
- * below zero: nothing fits there until the plan is released.
+ * <p>It starts with everything free. A scheduler claims its own plans, releases refused ones, and
+ * applies the changes of others as the store reports them. A resource can be negative between the
+ * arrival of a competing plan and the refusal of the own plan that lost to it. Nothing fits there
+ * until that plan is released.
  */
 public final class ClusterView {
-  /** Parts into which the largest capacity of a dimension is divided to compare dimensions. */
+  /** Each dimension is normalised to this scale by its largest capacity. */
   private static final long SCALE = 1_000_000;
 
-  /** The answer of {@link #fit} where a demand does not fit; every set of devices is above it. */
+  /** The result of {@link #fit} if a demand does not fit; every device mask is greater. */
   static final long NO_FIT = -1;
 
   private final NodePool cluster;
@@ -169,7 +169,7 @@ public final class ClusterView {
         failed.count(FailedCheck.NONE));
   }
 
-  /** The demand of equal requests is one object. */
+  /** Interns the demand of a request. */
   Demand demand(ResourceRequest request) {
     return demands.computeIfAbsent(request, wanted -> new Demand(wanted, cluster));
   }
@@ -179,7 +179,7 @@ public final class ClusterView {
     return demand.unplaceableAtRelease == releases;
   }
 
-  /** The caller has looked at every node. */
+  /** Records that the demand fits on no node. */
   void markUnplaceable(Demand demand) {
     demand.unplaceableAtRelease = releases;
   }
@@ -203,9 +203,9 @@ public final class ClusterView {
   }
 
   /**
-   * What would be left on the node after the demand, over all dimensions: the sum of floor(free *
-   * 1,000,000 / largest capacity in the cluster). Integers only, so that two programs agree. The
-   * demand must fit.
+   * The best-fit score: what would be left on the node, as the sum over all dimensions of
+   * floor(free * 1,000,000 / largest capacity in the cluster). It uses integers only, so that
+   * results are reproducible. The demand must fit.
    */
   long residual(int position, Demand demand) {
     return (freeCpuMilli[position] - demand.cpuMilli) * SCALE / cluster.largestCpuMilli()
@@ -213,7 +213,7 @@ public final class ClusterView {
         + (freeGpuMilli[position] - demand.gpuTotalMilli) * SCALE / cluster.largestGpuMilli();
   }
 
-  /** The device with the least that is still enough; of equals the one with the lowest index. */
+  /** The fullest device on which {@code milli} still fits; ties go to the lowest index. */
   private long tightestDevice(int position, int milli) {
     int first = firstDevice[position];
     int until = firstDevice[position + 1];

@@ -11,8 +11,8 @@ public sealed interface PlacementPolicy {
   record BestFit() implements PlacementPolicy {}
 
   /**
-   * The fullest of some random fitting nodes: nearly as tight as best-fit, and schedulers that
-   * decide at the same time seldom want the same node.
+   * Samples fitting nodes at random and takes the fullest. It packs nearly as tightly as best-fit,
+   * and concurrent schedulers rarely choose the same node.
    *
    * @param samples how many fitting nodes are compared, at least 1; fewer where fewer fit
    */

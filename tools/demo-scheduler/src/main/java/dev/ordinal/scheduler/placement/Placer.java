@@ -12,19 +12,19 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Applies a policy to a view. Not thread-safe.
+ * Applies a placement policy to a view. Not thread-safe.
  *
- * <p>Only the first alternative is the policy's choice. Schedulers that decide at the same time
- * mostly agree on it, and they would agree on its runners-up just as much: a store that refuses the
- * first would refuse them all. So the others are drawn at random, from nodes on which the task fits
- * now. Each but the last is the fullest of some, which keeps nodes well filled; the last is the
- * emptier of two, where there is room for more than one who comes there.
+ * <p>Only the first alternative is the policy's choice. Concurrent schedulers tend to agree on it,
+ * and would agree on the runners-up too, so all would conflict together. The other alternatives are
+ * therefore sampled at random from the nodes that fit. Each but the last is the fullest of its
+ * sample, which packs well. The last is the emptier of two, which leaves room for several
+ * competitors.
  */
 public final class Placer {
-  /** How many nodes are drawn for an alternative that should be full. */
+  /** The sample size for an alternative that should be full. */
   private static final int FULLEST_OF = 8;
 
-  /** How many are drawn for one that should be empty; the more, the more schedulers agree again. */
+  /** The sample size for the empty alternative. A larger one makes schedulers agree again. */
   private static final int EMPTIEST_OF = 2;
 
   private final ClusterView view;
@@ -82,11 +82,11 @@ public final class Placer {
   }
 
   /**
-   * Chooses for several tasks, each with the preferred places of those before it taken, and leaves
-   * the view as it was.
+   * Plans several tasks, each assuming the preferred placements of the earlier ones. The view is
+   * left unchanged.
    *
-   * @param together whether to choose for none if one fits nowhere
-   * @param misfit is told of such a task, while those before it are in place
+   * @param together gang scheduling: whether to plan none if one fits nowhere
+   * @param misfit gets each task that fits nowhere, while the earlier ones are still claimed
    */
   public List<NodeChoice> plan(
       List<PendingTask> tasks,

@@ -1,6 +1,6 @@
 package dev.ordinal.scheduler.plan;
 
-/** What makes two placements conflict. */
+/** The granularity of conflict detection between placements. */
 public enum Detection {
   /** A resource of a node would be overcommitted: bounded counters, no versions. */
   RESOURCE,

@@ -17,13 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a plan as a transaction: a group for each task, which is accepted only while the task has
- * no placement.
+ * Writes a plan as a transaction with one group per task. A group is accepted only if its task has
+ * no placement yet.
  *
- * <p>With every detection the counters are changed, and so nothing is ever overcommitted. What
- * differs is what else must hold: nothing ({@link Detection#RESOURCE}); that no node that a task
- * may go to got a placement since ({@link Detection#NODE}, for which each placement also rewrites
- * the node's record); or that nothing was committed since ({@link Detection#JOURNAL}).
+ * <p>Every mode changes the bounded counters, so no node is ever overcommitted. {@link
+ * Detection#RESOURCE} checks nothing else. {@link Detection#NODE} also requires that no candidate
+ * node got another placement, for which each placement rewrites the node's record. {@link
+ * Detection#JOURNAL} requires that nothing at all has committed.
  */
 public record PlanWriter(String scheduler, PlanShape shape) {
   public static final String PLAN = "plan";

@@ -4,14 +4,14 @@ import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.scheduler.cluster.Node;
 
-/** Up to where a scheduler knows the store, its own commits included. */
+/** The order ID through which a scheduler knows the store, including its own commits. */
 public interface ReadPoint {
   HistoryId history();
 
   /** Everything through this order ID is known. */
   OrderId order();
 
-  /** Whether it rests on own plans that may still be refused. */
+  /** Whether it depends on own plans that may still be refused. */
   default boolean restsOnPlans() {
     return false;
   }

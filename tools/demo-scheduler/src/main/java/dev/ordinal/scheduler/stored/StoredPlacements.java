@@ -63,7 +63,7 @@ public record StoredPlacements(List<Placement> placements, List<String> discrepa
     return new StoredPlacements(placements, discrepancies);
   }
 
-  /** How they differ from what the schedulers were told, in words. */
+  /** Describes how the stored placements differ from the acknowledged ones. */
   public List<String> differences(List<Placement> acknowledged) {
     List<String> faults = new ArrayList<>();
     Set<Placement> left = new HashSet<>(acknowledged);
@@ -72,7 +72,7 @@ public record StoredPlacements(List<Placement> placements, List<String> discrepa
     }
     for (Placement placement : placements) {
       if (!left.remove(placement)) {
-        faults.add("%s is in the store, and nobody was told".formatted(placement));
+        faults.add("%s is in the store, but was never acknowledged".formatted(placement));
       }
     }
     left.forEach(lost -> faults.add("lost or changed: %s was acknowledged".formatted(lost)));

@@ -10,22 +10,22 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** What a scheduler still has to do: each task is in it at most once. */
+/** A scheduler's work queue. Each task is in it at most once. */
 final class Agenda {
-  /** In order; what comes back early is put in front. */
+  /** In order; bundles that must be replanned go to the front. */
   private final Deque<Bundle> pending = new ArrayDeque<>();
 
-  /** Refused ones, until the mirror shows why. */
+  /** Refused bundles, until the mirror has the commit that they conflicted with. */
   private final List<Bundle> waiting = new ArrayList<>();
 
-  /** Tasks that fitted nowhere while other plans, which may still fail, held room. */
+  /** Tasks that fitted nowhere while pending plans, which may still fail, held resources. */
   private final Deque<Doubtful> doubtful = new ArrayDeque<>();
 
   /**
-   * A task that fits nowhere, perhaps.
+   * A task that may be unplaceable.
    *
-   * @param bundle of this task alone
-   * @param explanation of the moment at which that was found
+   * @param bundle with only this task
+   * @param explanation why it fitted nowhere at that moment
    */
   record Doubtful(Bundle bundle, Explanation explanation) {
     PendingTask task() {

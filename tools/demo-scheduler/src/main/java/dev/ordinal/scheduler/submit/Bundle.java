@@ -10,9 +10,9 @@ import java.util.List;
  *
  * @param tasks at least one
  * @param attempts how often they were proposed
- * @param readyAt what the mirror must show before they are proposed again: earlier it would be the
- *     same plan and the same refusal
- * @param uncertain whether an earlier proposal may have taken effect without our knowledge
+ * @param readyAt the order ID that the mirror must reach before a retry; an earlier retry would
+ *     repeat the same plan and be refused again
+ * @param uncertain whether an earlier proposal had an unknown outcome
  */
 record Bundle(List<PendingTask> tasks, int attempts, OrderId readyAt, boolean uncertain) {
   Bundle {

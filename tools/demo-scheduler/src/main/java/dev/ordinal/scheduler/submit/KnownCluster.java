@@ -25,11 +25,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one scheduler knows: what its mirror says, less what it has proposed and the mirror does not
- * show yet. An own plan is claimed when it is proposed, and given back at the very event that shows
- * it (the counters of that event contain it) or when it was refused. So each plan counts once, and
- * a scheduler that is alone never conflicts with itself. Only if the mirror starts over does a plan
- * that was committed before count twice until its answer is there, and less seems to be free.
+ * One scheduler's view of the cluster: its mirror, minus its own plans that the mirror does not
+ * show yet. A plan is claimed when it is proposed. It is released when it is refused, or by the
+ * mirror event whose counters include it. So each plan counts once, and a single scheduler never
+ * conflicts with itself. After a reload of the mirror, a committed plan counts twice until its
+ * outcome arrives, which only underestimates free resources.
  */
 final class KnownCluster implements ReadPoint {
   private final SharedCluster shared;
@@ -54,7 +54,7 @@ final class KnownCluster implements ReadPoint {
   /**
    * A plan that the mirror does not show yet.
    *
-   * @param committedAt where it will; {@link OrderId#NONE} before that is known
+   * @param committedAt its order ID; {@link OrderId#NONE} until that is known
    */
   private record Claim(List<Placement> placements, OrderId committedAt) {}
 
@@ -79,8 +79,8 @@ final class KnownCluster implements ReadPoint {
   }
 
   /**
-   * An own commit of {@link Detection#JOURNAL} succeeds only if nothing else came between what was
-   * known and itself; thus it is known through itself before the mirror shows it.
+   * With {@link Detection#JOURNAL}, a commit succeeds only if nothing else committed since the
+   * known order ID. So the store is known through that commit before the mirror shows it.
    */
   @Override
   public OrderId order() {
@@ -103,7 +103,7 @@ final class KnownCluster implements ReadPoint {
     return order;
   }
 
-  /** Takes over what the mirror tells. */
+  /** Applies an event of the mirror. */
   void apply(MirrorEvent event) {
     history = event.view().history();
     order = order.max(event.view().order());
@@ -131,7 +131,7 @@ final class KnownCluster implements ReadPoint {
     unanswered.add(plan);
   }
 
-  /** The plan came to nothing, or nobody knows. */
+  /** The plan was refused, or its outcome is unknown. */
   void refused(String plan) {
     unanswered.remove(plan);
     giveBack(plan);

@@ -22,16 +22,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Places tasks in a store. Any number of schedulers can do so at the same time.
+ * An optimistic, shared-state scheduler. Any number of them can place tasks in one store at the
+ * same time.
  *
- * <p>It decides on a mirror of the store less its own plans that the mirror does not show yet, and
- * proposes several transactions before the first is answered. What is refused is decided anew once
- * the mirror has reached the order ID at which it was refused. It ends: a task is proposed a
- * bounded number of times.
+ * <p>It plans on a mirror of the store, minus its own pending plans, and pipelines several
+ * transactions. A refused task is planned again once the mirror has reached the order ID of the
+ * refusal. It always terminates, because each task gets a bounded number of attempts.
  *
- * <p>One use only; everything happens on the thread that calls {@link #run}. Bounds of its queue:
- * answers by the transactions in flight; the mirror's events by the speed of the store, which they
- * are small beside.
+ * <p>An instance runs once, entirely on the thread that calls {@link #run}. Its inbox holds at most
+ * one answer per transaction in flight, plus the mirror's events, which it handles much faster than
+ * the store commits.
  */
 public final class PlacementScheduler {
   private final SchedulerSettings settings;
@@ -43,14 +43,15 @@ public final class PlacementScheduler {
   private final Tally tally;
   private final BlockingQueue<Signal> inbox = new LinkedBlockingQueue<>();
 
-  /** How many proposals are under way on each node. */
+  /** The number of proposals in flight for each node. */
   private final Map<Node, Integer> busyNodes = new HashMap<>();
 
   private int inFlight;
 
   /**
-   * With {@link Detection#JOURNAL}: how many may be under way. Each plan rests on the one before,
-   * so one that is refused takes all behind it along: twice as many after each that is committed.
+   * The pipeline depth with {@link Detection#JOURNAL}. Each plan depends on the previous one, so a
+   * refusal fails all later ones. The depth doubles with each commit, and falls to 1 after a
+   * refusal.
    */
   private int chainMax = 1;
 
@@ -117,7 +118,7 @@ public final class PlacementScheduler {
     return tally.report(settings.name());
   }
 
-  /** Proposes as much as may be under way. */
+  /** Proposes until the pipeline is full. */
   private void proposeAll() {
     while (inFlight < inFlightLimit()) {
       long startNanos = System.nanoTime();
@@ -229,7 +230,7 @@ public final class PlacementScheduler {
     return bundle.with(refused);
   }
 
-  /** Has the tasks decided anew once the mirror shows {@code order}, or gives them up. */
+  /** Queues the tasks to be planned again once the mirror has reached {@code order}. */
   private void again(Bundle bundle, OrderId order) {
     if (bundle.tasks().isEmpty()) {
       return;

@@ -55,9 +55,9 @@ final class Proposer {
   }
 
   /**
-   * Decides on what is known.
+   * Creates a proposer that plans on {@code known}.
    *
-   * @param store as it is when it is asked for: only after a lost answer
+   * @param store supplies a current snapshot; used only after an unknown outcome
    */
   Proposer(
       SchedulerSettings settings,
@@ -126,13 +126,13 @@ final class Proposer {
     return new Step.Send(new Proposal(plan, sent, members, System.nanoTime()), transaction);
   }
 
-  /** Versions of nodes are not known while an own proposal there is under way. */
+  /** A node's version is unknown while an own proposal for it is in flight. */
   private boolean mustWait(List<NodeChoice> members, Set<Node> busy) {
     return settings.shape().detection() == Detection.NODE
         && !Collections.disjoint(Proposal.nodes(members), busy);
   }
 
-  /** With no own plan under way, what does not fit now does not fit. */
+  /** With no own plan in flight, a task that does not fit now is unplaceable. */
   private Step reconsider() {
     Optional<Agenda.Doubtful> next = agenda.nextDoubtful();
     if (next.isEmpty()) {
@@ -163,8 +163,8 @@ final class Proposer {
   }
 
   /**
-   * Finds tasks that an earlier proposal placed although its answer was lost. If the store does not
-   * say, they are proposed again; it places no task twice.
+   * Removes the tasks that an earlier proposal with an unknown outcome did place. If the store does
+   * not answer, all are proposed again; a guard prevents a second placement.
    */
   private Bundle withoutPlaced(Bundle bundle) {
     Map<Key, Row> placed;

@@ -38,7 +38,7 @@ public record SchedulerGroup(List<String> addresses, NodePool cluster, OrderId r
    */
   public List<SchedulerReport> work(List<Member> members)
       throws InterruptedException, ExecutionException {
-    try (OrdinalClient client = OrdinalClient.builder(addresses).name("mirror").connect();
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name("mirror").build();
         SharedCluster shared = SharedCluster.open(client, cluster, registeredAt);
         ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
@@ -59,7 +59,7 @@ public record SchedulerGroup(List<String> addresses, NodePool cluster, OrderId r
   private SchedulerReport schedule(Member member, SharedCluster shared)
       throws InterruptedException {
     SchedulerSettings settings = member.settings();
-    try (OrdinalClient client = OrdinalClient.builder(addresses).name(settings.name()).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name(settings.name()).build()) {
       return new PlacementScheduler(settings, shared, member.tasks(), client, member.listener())
           .run();
     }

@@ -5,7 +5,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.scheduler.cluster.Placement;
 
-/** Hears what a scheduler does, while it does it, on the scheduler's thread. Must not block. */
+/** Observes a scheduler, on the scheduler's thread. Must not block. */
 public interface SchedulerListener {
   /** The placement is in the store, committed at {@code order}. */
   default void onPlaced(Placement placement, OrderId order) {}

@@ -44,8 +44,8 @@ public record SchedulerReport(
   /**
    * A task that was given up.
    *
-   * @param explanation of the moment at which it first fitted nowhere; or, if it did fit and others
-   *     were quicker each time, of the moment at which its attempts were used up
+   * @param explanation the state when it first fitted nowhere, or, if it lost every race, when its
+   *     attempts ran out
    * @param attempts how often it was proposed
    */
   public record Unplaced(PendingTask task, Explanation explanation, int attempts) {}
@@ -54,8 +54,8 @@ public record SchedulerReport(
    * The number of transactions by outcome.
    *
    * @param committed with all their tasks or some
-   * @param refused judged, and nothing took effect
-   * @param stale not judged: what was read is no longer, or not yet, known
+   * @param refused validated and refused
+   * @param stale not validated: the snapshot was too old or out of range
    * @param notAccepted never entered the log
    * @param unknown the answer was lost; the tasks were proposed again, which places none twice
    */

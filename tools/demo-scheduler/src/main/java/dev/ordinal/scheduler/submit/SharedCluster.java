@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all schedulers of one process share: one mirror of the nodes' rows, and which counter is
- * whose. What each of them has for itself is a few numbers for each node.
+ * The state that all schedulers of one process share: one mirror of the nodes' rows, and an index
+ * of their counters. Each scheduler adds only a few numbers per node.
  */
 public final class SharedCluster implements AutoCloseable {
   private final NodePool cluster;

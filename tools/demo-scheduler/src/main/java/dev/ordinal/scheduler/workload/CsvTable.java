@@ -87,7 +87,7 @@ public final class CsvTable {
     }
   }
 
-  /** The end of the file closes a quote, with all rows that are behind it. */
+  /** Detects an unclosed quote, which would swallow all later rows. */
   private static void requireClosed(String name, @Nullable CsvRecord last, byte[] bytes)
       throws MalformedCsvException {
     int end = bytes.length - 1;

@@ -3,13 +3,13 @@ package dev.ordinal.scheduler.workload;
 import java.util.regex.Pattern;
 
 /**
- * Cells of CSV files as text. A spreadsheet would take one such as {@code =1+1} for a formula, and
- * carry it out; with an apostrophe before it, it is shown. Numbers stay numbers.
+ * Prevents CSV injection. A spreadsheet would run a cell such as {@code =1+1} as a formula, so an
+ * apostrophe is put before it. Numbers are unchanged.
  */
 public final class SpreadsheetText {
   private static final String MARK = "'";
 
-  /** Also in the wide letters of Chinese and Japanese, and after blanks, which are cut off. */
+  /** Also matches full-width characters, and leading blanks, which spreadsheets strip. */
   private static final Pattern FORMULA =
       Pattern.compile(
           "(?s)(?!\\s*[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?\\s*$)"

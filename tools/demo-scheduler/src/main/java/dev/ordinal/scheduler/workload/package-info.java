@@ -1,7 +1,4 @@
-/**
- * What is to be placed on what: reading and writing CSV files, and the workload that is built in.
- * Decides nothing.
- */
+/** Reads and writes workloads as CSV files, and provides the built-in workload. */
 @NullMarked
 package dev.ordinal.scheduler.workload;
 

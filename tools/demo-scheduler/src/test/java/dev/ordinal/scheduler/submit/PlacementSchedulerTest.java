@@ -241,7 +241,7 @@ class PlacementSchedulerTest {
 
   /** A client that soon gives up waiting for an outcome. */
   private static OrdinalClient impatient(TestCluster store) {
-    return OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMillis(500)).connect();
+    return OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMillis(500)).build();
   }
 
   private static OrderId register(TestCluster store, NodePool cluster) {
