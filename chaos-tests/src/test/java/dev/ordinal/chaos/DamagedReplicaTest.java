@@ -70,7 +70,7 @@ class DamagedReplicaTest {
     await("the node to be taken back")
         .atMost(PATIENCE)
         .until(() -> !incarnation(follower).equals(lost));
-    assertThat(Files.readString(victim.output())).contains("this disk will not vote again");
+    assertThat(Files.readString(victim.output())).contains("the log cannot be trusted");
 
     OrderId later = put("c", "with it");
     Servers.awaitOrder(client, cluster.addresses().get(follower - 1), later);

@@ -74,9 +74,9 @@ class OverloadedClientTest {
     UUID cluster = UUID.randomUUID();
     Formatting.founder(folder, cluster, 1, members, Profile.SMALL);
     ServerConfig.Node node = new ServerConfig.Node(folder, 1, cluster);
-    ServerConfig.Driving usual = ServerConfig.Driving.DEFAULT;
-    ServerConfig.Driving narrow =
-        new ServerConfig.Driving(
+    ServerConfig.Consensus usual = ServerConfig.Consensus.DEFAULT;
+    ServerConfig.Consensus narrow =
+        new ServerConfig.Consensus(
             usual.tick(),
             usual.timing(),
             TWO_COMMANDS,

@@ -15,12 +15,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Names an administrator where nobody else can. */
+/** Names an administrator through the data directory, for when no administrator can do it. */
 @Command(
     name = "administrator",
     description =
-        "Makes somebody an administrator of the store: the first one, or one in the place"
-            + " of a lost one. Run it on the machine of the replica that leads.",
+        "Makes an identity an administrator of the store: the first one, or a"
+            + " replacement for a lost one. Run it on the leader's machine.",
     mixinStandardHelpOptions = true)
 final class AdministratorCommand implements Callable<Integer> {
   private static final int PATIENCE_SECONDS = 10;
@@ -35,7 +35,7 @@ final class AdministratorCommand implements Callable<Integer> {
       description = "The data directory of the replica.")
   private @Nullable Path dir;
 
-  /** Throws {@link ConfigRefused} unless somebody can be called {@code name}. */
+  /** Throws {@link ConfigRefused} unless {@code name} is a valid identity. */
   static String checked(String name) {
     if (!IdentityRights.isIdentity(name)) {
       throw new ConfigRefused(
@@ -59,7 +59,8 @@ final class AdministratorCommand implements Callable<Integer> {
     }
     AdminNomination.removeFrom(dir);
     throw new ConfigRefused(
-        "nothing was changed: the replica of %s does not run, or does not lead; run this on the"
+        ("nothing was changed: the replica of %s is not running, or is not the leader;"
+                    + " run this on the")
                 .formatted(dir)
             + " machine of the leader, which 'ordinal status' names");
   }

@@ -2,7 +2,7 @@ package dev.ordinal.server;
 
 import dev.ordinal.client.Printable;
 import dev.ordinal.server.certificate.CertificateFolder;
-import dev.ordinal.server.certificate.Holder;
+import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.terminal.Within;
@@ -24,32 +24,33 @@ import picocli.CommandLine.Parameters;
     name = "cert",
     description = {
       "Makes certificates for the nodes and clients of a store, each in one file for --tls-cert.",
-      "The first time it also makes the authority that signs them."
+      "The first run also creates the certificate authority (CA) that signs them."
     },
     mixinStandardHelpOptions = true)
 final class CertCommand implements Runnable {
   private static final int PORT = 1;
 
-  /** What is a file name everywhere, and needs no quotes. */
+  /** A portable file name that needs no quoting. */
   private static final Pattern CLIENT = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
   @Parameters(
       arity = "0..*",
       paramLabel = "HOST[,HOST...]",
-      description = "Nodes, each with all names and IP addresses where others find it.")
+      description =
+          "The nodes, each with all host names and IP addresses that others use to reach it.")
   private List<String> nodes = List.of();
 
   @Option(
       names = "--client",
       split = ",",
       paramLabel = "NAME",
-      description = "Clients, each with the name by which the store knows it.")
+      description = "The clients. Each name becomes an identity in the access rules.")
   private List<String> clients = List.of();
 
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description = "The folder of the authority, and for the files (default: ${DEFAULT-VALUE}).")
+      description = "The directory for the CA and the certificates (default: ${DEFAULT-VALUE}).")
   private Path dir = Path.of("certs");
 
   @Within(min = 1, max = 3650)
@@ -59,19 +60,16 @@ final class CertCommand implements Runnable {
       description = "How long the certificates are valid (default: ${DEFAULT-VALUE}).")
   private int days = 365;
 
-  @Option(
-      names = "--replace",
-      description = "Make new ones in place of those that are there; the authority stays.")
+  @Option(names = "--replace", description = "Overwrite existing certificates. The CA is kept.")
   private boolean replace;
 
   @Override
   public void run() {
-    List<Holder> holders = holders();
-    for (Holder holder : holders) {
+    List<CertificateSubject> holders = holders();
+    for (CertificateSubject holder : holders) {
       Path file = CertificateFolder.file(dir, holder);
       if (!replace && Files.exists(file)) {
-        throw new ConfigRefused(
-            "%s is there already; --replace makes a new one in its place".formatted(file));
+        throw new ConfigRefused("%s already exists; --replace overwrites it".formatted(file));
       }
     }
     CertificateFolder folder;
@@ -80,7 +78,7 @@ final class CertCommand implements Runnable {
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }
-    for (Holder holder : holders) {
+    for (CertificateSubject holder : holders) {
       tell(holder, folder.issue(holder, Duration.ofDays(days)));
     }
     System.out.printf(
@@ -88,7 +86,7 @@ final class CertCommand implements Runnable {
         Printable.of(dir.resolve(CertificateFolder.AUTHORITY_KEY).toString()));
   }
 
-  private void tell(Holder holder, X509Certificate made) {
+  private void tell(CertificateSubject holder, X509Certificate made) {
     System.out.printf(
         "%s for the %s %s, until %s%n",
         Printable.of(CertificateFolder.file(dir, holder).toString()),
@@ -97,12 +95,12 @@ final class CertCommand implements Runnable {
         made.getNotAfter().toInstant().atZone(ZoneOffset.UTC).toLocalDate());
   }
 
-  private List<Holder> holders() {
-    List<Holder> holders = new ArrayList<>();
+  private List<CertificateSubject> holders() {
+    List<CertificateSubject> holders = new ArrayList<>();
     for (String node : nodes) {
       List<String> hosts = List.of(node.split(",", -1));
       hosts.forEach(CertCommand::checkHost);
-      holders.add(new Holder.Node(hosts));
+      holders.add(new CertificateSubject.Node(hosts));
     }
     for (String client : clients) {
       if (!CLIENT.matcher(client).matches() || client.equals("ca")) {
@@ -110,12 +108,12 @@ final class CertCommand implements Runnable {
             "--client: a name has up to 64 letters, digits, '.', '_', '@' and '-', and is not"
                 + " 'ca'; was '%s'".formatted(client));
       }
-      holders.add(new Holder.Client(client));
+      holders.add(new CertificateSubject.Client(client));
     }
     if (holders.isEmpty()) {
       throw new ConfigRefused(
-          "for whom? Name the hosts of the nodes, as in './ordinal cert 10.0.0.1 10.0.0.2"
-              + " 10.0.0.3 --client admin'");
+          "no node or client was given: name the hosts of the nodes, as in './ordinal"
+              + " cert 10.0.0.1 10.0.0.2 10.0.0.3 --client admin'");
     }
     return holders;
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** Who a node is: the same words for format and server. */
+/** The options that identify a node, shared by {@code format} and {@code server}. */
 final class ClusterOptions {
   @Option(
       names = "--dir",
@@ -26,13 +26,15 @@ final class ClusterOptions {
       required = true,
       showDefaultValue = CommandLine.Help.Visibility.NEVER,
       paramLabel = "N",
-      description = "This node's number.")
+      description = "This node's ID, unique in the cluster.")
   private int node;
 
   @Option(
       names = "--cluster",
       paramLabel = "UUID",
-      description = "The cluster's identity, drawn once for all its nodes.")
+      description =
+          "The cluster ID, the same for all nodes. If a server is given one, its data"
+              + " directory must belong to that cluster.")
   private @Nullable UUID cluster;
 
   @Option(
@@ -41,8 +43,9 @@ final class ClusterOptions {
       showDefaultValue = CommandLine.Help.Visibility.NEVER,
       paramLabel = "small|large",
       description =
-          "Memory: small needs 512 MiB, large 2 GiB. Format all nodes alike. By default format"
-              + " takes small, and server the profile of its directory.")
+          "The memory profile: small needs 512 MiB, large 2 GiB. Format all nodes with"
+              + " the same profile. By default, format uses small, and server uses the"
+              + " profile of its data directory.")
   private Profile profile = Profile.SMALL;
 
   ServerConfig.Node node() {

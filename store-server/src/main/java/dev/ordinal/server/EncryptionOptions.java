@@ -11,28 +11,36 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How a server encrypts what it sends and gets. */
+/** The TLS options of a server. */
 final class EncryptionOptions {
   @Mixin private TlsOptions tls = new TlsOptions();
 
   @Option(
       names = "--peer-tls-cert",
       paramLabel = "FILE",
-      description = "Another certificate for peers, if they have an authority of their own.")
+      description = "A separate certificate for peer connections, if the peers have their own CA.")
   private @Nullable Path peerCertificate;
 
-  @Option(names = "--peer-tls-key", paramLabel = "FILE", description = "As --tls-key.")
+  @Option(
+      names = "--peer-tls-key",
+      paramLabel = "FILE",
+      description = "The private key of --peer-tls-cert, if it is in a separate file.")
   private @Nullable Path peerKey;
 
-  @Option(names = "--peer-tls-ca", paramLabel = "FILE", description = "As --tls-ca.")
+  @Option(
+      names = "--peer-tls-ca",
+      paramLabel = "FILE",
+      description = "The CA certificates that peer connections trust.")
   private @Nullable Path peerAuthorities;
 
   @Option(
       names = "--require-tls",
-      description = "Refuse plaintext, and do not use it; without this, both are answered.")
+      description =
+          "Refuse plaintext connections, and never open one. Without this option, the"
+              + " ports accept both TLS and plaintext.")
   private boolean required;
 
-  /** Reads the files; throws {@link IllegalArgumentException} if they are of no use. */
+  /** Reads the files; throws {@link IllegalArgumentException} if they are unusable. */
   ServerConfig.Tls read() {
     Optional<TlsSettings> clients = tls.settings();
     Optional<TlsSettings> peers = TlsSettings.of(peerCertificate, peerKey, peerAuthorities);

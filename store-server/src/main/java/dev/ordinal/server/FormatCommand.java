@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "format",
     description = {
-      "Makes the data directory of a new node, once in its life.",
+      "Creates the data directory of a new node. Run it once per node.",
       "A server never does this by itself: a node that lost its disk would forget its votes."
     },
     mixinStandardHelpOptions = true)
@@ -27,29 +27,29 @@ final class FormatCommand implements Runnable {
       names = "--members",
       paramLabel = "N=PEER/CLIENT,...",
       description =
-          "The first members of a new cluster, each with the host:port for its peers and"
-              + " the one for clients. Format all of them with the same.")
+          "The initial members of a new cluster, each with its peer address and its"
+              + " client address. Give all members the same list.")
   private @Nullable String members;
 
   @Option(
       names = "--join",
       description =
-          "Instead of --members: the node joins a cluster that is there, under a number"
-              + " that is free, or that of the node whose lost disk it replaces.")
+          "Join an existing cluster, instead of --members. Use an unused node ID, or"
+              + " the ID of the node whose lost disk this one replaces.")
   private boolean join;
 
   @Option(
       names = "--history",
       paramLabel = "UUID",
-      description = "With --join, after an unsafe-recover: the history that it printed.")
+      description = "The history ID that unsafe-recover printed. Use it with --join.")
   private @Nullable UUID history;
 
   @Option(
       names = "--administrator",
       paramLabel = "IDENTITY",
       description =
-          "The store judges rights from the beginning, and this certificate or token may do"
-              + " everything. Format all first members with the same.")
+          "Turn access control on from the start, with this identity as administrator."
+              + " Give all initial members the same identity.")
   private @Nullable String administrator;
 
   @Override
@@ -60,11 +60,12 @@ final class FormatCommand implements Runnable {
               + " the members from the others");
     }
     if (history != null && !join) {
-      throw new ConfigRefused("--history goes with --join: a new cluster begins its first one");
+      throw new ConfigRefused("--history needs --join: a new cluster starts its own history");
     }
     if (join && administrator != null) {
       throw new ConfigRefused(
-          "--administrator is for a new store; 'ordinal administrator' names one where it runs");
+          "--administrator is for a new store; for a running store, use 'ordinal"
+              + " administrator'");
     }
     if (administrator != null) {
       administrator = AdministratorCommand.checked(administrator);
@@ -73,7 +74,7 @@ final class FormatCommand implements Runnable {
     UUID id = node.cluster();
     if (id == null) {
       throw new ConfigRefused(
-          "--cluster is missing: draw a UUID, say %s, and format every node with it"
+          "--cluster is missing: choose a UUID, such as %s, and format every node with it"
               .formatted(UUID.randomUUID()));
     }
     if (join) {
@@ -90,8 +91,8 @@ final class FormatCommand implements Runnable {
   private Members founders() {
     if (members == null) {
       throw new ConfigRefused(
-          "--members is missing: name the first members of a new cluster, or say --join if this"
-              + " node joins one that is there");
+          "--members is missing: list the initial members of a new cluster, or use"
+              + " --join to join an existing one");
     }
     try {
       Members parsed = Members.parse(members).requireDiallable();

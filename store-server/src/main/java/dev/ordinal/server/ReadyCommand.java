@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "ready",
     description = {
-      "Asks a replica of this machine whether it is ready, and ends with 0 if so, else with 1.",
-      "A replica without a port for metrics counts as ready once it accepts clients."
+      "Checks whether a replica on this machine is ready. Exits with 0 if it is, else with 1.",
+      "A replica without a metrics port counts as ready once it accepts clients."
     },
     mixinStandardHelpOptions = true)
 final class ReadyCommand implements Callable<Integer> {
@@ -39,12 +39,12 @@ final class ReadyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Addressing.Doors doors = server().doors();
-    HostPort address = doors.metrics() == null ? doors.clients() : doors.metrics();
+    Addressing.Endpoints endpoints = server().endpoints();
+    HostPort address = endpoints.metrics() == null ? endpoints.clients() : endpoints.metrics();
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.setSoTimeout(WAIT_MILLIS_MAX);
       socket.connect(reachable(address), WAIT_MILLIS_MAX);
-      if (doors.metrics() == null) {
+      if (endpoints.metrics() == null) {
         System.out.println("accepts clients on " + address);
         return 0;
       }
@@ -76,7 +76,7 @@ final class ReadyCommand implements Callable<Integer> {
         : bound;
   }
 
-  /** Prints the body of the answer, which says why. */
+  /** Prints the body of the response, which gives the reason. */
   private static boolean ask(Socket socket) throws IOException {
     socket.getOutputStream().write("GET /ready HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
     InputStream in = socket.getInputStream();

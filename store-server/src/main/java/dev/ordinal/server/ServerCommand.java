@@ -10,7 +10,7 @@ import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.config.JvmMemory;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
-import dev.ordinal.server.config.ServerConfig.Driving;
+import dev.ordinal.server.config.ServerConfig.Consensus;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.LastAddresses;
 import dev.ordinal.server.data.Stores;
@@ -57,152 +57,185 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Properties whose keys are these options without dashes; options win.")
+      description =
+          "A properties file whose keys are these options without the leading dashes."
+              + " The command line overrides it.")
   private @Nullable String config;
 
   @Option(
       names = "--address",
       paramLabel = "PEER/CLIENT",
       description =
-          "Where others find it: host:port for its peers, / and host:port for clients. What"
-              + " the members decided, unless given.")
+          "The advertised addresses: HOST:PORT for peers, a slash, and HOST:PORT for"
+              + " clients. By default, the addresses in the cluster's member list.")
   private @Nullable String address;
 
   @Option(
       names = "--join",
       paramLabel = "HOST:PORT",
       split = ",",
-      description = "Some members' addresses for peers; for a node that knows none.")
+      description =
+          "The peer addresses of some members. A joining node uses them to discover the"
+              + " cluster.")
   private List<String> join = List.of();
 
   @Option(
       names = "--listen-peers",
       paramLabel = "HOST:PORT",
-      description = "Where to listen for peers, if that is not its address.")
+      description = "The address to listen on for peers. By default, the advertised one.")
   private @Nullable String listenPeers;
 
   @Option(
       names = "--listen-clients",
       paramLabel = "HOST:PORT",
-      description = "Where to listen for clients, if that is not its address.")
+      description = "The address to listen on for clients. By default, the advertised one.")
   private @Nullable String listenClients;
 
   @Option(
       names = "--listen-metrics",
       paramLabel = "HOST:PORT|off",
-      description = "Where to answer /metrics, /health and /ready; 200 ports above the clients.")
+      description =
+          "The address that serves /metrics, /health and /ready, or off. By default,"
+              + " the client port plus 200.")
   private @Nullable String listenMetrics;
 
   @Option(
       names = "--dial-from",
       paramLabel = "HOST",
-      description = "The local address that connections to peers leave from, if it matters.")
+      description = "The source address of connections to peers. By default, the system chooses.")
   private @Nullable String dialFrom;
 
   @Within(min = 1)
-  @Option(names = "--tick-millis", paramLabel = "MILLIS", description = "The unit of time.")
-  private int tickMillis = (int) Driving.DEFAULT.tick().toMillis();
+  @Option(
+      names = "--tick-millis",
+      paramLabel = "MILLIS",
+      description =
+          "The length of a tick, the unit of the heartbeat, election and retry times."
+              + " Use the same times on all members.")
+  private int tickMillis = (int) Consensus.DEFAULT.tick().toMillis();
 
   @Within(min = 1)
-  @Option(names = "--heartbeat-ticks", paramLabel = "TICKS", description = "Between heartbeats.")
+  @Option(
+      names = "--heartbeat-ticks",
+      paramLabel = "TICKS",
+      description = "The interval between the leader's heartbeats.")
   private int heartbeatTicks = Timing.DEFAULT.heartbeatTicks();
 
   @Within(min = 3)
   @Option(
       names = "--election-ticks-min",
       paramLabel = "TICKS",
-      description = "Silence after which a leader counts as lost.")
+      description =
+          "The shortest election timeout. A follower that hears no leader starts an"
+              + " election after a random time between the shortest and the longest timeout.")
   private int electionTicksMin = Timing.DEFAULT.electionTicksMin();
 
   @Within(min = 4)
   @Option(
       names = "--election-ticks-max",
       paramLabel = "TICKS",
-      description = "The longest silence before a follower campaigns.")
+      description = "The longest election timeout.")
   private int electionTicksMax = Timing.DEFAULT.electionTicksMax();
 
   @Within(min = 1)
   @Option(
       names = "--retry-ticks",
       paramLabel = "TICKS",
-      description = "Before an unanswered request to a peer is repeated.")
+      description = "The time after which an unanswered request to a peer is sent again.")
   private int retryTicks = Timing.DEFAULT.retryTicks();
 
   @Option(
       names = "--leader-lease",
       description =
-          "A leader that a majority just heard answers reads without asking again. Needs"
-              + " clocks that are at most 10 %% fast or slow, and the option on a majority of"
-              + " members.")
+          "The leader serves linearizable reads under a lease, without a round trip to"
+              + " the followers. It needs this option on a majority of members, and clocks"
+              + " that drift by at most 10 %%.")
   private boolean leaderLease;
 
   @Option(
       names = "--threads",
       paramLabel = "MODE",
-      description = "${COMPLETION-CANDIDATES}; fused by default on one or two cores.")
+      description =
+          "The threading model. With peer_fused, one thread serves peer connections,"
+              + " runs consensus and writes the log; it is the default on one or two cores."
+              + " With separate, the default elsewhere, each has its own thread. The values"
+              + " apply_fused, log_fused and fused mean separate.")
   private @Nullable Threading threads;
 
   @Within(min = 1)
   @Option(
       names = "--queue-commands-max",
       paramLabel = "N",
-      description = "Commands that may wait to be logged.")
-  private int queueCommandsMax = Driving.DEFAULT.queue().countMax();
+      description =
+          "The most commands that may queue at the leader. More are refused with OVERLOADED.")
+  private int queueCommandsMax = Consensus.DEFAULT.queue().countMax();
 
   @Within(min = 1)
   @Option(
       names = "--queue-bytes-max",
       paramLabel = "BYTES",
-      description = "Bytes of the commands that may wait to be logged.")
-  private long queueBytesMax = Driving.DEFAULT.queue().bytesMax();
+      description =
+          "The most bytes of commands that may queue at the leader. More are refused"
+              + " with OVERLOADED.")
+  private long queueBytesMax = Consensus.DEFAULT.queue().bytesMax();
 
   @Within(min = 1)
   @Option(
       names = "--log-bytes-max",
       paramLabel = "BYTES",
-      description = "Log kept for members that are behind; further behind, they get a snapshot.")
-  private long logBytesMax = Driving.DEFAULT.logBytesMax();
+      description =
+          "The most log that is kept for lagging members, capped at an eighth of the"
+              + " disk. A member that lags further gets a snapshot.")
+  private long logBytesMax = Consensus.DEFAULT.logBytesMax();
 
   @Within(min = 1, max = 65_536)
   @Option(
       names = "--snapshot-rate",
       paramLabel = "MIB",
-      description = "MiB a second for members that fetch a snapshot here.")
+      description =
+          "The rate limit for sending snapshots, in MiB a second for all receivers together.")
   private long snapshotRate = ServerConfig.Rates.DEFAULT.snapshotMib();
 
   @Within(min = 0, max = 65_536)
   @Option(
       names = "--scrub-rate",
       paramLabel = "MIB",
-      description = "MiB a second of own files that are read again, to find damage; 0: none.")
+      description =
+          "The rate of scrubbing, which rereads the data files to detect corruption, in"
+              + " MiB a second. 0 turns it off.")
   private long scrubRate = ServerConfig.Rates.DEFAULT.scrubMib();
 
   @Within(min = 1, max = 65_536)
   @Option(
       names = "--stream-credit",
       paramLabel = "N",
-      description = "Transactions that may be unanswered on one stream.")
+      description = "The most transactions that may be in flight on one commit stream.")
   private int streamCredit = ServerConfig.ClientLimits.DEFAULT.streamCredit();
 
   @Within(min = 1, max = 64)
   @Option(
       names = "--read-threads",
       paramLabel = "N",
-      description = "For long reads, and for those that had to wait.")
+      description = "The number of threads for large reads, and for reads that had to wait.")
   private int readThreads = ServerConfig.ClientLimits.DEFAULT.readThreads();
 
   @Within(min = 1, max = 65_536)
   @Option(
       names = "--read-queue-max",
       paramLabel = "N",
-      description = "Reads that may wait at a time, for a thread or for what they are to see.")
+      description =
+          "The most reads that may wait for a thread or for this replica to catch up."
+              + " More are refused with OVERLOADED.")
   private int readQueueMax = ServerConfig.ClientLimits.DEFAULT.readQueueMax();
 
   @Within(min = 1, max = 65_536)
-  @Option(names = "--subscribers-max", paramLabel = "N", description = "Subscriptions at a time.")
+  @Option(
+      names = "--subscribers-max",
+      paramLabel = "N",
+      description = "The most concurrent subscriptions on this replica.")
   private int subscribersMax = ServerConfig.ClientLimits.DEFAULT.subscribersMax();
 
-  /** {@code stores}: how log and state are reached. */
+  /** {@code stores} lets tests wrap the log and the state. */
   ServerCommand(Stores stores) {
     this.stores = stores;
   }
@@ -214,7 +247,7 @@ final class ServerCommand implements Callable<Integer> {
     }
     ServerConfig given = config();
     JvmMemory memory = JvmMemory.ofThisProcess();
-    // The horizon is that of the directory, whatever the option says.
+    // The directory's profile fixes the conflict horizon, whatever the option says.
     memory.require(formattedProfile());
     memory.require(given.profile());
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
@@ -229,7 +262,7 @@ final class ServerCommand implements Callable<Integer> {
     Runtime.getRuntime().halt(ServerExit.OK.code());
   }
 
-  /** No shutdown hook may write any more. */
+  /** Exits without running shutdown hooks, which must not write after a failure. */
   private static void halt(Halt.Reason reason, Throwable failure) {
     Runtime.getRuntime().halt(ServerExit.of(failure).code());
   }
@@ -238,8 +271,8 @@ final class ServerCommand implements Callable<Integer> {
     try {
       return new ServerConfig(
           cluster.node(),
-          place(),
-          driving(),
+          addressing(),
+          consensus(),
           isGiven("--profile") ? cluster.profile() : formattedProfile(),
           new ServerConfig.ClientLimits(streamCredit, readThreads, readQueueMax, subscribersMax),
           encryption.read());
@@ -259,16 +292,17 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   /** Where a server with these options listens. */
-  Addressing.Doors doors() {
+  Addressing.Endpoints endpoints() {
     ServerConfig.Node node = cluster.node();
     try {
-      return place().doors(LastAddresses.remembered(node.dir()).byNode().get(node.number()));
+      return addressing()
+          .endpoints(LastAddresses.remembered(node.dir()).byNode().get(node.number()));
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }
   }
 
-  private Addressing place() {
+  private Addressing addressing() {
     return new Addressing(
         address == null ? null : NodeAddress.parse(address),
         listenPeers == null ? null : HostPort.parse(listenPeers),
@@ -287,15 +321,15 @@ final class ServerCommand implements Callable<Integer> {
         : new Addressing.Metrics.At(HostPort.parse(listenMetrics));
   }
 
-  private Driving driving() {
+  private Consensus consensus() {
     Duration tick = Duration.ofMillis(tickMillis);
     Timing timing = new Timing(heartbeatTicks, electionTicksMin, electionTicksMax, retryTicks, 0);
-    return new Driving(
+    return new Consensus(
         tick,
         leaderLease ? timing.withLeases(TimeUnit.MILLISECONDS.toMicros(tickMillis)) : timing,
         new Quota(queueCommandsMax, queueBytesMax),
         logBytesMax,
         new ServerConfig.Rates(snapshotRate, scrubRate),
-        threads == null ? Driving.DEFAULT.threading() : threads);
+        threads == null ? Consensus.DEFAULT.threading() : threads);
   }
 }

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
-/** Which {@link ServerExit} a failure has; what nobody expected goes to the log with its story. */
+/** Maps failures to {@link ServerExit} codes. Unexpected ones are logged with a stack trace. */
 final class ServerFailures implements Failures {
   @Override
   public OptionalInt exitCode(Exception failure) {
@@ -16,7 +16,7 @@ final class ServerFailures implements Failures {
 
   @Override
   public int fault(Throwable fault, CommandLine line) {
-    LoggerFactory.getLogger(ServerMain.class).error("cannot go on", fault);
+    LoggerFactory.getLogger(ServerMain.class).error("fatal error", fault);
     return ServerExit.of(fault).code();
   }
 }

@@ -12,7 +12,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The verbs of those who run replicas: {@code ordinal server}, {@code format} and others. */
+/** The commands for operators: {@code ordinal server}, {@code format} and others. */
 @Command(
     name = "ordinal",
     description =
@@ -61,8 +61,8 @@ public final class ServerMain {
   }
 
   /**
-   * gRPC writes to the logging of the JDK, which has a format and a file of its own. Once only: who
-   * listens there afterwards, as {@link FatalErrors} does, goes on listening.
+   * Routes java.util.logging, which gRPC uses, to SLF4J. It does so only once, so that handlers
+   * added later, such as that of {@link FatalErrors}, stay installed.
    */
   private static void logInOnePlace() {
     if (!SLF4JBridgeHandler.isInstalled()) {

@@ -8,38 +8,41 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The last resort when most members are gone for good. */
+/** Disaster recovery after a permanent loss of quorum, like etcd's force-new-cluster. */
 @Command(
     name = "unsafe-recover",
     description =
-        "Lets one replica go on alone when most voters are gone for good. What only they"
-            + " had is lost. Without --accept-loss, says what would go on: choose the replica"
-            + " that has accepted in the highest ballot, of several the one with most slots, and"
-            + " do this with no other.",
+        "Forces a new one-node cluster from this replica after a permanent loss of"
+            + " quorum. Commits that only the lost voters had are lost. Without"
+            + " --accept-loss, it only prints this replica's log position. Choose the"
+            + " replica with the highest accepted ballot, then the most slots, and recover"
+            + " no other.",
     mixinStandardHelpOptions = true)
 final class UnsafeRecoverCommand implements Runnable {
   @Option(
       names = "--dir",
       required = true,
       paramLabel = "DIR",
-      description = "The data directory; its server must not run. Copy it first.")
+      description = "The data directory. Stop its server and make a copy first.")
   private @Nullable Path dir;
 
-  @Option(names = "--accept-loss", description = "Do it.")
+  @Option(
+      names = "--accept-loss",
+      description = "Perform the recovery, and accept that commits may be lost.")
   private boolean acceptLoss;
 
   @Override
   public void run() {
     Objects.requireNonNull(dir);
     UnsafeRecovery recovery = new UnsafeRecovery(dir);
-    if (recovery.isCutOff()) {
-      System.out.println("this was begun before, and cut off; --accept-loss brings it to its end");
+    if (recovery.wasInterrupted()) {
+      System.out.println("an earlier recovery was interrupted; --accept-loss completes it");
     } else {
-      describe(recovery.look());
+      describe(recovery.inspect());
     }
     if (acceptLoss) {
       UUID history = recovery.run();
-      instruct(recovery.look(), history);
+      instruct(recovery.inspect(), history);
     } else {
       System.out.println("nothing was changed");
     }
@@ -60,10 +63,11 @@ final class UnsafeRecoverCommand implements Runnable {
 
   private static void instruct(UnsafeRecovery.Survivor alone, UUID history) {
     System.out.printf(
-        "node %d goes on alone, in history %s. Start its server, and never again one with%n"
-            + "the disk of another former member. Format those anew, each in an empty directory:%n"
-            + "  ordinal format --cluster %s --join --history %s --profile %s --node N --dir DIR%n"
-            + "and let them in: ordinal member add N, ordinal member promote N%n",
+        "node %d goes on alone, in history %s. Start its server. Never start"
+            + " another%nformer member on its old disk. Format each of them again, in an"
+            + " empty directory:%n  ordinal format --cluster %s --join --history %s"
+            + " --profile %s --node N --dir DIR%nand add them: ordinal member add N,"
+            + " ordinal member promote N%n",
         alone.identity().nodeId(),
         history,
         alone.identity().clusterId(),

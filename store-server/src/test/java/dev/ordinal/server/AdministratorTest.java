@@ -14,7 +14,7 @@ import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.certificate.CertificateFolder;
-import dev.ordinal.server.certificate.Holder;
+import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.AdminNomination;
@@ -44,7 +44,7 @@ class AdministratorTest {
   @BeforeAll
   void start(@TempDir Path folder) {
     dir = folder;
-    Path node = certificate(new Holder.Node(List.of("127.0.0.1")));
+    Path node = certificate(new CertificateSubject.Node(List.of("127.0.0.1")));
     cluster = TestCluster.start(dir.resolve("store"), 3, config -> encrypted(config, node));
     appoint("alice", true);
     await().until(() -> cluster.members().nodes().stream().noneMatch(this::isOpen));
@@ -64,7 +64,7 @@ class AdministratorTest {
     cluster.close();
   }
 
-  private Path certificate(Holder holder) {
+  private Path certificate(CertificateSubject holder) {
     Path certs = dir.resolve("certs");
     var _ = CertificateFolder.open(certs).issue(holder, DAY);
     return CertificateFolder.file(certs, holder);
@@ -74,8 +74,8 @@ class AdministratorTest {
     Encryption both = new Encryption(new TlsCredentials(TlsSettings.of(certificate)), false);
     return new ServerConfig(
         config.node(),
-        config.place(),
-        config.driving(),
+        config.addressing(),
+        config.consensus(),
         config.profile(),
         config.clientLimits(),
         new ServerConfig.Tls(both, both));
@@ -91,7 +91,7 @@ class AdministratorTest {
 
   private OrdinalClient as(String identity) {
     return OrdinalClient.builder(cluster.addresses())
-        .tls(TlsSettings.of(certificate(new Holder.Client(identity))))
+        .tls(TlsSettings.of(certificate(new CertificateSubject.Client(identity))))
         .connect();
   }
 
@@ -166,8 +166,8 @@ class AdministratorTest {
     ServerConfig alone =
         new ServerConfig(
             new ServerConfig.Node(data, 1, null),
-            usual.place(),
-            usual.driving(),
+            usual.addressing(),
+            usual.consensus(),
             usual.profile(),
             usual.clientLimits(),
             ServerConfig.Tls.NONE);
@@ -177,7 +177,7 @@ class AdministratorTest {
             .build();
     try (var _ = ServerSupervisor.start(alone, (_, _) -> {})) {
       assertThatThrownBy(() -> AccessChanges.add(channel, AccessChanges.administeredBy("early")))
-          .hasMessageContaining("the store opens once");
+          .hasMessageContaining("the store is waiting for a leader");
     } finally {
       channel.shutdownNow();
     }

@@ -61,7 +61,12 @@ class CallerCertificateTest {
     var all = new Encryption(new TlsCredentials(files, TlsCredentials.Use.CLIENT_PORT), true);
     var tls = new ServerConfig.Tls(all, Encryption.NONE);
     return new ServerConfig(
-        usual.node(), usual.place(), usual.driving(), usual.profile(), usual.clientLimits(), tls);
+        usual.node(),
+        usual.addressing(),
+        usual.consensus(),
+        usual.profile(),
+        usual.clientLimits(),
+        tls);
   }
 
   private void switchRulesOn() {

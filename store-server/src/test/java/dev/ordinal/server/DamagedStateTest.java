@@ -129,7 +129,7 @@ class DamagedStateTest {
       Throwable refused = catchThrowable(() -> cluster.start(1));
       assertThat(refused)
           .hasMessageContaining("no other member is known")
-          .hasMessageContaining("bring back a copy of " + cluster.dir(1));
+          .hasMessageContaining("restore a backup of " + cluster.dir(1));
       assertThat(ServerExit.of(refused)).isEqualTo(ServerExit.DAMAGED);
       assertThat(cluster.dir(1).resolve("log").resolve("db")).exists();
     }

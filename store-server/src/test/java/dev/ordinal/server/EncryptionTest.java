@@ -16,7 +16,7 @@ import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.proto.peer.v1.SnapshotRequest;
 import dev.ordinal.proto.peer.v1.SnapshotsGrpc;
 import dev.ordinal.server.certificate.CertificateFolder;
-import dev.ordinal.server.certificate.Holder;
+import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.testing.TestCluster;
@@ -50,8 +50,8 @@ import picocli.CommandLine;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EncryptionTest {
   private static final Duration DAY = Duration.ofDays(1);
-  private static final Holder NODE = new Holder.Node(List.of("127.0.0.1"));
-  private static final Holder ALICE = new Holder.Client("alice");
+  private static final CertificateSubject NODE = new CertificateSubject.Node(List.of("127.0.0.1"));
+  private static final CertificateSubject ALICE = new CertificateSubject.Client("alice");
   private static final Key KEY = Key.of("k");
   private static final Transaction PUT = Transaction.blind().put(KEY, Value.of("v")).build();
 
@@ -77,11 +77,11 @@ class EncryptionTest {
     cluster.close();
   }
 
-  private Path certificate(Holder holder, Duration validity) {
+  private Path certificate(CertificateSubject holder, Duration validity) {
     return certificate("certs", holder, validity);
   }
 
-  private Path certificate(String authority, Holder holder, Duration validity) {
+  private Path certificate(String authority, CertificateSubject holder, Duration validity) {
     Path certs = dir.resolve(authority);
     var _ = CertificateFolder.open(certs).issue(holder, validity);
     return CertificateFolder.file(certs, holder);
@@ -95,8 +95,8 @@ class EncryptionTest {
   private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
     return new ServerConfig(
         config.node(),
-        config.place(),
-        config.driving(),
+        config.addressing(),
+        config.consensus(),
         config.profile(),
         config.clientLimits(),
         tls);

@@ -269,7 +269,12 @@ class NodeAdmissionTest {
   private ServerConfig encrypted(ServerConfig usual) {
     ServerConfig.Tls own = tls.getOrDefault(usual.node().number(), usual.tls());
     return new ServerConfig(
-        usual.node(), usual.place(), usual.driving(), usual.profile(), usual.clientLimits(), own);
+        usual.node(),
+        usual.addressing(),
+        usual.consensus(),
+        usual.profile(),
+        usual.clientLimits(),
+        own);
   }
 
   /** It asks a follower, and must find the leader although it is not admitted. */
@@ -279,11 +284,11 @@ class NodeAdmissionTest {
     ServerConfig usual = cluster.config(node);
     List<HostPort> seeds = List.of(cluster.members().member(cluster.aFollower()).peers());
     var address = TestCluster.loopback(1).member(1);
-    var place = new Addressing(address, null, null, usual.place().metrics(), seeds, null);
+    var place = new Addressing(address, null, null, usual.addressing().metrics(), seeds, null);
     var self = new ServerConfig.Node(folder, node, cluster.id());
     var config =
         new ServerConfig(
-            self, place, usual.driving(), usual.profile(), usual.clientLimits(), named(name));
+            self, place, usual.consensus(), usual.profile(), usual.clientLimits(), named(name));
     joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }

@@ -13,7 +13,7 @@ import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.certificate.CertificateFolder;
-import dev.ordinal.server.certificate.Holder;
+import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RenewalTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration SHORT = Duration.ofSeconds(8);
-  private static final Holder ALICE = new Holder.Client("alice");
+  private static final CertificateSubject ALICE = new CertificateSubject.Client("alice");
   private static final Key KEY = Key.of("k");
   private static final Transaction PUT = Transaction.blind().put(KEY, Value.of("v")).build();
 
@@ -86,7 +86,7 @@ class RenewalTest {
 
   private Renewed withCertificate(Path folder, boolean unary) throws IOException {
     Path certs = folder.resolve("certs");
-    Path node = issue(certs, new Holder.Node(List.of("127.0.0.1")), DAY);
+    Path node = issue(certs, new CertificateSubject.Node(List.of("127.0.0.1")), DAY);
     Encryption tls = new Encryption(new TlsCredentials(TlsSettings.of(node)), true);
     TestCluster cluster =
         TestCluster.start(folder, 1, config -> encrypted(config, new ServerConfig.Tls(tls, tls)));
@@ -101,14 +101,14 @@ class RenewalTest {
   private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
     return new ServerConfig(
         config.node(),
-        config.place(),
-        config.driving(),
+        config.addressing(),
+        config.consensus(),
         config.profile(),
         config.clientLimits(),
         tls);
   }
 
-  private static Path issue(Path certs, Holder holder, Duration validity) {
+  private static Path issue(Path certs, CertificateSubject holder, Duration validity) {
     var _ = CertificateFolder.open(certs).issue(holder, validity);
     return CertificateFolder.file(certs, holder);
   }

@@ -123,6 +123,13 @@ class ServerMainTest {
   }
 
   @Test
+  void theRangeOfAnOptionHoldsInTheFileToo() throws IOException {
+    Path config = Files.writeString(folder.resolve("config"), "read-threads=65\n");
+    assertThat(server("--config", config.toString())).isEqualTo(ServerExit.USAGE.code());
+    assertThat(said()).contains("read-threads must be 1 to 64, was 65");
+  }
+
+  @Test
   void theFileSaysWhatTheCommandLineDoesNot() throws IOException {
     Path config =
         Files.writeString(
@@ -153,10 +160,10 @@ class ServerMainTest {
   void formattingNeedsTheClustersIdentity() {
     assertThat(run("format", "--dir", dir(), "--node", "1", "--members", members))
         .isEqualTo(ServerExit.USAGE.code());
-    assertThat(said()).contains("--cluster is missing: draw a UUID");
+    assertThat(said()).contains("--cluster is missing: choose a UUID");
     assertThat(run("format", "--dir", dir(), "--node", "1", "--cluster", CLUSTER))
         .isEqualTo(ServerExit.USAGE.code());
-    assertThat(said()).contains("--members is missing").contains("or say --join");
+    assertThat(said()).contains("--members is missing").contains("or use --join");
   }
 
   @Test

@@ -64,11 +64,11 @@ final class AgedReplica implements AutoCloseable {
   }
 
   private static ServerConfig config(Path dir) {
-    ServerConfig.Driving usual = ServerConfig.Driving.DEFAULT;
+    ServerConfig.Consensus usual = ServerConfig.Consensus.DEFAULT;
     return new ServerConfig(
         new ServerConfig.Node(dir, 1, null),
         Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
-        new ServerConfig.Driving(
+        new ServerConfig.Consensus(
             usual.tick(),
             usual.timing(),
             usual.queue(),

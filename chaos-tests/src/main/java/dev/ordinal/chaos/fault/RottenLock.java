@@ -21,7 +21,7 @@ final class RottenLock {
   private static final String NEWEST = "namenewest";
 
   /** The log message of a replica that rebuilds its state. */
-  private static final String MENDED = "the state is made again";
+  private static final String MENDED = "rebuilding the state";
 
   private RottenLock() {}
 

@@ -4,9 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/**
- * What a method asks of its caller, where rights are judged: the table of docs/operate/access.md.
- */
+/** The right that each RPC method requires while access control is on. */
 public enum Demand {
   NOTHING(
       "nothing",
@@ -59,17 +57,17 @@ public enum Demand {
     }
   }
 
-  /** There before the first demand is. */
+  /** A holder class, because enum constants are created before static fields. */
   private static final class Table {
     static final Map<String, Demand> BY_METHOD = new TreeMap<>();
   }
 
-  /** As the table has it. */
+  /** The requirement as the documentation states it. */
   public String words() {
     return words;
   }
 
-  /** Of the method with this full name; there is none without. */
+  /** The requirement of the method with this full name. Every method must have one. */
   public static Demand of(String method) {
     return Objects.requireNonNull(Table.BY_METHOD.get(method), () -> "no row for " + method);
   }

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What each identity may do, by the rules as of one order ID. */
+/** Role-based access control: the rights of each identity, by the rules as of one order ID. */
 public final class IdentityRights {
-  /** Whatever this one may do, everybody may, with or without a name. */
+  /** The wildcard identity. Its rights apply to every caller, including anonymous ones. */
   public static final String EVERYBODY = "*";
 
   private final boolean enforced;
@@ -46,7 +46,7 @@ public final class IdentityRights {
     enforced = rules.contains(new Rule.Enforced());
   }
 
-  /** Whether somebody can be called {@code name}: it is printed, and stands in names of keys. */
+  /** Whether {@code name} is a valid identity. It must be printable, and usable in a key. */
   public static boolean isIdentity(String name) {
     return Names.isValid(name) && !name.equals(EVERYBODY);
   }
@@ -62,7 +62,7 @@ public final class IdentityRights {
         : null;
   }
 
-  /** Whether rights are judged at all. */
+  /** Whether access control is on. */
   public boolean areEnforced() {
     return enforced;
   }
@@ -73,7 +73,7 @@ public final class IdentityRights {
         .anyMatch(rights -> rights.allow(RequiredRight.ADMINISTRATOR));
   }
 
-  /** What {@code identity} may do; {@link #EVERYBODY}: who has no name. */
+  /** The rights of {@code identity}; {@link #EVERYBODY} gives those of anonymous callers. */
   public Rights of(String identity) {
     return byIdentity.getOrDefault(identity, ofEverybody);
   }

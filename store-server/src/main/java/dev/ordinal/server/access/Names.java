@@ -4,7 +4,7 @@ import dev.ordinal.journal.transaction.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** The texts that others choose: roles, identities, key IDs, issuers and audiences. */
+/** Validates the names that users choose: roles, identities, key IDs, issuers and audiences. */
 public final class Names {
   public static final int BYTES_MAX = 512;
 

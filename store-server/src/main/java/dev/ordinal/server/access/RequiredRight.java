@@ -3,9 +3,9 @@ package dev.ordinal.server.access;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 
-/** A right that a request takes for all of {@code range}. */
+/** A right that a request needs on all of {@code range}. */
 public record RequiredRight(Right right, KeyRange range) {
-  /** Of calls that concern the store as a whole. */
+  /** The right for calls that concern the whole store. */
   public static final RequiredRight ADMINISTRATOR =
       new RequiredRight(Right.ADMIN, KeyRange.EVERYTHING);
 

@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 /** What a role may do with the keys under a prefix. */
 public enum Right {
   READ,
-  /** Includes {@link #READ}: whether a write fits says what was there. */
+  /** Includes {@link #READ}, because the outcome of a write reveals the old value. */
   WRITE,
-  /** Hear of every change. */
+  /** Receive every change. */
   SUBSCRIBE,
-  /** Everything, and giving these rights to others. */
+  /** All rights, and granting them to others. */
   ADMIN;
 
   public boolean includes(Right other) {
     return this == other || this == ADMIN || (this == WRITE && other == READ);
   }
 
-  /** As rules and messages have it: {@code read}. */
+  /** The name in rules and messages, such as {@code read}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -11,10 +11,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All that one identity may do, whichever of its roles says so. */
+/** The rights of one identity, merged over all its roles. */
 public final class Rights {
 
-  /** By right, the ranges that it covers: ascending, and apart from each other. */
+  /** The ranges of each right: ascending and disjoint. */
   private final Map<Right, List<KeyRange>> ranges = new EnumMap<>(Right.class);
 
   Rights(Collection<Rule.Grant> grants) {
@@ -29,7 +29,7 @@ public final class Rights {
     }
   }
 
-  /** Ranges that touch are one: whoever may read a/ and a0 may read from a/ to a1 at once. */
+  /** Merges adjacent ranges: the rights on a/ and a0 allow one read from a/ to a1. */
   private static List<KeyRange> joined(SortedSet<Key> prefixes) {
     List<KeyRange> joined = new ArrayList<>();
     for (Key prefix : prefixes) {

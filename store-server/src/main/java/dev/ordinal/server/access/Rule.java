@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One rule. Each has a row of its own, whose name says it all: so changes of different rules never
- * conflict. No slash is in the name of a role.
+ * One access rule. Each is stored as a row whose key encodes the whole rule, so changes to
+ * different rules never conflict. A role name has no slash.
  */
 public sealed interface Rule {
-  /** Rights are judged; without this rule everybody may do everything. */
+  /** Turns access control on. Without this rule, everybody may do everything. */
   record Enforced() implements Rule {}
 
   /** Whoever has {@code role} has {@code right} on the keys that begin with {@code prefix}. */
@@ -65,7 +65,7 @@ public sealed interface Rule {
     return Key.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** The row that is this rule. */
+  /** The key of this rule's row. */
   default Key key() {
     return bytes(
         Reserved.RULE_PREFIX
@@ -82,7 +82,7 @@ public sealed interface Rule {
             });
   }
 
-  /** The rule whose row is {@code key}; null: it is none, whatever it is. */
+  /** The rule that {@code key} encodes; null if it encodes none. */
   static @Nullable Rule of(Key key) {
     String text = text(key);
     if (!text.startsWith(Reserved.RULE_PREFIX)) {

@@ -15,10 +15,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the author of a transaction must have the right to: for everything that is in it, whichever
- * alternative would be taken.
+ * The rights that a transaction needs, for all of its alternatives.
  *
- * @param leases that it uses, which must be its author's
+ * @param leases the leases that it uses, which its author must own
  */
 public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases) {
   /** The keys that {@code operation} may change. */

@@ -1,4 +1,4 @@
-/** Who may do what. PURE. */
+/** Role-based access control: the rules, and the rights that they give. PURE. */
 @NullMarked
 package dev.ordinal.server.access;
 

@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
 public final class AccessFacts {
   private AccessFacts() {}
 
-  /** Whether only a certificate can give a caller any right: no token does, and no lack of one. */
+  /**
+   * Whether clients can get rights only through certificates: there is no token key and no
+   * anonymous right.
+   */
   public static boolean needsCertificates(Authorizer access) {
     AccessPolicy policy = access.policy();
     return policy.rights().areEnforced()
@@ -19,7 +22,7 @@ public final class AccessFacts {
         && policy.rows().keySet().stream().noneMatch(Rule.Signer.class::isInstance);
   }
 
-  /** How often a share had no room, by the name of what it lacked. */
+  /** The number of refusals by each per-identity quota, by its name. */
   public static Map<String, LongSupplier> shareRefusals(Authorizer access) {
     Map<String, LongSupplier> counts = new LinkedHashMap<>();
     for (IdentityQuotas.Kind kind : IdentityQuotas.Kind.values()) {

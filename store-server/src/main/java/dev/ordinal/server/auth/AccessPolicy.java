@@ -17,11 +17,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules as of one order ID.
+ * The access rules as of one order ID.
  *
- * @param rows what the row of each holds, in the order of their keys
- * @param keys the token keys among the rows
- * @param isEmpty whether there is no row at all: one that is no rule counts for the journal too
+ * @param rows each rule with the value of its row, in key order
+ * @param keys the token keys among the rules
+ * @param isEmpty whether the range of rules has no row; the state machine also counts unparsable
+ *     rows
  */
 public record AccessPolicy(
     IdentityRights rights,
@@ -35,7 +36,7 @@ public record AccessPolicy(
     keys = Map.copyOf(keys);
   }
 
-  /** Those at the last order ID. */
+  /** Reads the rules at the last order ID. */
   public static AccessPolicy of(Journal journal) {
     long order = journal.reader().lastOrder();
     Map<Rule, String> rows = new LinkedHashMap<>();

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Lines {@code audit} of the log: each refusal, and each change by an administrator. */
+/** The audit log: each refusal, and each change by an administrator. */
 public final class AuditLog {
   private static final Logger LOG = LoggerFactory.getLogger("ordinal.audit");
 
@@ -21,9 +21,11 @@ public final class AuditLog {
         .log("refused");
   }
 
-  /** By whoever can write into the data directory of this replica. */
+  /** An operator named the administrator in a file in the data directory. */
   public static void appointed(String identity) {
-    LOG.atWarn().addKeyValue("identity", identity).log("became an administrator, by a file");
+    LOG.atWarn()
+        .addKeyValue("identity", identity)
+        .log("became an administrator through a file in the data directory");
   }
 
   /** {@code by} is null if no rules existed when the call came. */
@@ -31,7 +33,7 @@ public final class AuditLog {
     ofNode(ofCaller(by), node).log("asked to admit a node");
   }
 
-  /** On each replica that applies the admission, whatever became of the call. */
+  /** Logged by each replica that applies the admission. */
   public static void admittedNode(Claim node) {
     ofNode(LOG.atInfo(), node).log("admitted a node");
   }
@@ -58,7 +60,7 @@ public final class AuditLog {
         .log("bound a member to its certificate name");
   }
 
-  /** By the leader itself, for a member that lost its disk. */
+  /** The leader replaced the lost disk of a member automatically. */
   public static void replacedDisk(int node, String name) {
     LOG.atInfo()
         .addKeyValue("node", node)
@@ -66,12 +68,14 @@ public final class AuditLog {
         .log("admitted the new disk of a member");
   }
 
-  /** By whoever can write into the data directory of this replica. */
+  /** An operator listed the names in a file in the data directory. */
   public static void trustedNodes(Set<String> names) {
-    LOG.atWarn().addKeyValue("certificates", names).log("admits nodes by a file");
+    LOG.atWarn()
+        .addKeyValue("certificates", names)
+        .log("admitting the nodes listed in trusted-nodes");
   }
 
-  /** {@code change}: in the words of its request, on one line. */
+  /** {@code change} is the request as one line of text. */
   public static void changed(AuthorizedCall call, String change) {
     LOG.atInfo()
         .addKeyValue("identity", call.who().name())

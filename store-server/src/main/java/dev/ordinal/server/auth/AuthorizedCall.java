@@ -5,7 +5,7 @@ import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.List;
 
-/** A call while it is under way: by whom, and what it takes. It can be ended at any time. */
+/** A running call, with its caller and the rights that it needs. It can be ended at any time. */
 public final class AuthorizedCall {
   /** Ends a call on the transport that it came in on. Safe for use by several threads. */
   public interface Transport {
@@ -40,7 +40,7 @@ public final class AuthorizedCall {
     return demand;
   }
 
-  /** Of the last request. */
+  /** The rights that its last request needs. */
   List<RequiredRight> needs() {
     return needs;
   }
@@ -49,7 +49,7 @@ public final class AuthorizedCall {
     needs = wanted;
   }
 
-  /** What it takes of its caller's share while it is under way. */
+  /** What it uses of its caller's quota while it runs. */
   public IdentityQuotas.Amounts amounts() {
     return IdentityQuotas.Amounts.of(IdentityQuotas.Kind.CALLS, 1)
         .and(IdentityQuotas.Kind.SUBSCRIPTIONS, demand() == Demand.SUBSCRIBE ? 1 : 0);

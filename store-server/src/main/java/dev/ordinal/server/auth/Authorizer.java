@@ -29,8 +29,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The judge of every call, by the rules that this replica has applied. Calls under way are judged
- * again when the rules change, before anyone hears of what committed after the change.
+ * Authorizes calls by the access rules that this replica has applied. When the rules change,
+ * running calls are checked again, before any client learns of a later commit.
+ *
+ * <p>Methods named {@code require...} throw {@link RequestFailure}. A null caller is a call that
+ * began while the store had no rules.
  */
 public final class Authorizer {
   private final Journal journal;
@@ -42,7 +45,7 @@ public final class Authorizer {
   private volatile boolean rulesExpected;
 
   /**
-   * Comes before anything is applied to {@code journal}.
+   * Must be created before anything is applied to {@code journal}.
    *
    * @param nodesLacking the nodes that keep the store below a feature level
    */
@@ -61,8 +64,8 @@ public final class Authorizer {
   }
 
   /**
-   * Ends the calls whose callers have lost their right, or whose proof has expired. Not those that
-   * commit: each transaction is judged by itself, and its author must hear what became of it.
+   * Ends the calls that have lost their right, or whose credentials have expired. It skips calls
+   * that commit: each transaction is authorized separately, and its author must learn its outcome.
    */
   public void review() {
     for (AuthorizedCall call : calls.keySet()) {
@@ -76,7 +79,9 @@ public final class Authorizer {
     return policy;
   }
 
-  /** Without any rule, nothing is asked of callers, and commits carry nothing more. */
+  /**
+   * Whether any rule exists. If not, calls are not authenticated, and transactions are not stamped.
+   */
   public boolean hasRules() {
     return !policy.isEmpty();
   }
@@ -90,7 +95,10 @@ public final class Authorizer {
     rulesExpected = expected;
   }
 
-  /** Whether the store was formatted with an administrator, whose rules have yet to come here. */
+  /**
+   * Whether the store was formatted with an administrator whose rules this replica has not applied
+   * yet.
+   */
   public boolean awaitsRules() {
     return rulesExpected && !hasRules();
   }
@@ -137,8 +145,8 @@ public final class Authorizer {
   }
 
   /**
-   * From now on {@code call} ends when it loses its right. Throws what the caller is told if it has
-   * too many others under way.
+   * Registers {@code call}, so that it ends if it loses its right. Throws if its caller has too
+   * many calls.
    */
   public void enter(AuthorizedCall call) {
     calls.put(call, take(call.who(), call.amounts()));
@@ -152,31 +160,32 @@ public final class Authorizer {
   }
 
   /**
-   * For what may outlast {@code access on}: it is always counted, and refused only from then on.
+   * Reserves a resource that may outlast {@code access on}. It is always counted, but limited only
+   * from then on.
    */
   public IdentityQuotas.Reservation take(Principal who, IdentityQuotas.Amounts wanted) {
     return isEnforced() ? shares.reserve(who, wanted) : shares.count(who, wanted);
   }
 
   /**
-   * Reserves {@code wanted} for a command until that is answered, if rights are judged. Throws what
-   * the caller is told if its share has no room.
+   * Reserves {@code wanted} until a command is answered, if access control is on. Throws if the
+   * quota is used up.
    */
   public IdentityQuotas.Reservation reserve(
       @Nullable AuthorizedCall caller, IdentityQuotas.Amounts wanted) {
     return isEnforced()
-        ? reserve(judged(caller), judged(caller).who(), wanted)
+        ? reserve(authenticated(caller), authenticated(caller).who(), wanted)
         : IdentityQuotas.Reservation.NONE;
   }
 
   /** The same for a call that takes from the share of {@code owner}. */
   public IdentityQuotas.Reservation reserve(
-      AuthorizedCall judged, Principal owner, IdentityQuotas.Amounts wanted) {
+      AuthorizedCall authenticated, Principal owner, IdentityQuotas.Amounts wanted) {
     try {
       return shares.reserve(owner, wanted);
     } catch (RequestFailure e) {
       if (!e.isRetryable()) {
-        AuditLog.refused(judged.who(), judged.method(), e.getMessage());
+        AuditLog.refused(authenticated.who(), authenticated.method(), e.getMessage());
       }
       throw e;
     }
@@ -186,7 +195,9 @@ public final class Authorizer {
     return shares;
   }
 
-  /** Whether the call goes on; if not, its caller has been told why. */
+  /**
+   * Checks the rights that {@code call} needs. If it lacks one, ends the call and returns false.
+   */
   public boolean authorize(AuthorizedCall call) {
     if (call.isRefused()) {
       return false;
@@ -203,20 +214,23 @@ public final class Authorizer {
   }
 
   /**
-   * False: the caller has lost its right, and was told. Throws as {@link #judged} does, if rights
-   * are judged by now.
+   * False if the call was ended because it lost its right. May throw as {@link #authenticated}
+   * does.
    */
-  public boolean mayGoOn(@Nullable AuthorizedCall caller) {
-    return !isEnforced() || !judged(caller).isRefused();
+  public boolean isStillAllowed(@Nullable AuthorizedCall caller) {
+    return !isEnforced() || !authenticated(caller).isRefused();
   }
 
   /** Whether {@code caller} has the right to read {@code key}. */
   public boolean mayRead(@Nullable AuthorizedCall caller, Key key) {
     return !isEnforced()
-        || policy.rights().of(judged(caller).who().name()).allow(RequiredRight.of(Right.READ, key));
+        || policy
+            .rights()
+            .of(authenticated(caller).who().name())
+            .allow(RequiredRight.of(Right.READ, key));
   }
 
-  /** What the caller is told, and a line for those who look after the store. */
+  /** Writes the audit line, and returns the error for the caller. */
   private RequestFailure denied(AuthorizedCall call, String why) {
     AuditLog.refused(call.who(), call.method(), why);
     Principal who = call.who();
@@ -265,32 +279,32 @@ public final class Authorizer {
   }
 
   /**
-   * Throws what a caller is told who came before there were rules here, when nobody asked for its
-   * name: a replica that is new hears of old rules late.
+   * Throws a retryable error for a call that began before this replica had rules, and so was not
+   * authenticated. A new replica applies old rules late.
    */
-  private static AuthorizedCall judged(@Nullable AuthorizedCall caller) {
+  private static AuthorizedCall authenticated(@Nullable AuthorizedCall caller) {
     if (caller == null) {
       throw Errors.rulesChanged();
     }
     return caller;
   }
 
-  /** Throws what the author is told if {@code transaction} asks for more than it may. */
+  /** Throws unless the author has all rights that {@code transaction} needs. */
   public void requireRight(@Nullable AuthorizedCall author, Transaction transaction) {
     if (!isEnforced()) {
       return;
     }
-    AuthorizedCall judged = judged(author);
-    requireNeeds(judged, TransactionNeeds.of(transaction));
+    AuthorizedCall authenticated = authenticated(author);
+    requireNeeds(authenticated, TransactionNeeds.of(transaction));
     if (transaction.origin().hasSession()) {
-      requireSession(judged, transaction.origin().session());
+      requireSession(authenticated, transaction.origin().session());
     }
   }
 
-  /** Throws what the author is told if it may not make {@code change} of rules. */
+  /** Throws unless the author may make this {@code change} to the rules. */
   public void requireRightToRules(@Nullable AuthorizedCall author, Transaction change) {
     if (isEnforced()) {
-      requireNeeds(judged(author), TransactionNeeds.of(change));
+      requireNeeds(authenticated(author), TransactionNeeds.of(change));
     }
   }
 
@@ -302,67 +316,70 @@ public final class Authorizer {
     requireLeases(author, needs.leases());
   }
 
-  /** Throws what the caller is told if {@code session} is another's, or may become that. */
+  /** Throws if {@code session} belongs to another identity, or does not exist here yet. */
   public void requireSession(@Nullable AuthorizedCall caller, long session) {
-    if (!isEnforced() || mayAll(judged(caller).who())) {
+    if (!isEnforced() || mayAll(authenticated(caller).who())) {
       return;
     }
-    AuthorizedCall judged = judged(caller);
+    AuthorizedCall authenticated = authenticated(caller);
     long opened = journal.head().sessionsOpened();
     if (session > opened) {
       throw Errors.sessionAhead(session, opened);
     }
-    if (owners.isSessionOfAnother(judged.who(), session)) {
-      throw denied(judged, "session %d is not its own".formatted(session));
+    if (owners.isSessionOfAnother(authenticated.who(), session)) {
+      throw denied(authenticated, "session %d is not its own".formatted(session));
     }
   }
 
-  /** Throws what the caller is told if one of {@code leases} is another's. */
+  /** Throws if one of {@code leases} belongs to another identity. */
   public void requireLeases(@Nullable AuthorizedCall caller, Collection<Long> leases) {
-    if (leases.isEmpty() || !isEnforced() || mayAll(judged(caller).who())) {
+    if (leases.isEmpty() || !isEnforced() || mayAll(authenticated(caller).who())) {
       return;
     }
-    AuthorizedCall judged = judged(caller);
-    Principal who = judged.who();
+    AuthorizedCall authenticated = authenticated(caller);
+    Principal who = authenticated.who();
     Rights rights = policy.rights().of(who.name());
     for (long lease : leases) {
       LeaseImage foreign = owners.leaseNotOf(who.name(), lease);
       if (foreign != null && !mayEnd(rights, foreign)) {
-        throw denied(judged, "lease %d is not its own".formatted(lease));
+        throw denied(authenticated, "lease %d is not its own".formatted(lease));
       }
     }
   }
 
-  /** One from before rights were judged is for those who may write all that ends with it. */
+  /**
+   * A lease from before {@code access on} has no owner. Anyone who may write all its keys can use
+   * it.
+   */
   private static boolean mayEnd(Rights rights, LeaseImage lease) {
     return Stream.concat(lease.keys().stream(), lease.claims().keySet().stream())
         .allMatch(
             key -> !Ownership.isLeaseKey(key) && rights.allow(RequiredRight.of(Right.WRITE, key)));
   }
 
-  /** The session that {@code caller} opens, as its own. */
+  /** Returns {@code session} with {@code caller} recorded as its owner. */
   public OpenSession owned(@Nullable AuthorizedCall caller, OpenSession session) {
     if (!isEnforced()) {
       return session;
     }
-    String identity = judged(caller).who().name();
+    String identity = authenticated(caller).who().name();
     return session.toBuilder().setName(Ownership.sessionName(identity, session.getName())).build();
   }
 
   /**
-   * The identity that owns {@code lease} once {@code caller} has granted it; null: nobody. Throws
-   * what the caller is told if it is another's.
+   * The identity that will own {@code lease} after {@code caller} grants it; null for none. Throws
+   * if another identity owns it.
    */
   public @Nullable String grantor(@Nullable AuthorizedCall caller, long lease) {
     requireLeases(caller, List.of(lease));
-    return lease < 1 || !isEnforced() ? null : judged(caller).who().name();
+    return lease < 1 || !isEnforced() ? null : authenticated(caller).who().name();
   }
 
   public boolean isLeaseOf(String identity, long lease) {
     return owners.isLeaseOf(identity, lease);
   }
 
-  /** Administrators may, and everybody where rights are not judged. */
+  /** True for administrators, and for everybody while access control is off. */
   public boolean mayAll(Principal who) {
     return !isEnforced() || policy.rights().of(who.name()).allow(RequiredRight.ADMINISTRATOR);
   }

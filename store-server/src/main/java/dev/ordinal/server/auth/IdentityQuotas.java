@@ -13,12 +13,12 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps each identity within its share of what the store has once for all. A share counts what is
- * in the state and what is under way, so requests cannot pass it by coming at the same time.
- * Callers without an identity have one share together.
+ * Per-identity quotas, called shares, on the store's shared resources. A share counts both the
+ * applied state and the requests in flight, so concurrent requests cannot exceed it. Anonymous
+ * callers have one share together.
  */
 public final class IdentityQuotas {
-  /** What is shared, and how much of it one identity may have at a time. */
+  /** The resources, and how much of each one identity may hold at a time. */
   public enum Kind {
     CONNECTIONS("connections", 1_024),
     CALLS("calls under way", 4_096),
@@ -98,7 +98,7 @@ public final class IdentityQuotas {
     }
   }
 
-  /** What was taken of a share, until it has ended or is in the state. */
+  /** A reserved part of a share. It is held until the call ends or the command is applied. */
   public interface Reservation {
     Reservation NONE = () -> {};
 
@@ -130,7 +130,7 @@ public final class IdentityQuotas {
     this.holdings = holdings;
   }
 
-  /** Takes all of {@code wanted}, or throws what the caller is told. */
+  /** Reserves all of {@code wanted}, or throws {@link RequestFailure}. */
   public synchronized Reservation reserve(Principal who, Amounts wanted) {
     Amounts taken = underWay.get(who.ownerId());
     Refusal refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
@@ -160,7 +160,10 @@ public final class IdentityQuotas {
     return refusal.error();
   }
 
-  /** Takes {@code wanted} even beyond the share: for what begins while rights are not judged. */
+  /**
+   * Reserves {@code wanted} even beyond the share, for calls that begin while access control is
+   * off.
+   */
   public synchronized Reservation count(Principal who, Amounts wanted) {
     underWay.computeIfAbsent(who.ownerId(), _ -> new Amounts()).add(wanted, 1);
     return () -> release(who, wanted);

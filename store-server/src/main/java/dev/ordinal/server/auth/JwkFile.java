@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param skipped a sentence for each other key of the set
  */
 public record JwkFile(Map<String, String> keys, List<String> skipped) {
-  /** Of the keys that an error or a reply names. */
+  /** The most keys that an error or a reply names. */
   private static final int NAMED_MAX = 8;
 
   /**

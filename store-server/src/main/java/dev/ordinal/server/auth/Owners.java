@@ -16,15 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up whose sessions and leases are, see {@link Ownership}. It is used on network threads, so
- * no lookup waits for a write.
+ * Looks up the owners of sessions and leases, see {@link Ownership}. It runs on event loops, so no
+ * lookup waits for a write.
  */
 public final class Owners {
   private static final long SESSIONS_KNOWN_MAX = 10_000;
 
   private final Journal journal;
 
-  /** By session its owner ID, which never changes. Every commit asks for it. */
+  /** The owner ID of each session, which never changes. Every commit looks it up. */
   private final Cache<Long, @Nullable Long> sessionOwners =
       Caffeine.newBuilder().maximumSize(SESSIONS_KNOWN_MAX).build();
 
@@ -32,7 +32,7 @@ public final class Owners {
     this.journal = journal;
   }
 
-  /** What makes {@code lease}, just granted, one of {@code identity}. */
+  /** The command that records {@code identity} as the owner of a newly granted {@code lease}. */
   public static Command.Builder claim(String identity, long lease) {
     Key key = Ownership.leaseKey(identity, lease);
     Operation.Put put = new Operation.Put(key, Value.of(""), true, new Tenure.Leased(lease));
@@ -50,7 +50,9 @@ public final class Owners {
     return name == null ? null : Long.valueOf(Ownership.ofSession(name));
   }
 
-  /** Null: it is one of {@code identity}, or there is none of this number. */
+  /**
+   * The lease if {@code identity} does not own it; null if it does, or the lease does not exist.
+   */
   @Nullable LeaseImage leaseNotOf(String identity, long lease) {
     return isLeaseOf(identity, lease) ? null : journal.lease(lease);
   }

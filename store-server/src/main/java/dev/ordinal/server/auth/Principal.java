@@ -6,12 +6,12 @@ import dev.ordinal.server.access.IdentityRights;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls, as a certificate or a token proves it.
+ * An authenticated caller.
  *
- * @param untilMillis when the proof ends, on the clock of this machine
- * @param key that signed the token, if it is one
+ * @param untilMillis when its credentials expire, on this machine's clock
+ * @param key the key that signed its token; null for a certificate
  * @param ownerId stands for {@code name} in the state, see {@link Ownership}
- * @param refusal why the certificate that it showed does not count; it is nobody then
+ * @param refusal why its certificate was not accepted; the caller is then anonymous
  */
 public record Principal(
     String name,
@@ -19,11 +19,11 @@ public record Principal(
     @Nullable TrustedKey key,
     long ownerId,
     @Nullable CertificateRefused refusal) {
-  /** Who proves nothing. */
+  /** The anonymous caller. */
   public static final Principal NOBODY =
       new Principal(IdentityRights.EVERYBODY, Long.MAX_VALUE, null);
 
-  /** No caller: it stands for the share that all granted leases without an owner have together. */
+  /** Not a caller: it holds the common share of all granted leases without an owner. */
   public static final Principal OWNERLESS =
       new Principal(
           "the pool of leases from before 'access on'",
@@ -36,7 +36,7 @@ public record Principal(
     this(name, untilMillis, key, Ownership.idOf(name), null);
   }
 
-  /** Nobody, because its certificate does not count. */
+  /** An anonymous caller whose certificate was not accepted. */
   public static Principal refused(CertificateRefused refusal) {
     return new Principal(NOBODY.name, NOBODY.untilMillis, null, NOBODY.ownerId, refusal);
   }

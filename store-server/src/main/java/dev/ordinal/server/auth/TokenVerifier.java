@@ -28,7 +28,9 @@ public final class TokenVerifier {
 
   private static final String SCHEME = "Bearer ";
 
-  /** Of verified tokens in the cache: checking a signature takes longer than most calls. */
+  /**
+   * The size of the cache of verified tokens. Checking a signature takes longer than most calls.
+   */
   private static final long KNOWN_BYTES_MAX = 4L << 20;
 
   /** About what a cached token takes beside its text. */
@@ -52,7 +54,7 @@ public final class TokenVerifier {
     this.access = access;
   }
 
-  /** Throws what the caller is told if its token is not accepted. */
+  /** Throws {@link RequestFailure} if the token is not accepted. */
   public Principal subject(String authorization) {
     AccessPolicy policy = access.policy();
     Known token = known.getIfPresent(authorization);

@@ -20,22 +20,23 @@ import org.bouncycastle.util.io.pem.PemObject;
  * has its key and the certificate of the authority, so that it is replaced in one step.
  */
 public final class CertificateFolder {
-  /** What everyone may know. */
+  /** The public CA certificate. */
   public static final String AUTHORITY = "ca.pem";
 
-  /** What nobody else may know. */
+  /** The secret CA key. */
   public static final String AUTHORITY_KEY = "ca.key";
 
   private static final String SUFFIX = ".pem";
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
   private final Path dir;
-  private final Authority authority;
+  private final CertificateAuthority authority;
 
   /** All of {@link #AUTHORITY}: an intermediate comes with its root, a new root with the old. */
   private final List<X509Certificate> authorities;
 
-  private CertificateFolder(Path dir, Authority authority, List<X509Certificate> authorities) {
+  private CertificateFolder(
+      Path dir, CertificateAuthority authority, List<X509Certificate> authorities) {
     this.authorities = authorities;
     this.dir = dir;
     this.authority = authority;
@@ -53,7 +54,7 @@ public final class CertificateFolder {
       return existing(dir, Pem.read(certificate), Pem.read(key));
     }
     try {
-      Authority created = Authority.create(AUTHORITY_VALIDITY);
+      CertificateAuthority created = CertificateAuthority.create(AUTHORITY_VALIDITY);
       Files.createDirectories(dir);
       writeSecret(key, pem(created.key()));
       Files.writeString(certificate, pem(created.certificate()));
@@ -72,19 +73,19 @@ public final class CertificateFolder {
               .formatted(certificates.file()));
     }
     return new CertificateFolder(
-        dir, new Authority(own, key.privateKey()), certificates.certificates());
+        dir, new CertificateAuthority(own, key.privateKey()), certificates.certificates());
   }
 
-  /** The file for {@code holder}, which may be there or not. */
-  public static Path file(Path dir, Holder holder) {
+  /** The path of the file for {@code holder}, which need not exist. */
+  public static Path file(Path dir, CertificateSubject holder) {
     return dir.resolve(holder.name().replace(':', '-') + SUFFIX);
   }
 
   /** Makes the certificate of {@code holder}, in place of one that is there. */
-  public X509Certificate issue(Holder holder, Duration validity) {
+  public X509Certificate issue(CertificateSubject holder, Duration validity) {
     Path file = file(dir, holder);
     try {
-      Authority.Issued issued = authority.issue(holder, validity);
+      CertificateAuthority.Issued issued = authority.issue(holder, validity);
       StringBuilder text = new StringBuilder(pem(issued.key()) + pem(issued.certificate()));
       for (X509Certificate each : authorities) {
         text.append(pem(each));
@@ -102,7 +103,7 @@ public final class CertificateFolder {
         : new IllegalStateException("could not sign a certificate", cause);
   }
 
-  /** For the owner only: a new temporary file is. */
+  /** Writes through a temporary file, which only its owner can read. */
   private static void writeSecret(Path file, String text) throws IOException {
     Path next = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", SUFFIX);
     Files.writeString(next, text);

@@ -8,19 +8,19 @@ import dev.ordinal.journal.state.Dues;
 import dev.ordinal.journal.state.Head;
 
 /**
- * What the applied state says when the stopwatch is looked at.
+ * The input of the {@link Stopwatch} from the applied state.
  *
  * @param order the last order ID
- * @param dues what waits for a tick
- * @param retention what is kept of the past
+ * @param dues the leases and sessions that wait for a tick
+ * @param retention the retention policy, floor and holds
  */
 record ClockState(Clock clock, long order, Dues dues, Retention retention) {
-  /** The past of an idle store ages in steps of this share of the policy's age. */
+  /** An idle store ticks this many times within the retention age. */
   private static final long AGE_STEPS = 16;
 
   private static final long AGE_STEP_MILLIS_MAX = 60_000;
 
-  /** Answers at once, however busy {@code journal} is. */
+  /** Never blocks, however busy {@code journal} is. */
   static ClockState of(Journal journal) {
     Head head = journal.head();
     return new ClockState(head.clock(), head.order().order(), journal.dues(), head.retention());
@@ -33,7 +33,7 @@ record ClockState(Clock clock, long order, Dues dues, Retention retention) {
             .anyMatch(hold -> hold.untilMillis() != Hold.UNTIL_RELEASED);
   }
 
-  /** How often the clock must move for the past to age; {@link Long#MAX_VALUE}: never. */
+  /** How often the clock must tick for old versions to expire; {@link Long#MAX_VALUE} for never. */
   long ageStepMillis() {
     long ageMax = retention.policy().ageMillisMax();
     return ageMax == 0 || retention.floor() == order

@@ -3,14 +3,14 @@ package dev.ordinal.server.clock;
 import java.time.Duration;
 
 /**
- * How a leader ticks.
+ * The timing of the leader's clock ticks.
  *
- * @param look how often it looks whether a tick is due
- * @param idle the shortest time between two ticks while nothing waits to end
- * @param grace granted by the first tick of a leadership: long enough for a client to find the new
- *     leader and to be heard by it, see {@code Command.Tick}
+ * @param poll the polling interval
+ * @param idle the shortest time between two ticks while nothing is about to expire
+ * @param grace the lease extension that a new leader's first tick grants, so that clients have time
+ *     to find it; see {@code Command.Tick}
  */
-public record Pace(Duration look, Duration idle, Duration grace) {
+public record Pace(Duration poll, Duration idle, Duration grace) {
   public static final Pace DEFAULT =
       new Pace(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(5));
 }

@@ -6,50 +6,49 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one leader has measured and not yet proposed. It is looked at regularly and counts the time
- * between two looks, but not more than a few of their periods: a process that was paused could hear
- * no keep-alive meanwhile, so that time ends nothing. Measuring too little is always safe; the
- * clock is then slow.
+ * Measures the time that the leader has not proposed as a tick yet. It is polled regularly, and
+ * counts at most a few periods between two polls: a paused process could not receive keep-alives,
+ * so the pause must not expire leases. Measuring too little is safe, and only makes the clock slow.
  *
- * <p>Decides, and does nothing. Safe for use by several threads.
+ * <p>It has no side effects. Safe for use by several threads.
  */
 final class Stopwatch {
-  /** A gap between two looks counts for this many periods at most. */
+  /** A gap between two polls counts as at most this many periods. */
   private static final int GAP_PERIODS_MAX = 3;
 
-  /** A tick settles all that was renewed since the last one: in small portions. */
+  /** A tick processes all renewals since the last one. This limit keeps that work small. */
   private static final int UNSETTLED_MAX = 256;
 
   private static final long NOT_MEASURING = -1;
 
   private final Pace pace;
   private final long gapNanosMax;
-  private long lookedAt;
+  private long polledAt;
 
-  /** Where the present span begins; {@link #NOT_MEASURING} unless leading. */
+  /** The slot from which time is measured; {@link #NOT_MEASURING} unless this replica leads. */
   private long mark = NOT_MEASURING;
 
   private long measuredNanos;
 
-  /** No tick of this leadership has counted yet. */
+  /** Whether no tick of this leadership was applied yet. */
   private boolean first;
 
   /** The tick that waits to be decided. */
   private Command.@Nullable Tick proposed;
 
-  /** The last order ID when a tick counted last, or when measuring began. */
+  /** The last order ID at the last applied tick, or when measuring began. */
   private long tickedOrder;
 
   Stopwatch(Pace pace, long nowNanos) {
     this.pace = pace;
-    this.gapNanosMax = GAP_PERIODS_MAX * pace.look().toNanos();
-    this.lookedAt = nowNanos;
+    this.gapNanosMax = GAP_PERIODS_MAX * pace.poll().toNanos();
+    this.polledAt = nowNanos;
   }
 
   /** The tick to propose now; null: none is due. */
-  synchronized Command.@Nullable Tick look(long nowNanos, boolean leads, ClockState now) {
-    long gap = Math.clamp(nowNanos - lookedAt, 0, gapNanosMax);
-    lookedAt = nowNanos;
+  synchronized Command.@Nullable Tick poll(long nowNanos, boolean leads, ClockState now) {
+    long gap = Math.clamp(nowNanos - polledAt, 0, gapNanosMax);
+    polledAt = nowNanos;
     if (!leads) {
       stop();
       return null;
@@ -66,9 +65,10 @@ final class Stopwatch {
   }
 
   /**
-   * A tick is due at once if something ends, or much was renewed. It is due once a second after a
-   * commit or a renewal, and while anything has a deadline: a restart loses the time that was only
-   * measured. An idle store ticks rarely while its past ages, and not at all after that.
+   * A tick is due at once if something expires, or many renewals wait. It is due once a second
+   * after a commit or a renewal, and while anything has a deadline, because a restart loses
+   * unproposed time. An idle store ticks rarely until its old versions have expired, and then
+   * stops.
    */
   private boolean isDue(ClockState now) {
     boolean ends = now.clock().millis() + measuredMillis() >= now.dues().nextMillis();
@@ -92,7 +92,7 @@ final class Stopwatch {
     return TimeUnit.NANOSECONDS.toMillis(measuredNanos);
   }
 
-  /** The tick counted, at slot {@code slot}. */
+  /** The tick was applied in {@code slot}. */
   synchronized void counted(long slot, long order) {
     if (proposed != null) {
       measuredNanos -= TimeUnit.MILLISECONDS.toNanos(proposed.elapsedMillis());
@@ -104,8 +104,8 @@ final class Stopwatch {
   }
 
   /**
-   * Consensus did not take the tick. If only because too much is queued, it is not in the log and
-   * this replica leads on: what was measured is proposed again at the next look.
+   * Consensus did not decide the tick. After an overload it is certainly not in the log and this
+   * replica still leads, so the next poll proposes the measured time again.
    */
   synchronized void refused(RequestAnswer verdict) {
     if (verdict instanceof RequestAnswer.Overloaded) {
@@ -115,7 +115,7 @@ final class Stopwatch {
     }
   }
 
-  /** The tick did not count, or may not have: measure from the next look on. */
+  /** Discards the measurement, because the tick may not have been applied. */
   synchronized void stop() {
     proposed = null;
     mark = NOT_MEASURING;

@@ -20,11 +20,13 @@ public final class TickProposer {
     this.commits = commits;
   }
 
-  /** To be called as often as {@link Pace#DEFAULT} says; never blocks. */
-  public void look() {
+  /** Call at the polling interval of {@link Pace#DEFAULT}; never blocks. */
+  public void poll() {
     boolean leads = replica.consensus().role() == ReplicaView.Role.LEADER;
-    ClockState state = ClockState.of(replica.journal()); // first: no time before its mark counts
-    Command.Tick tick = stopwatch.look(System.nanoTime(), leads, state);
+    ClockState state =
+        ClockState.of(
+            replica.journal()); // before the time is read, so that no time before its mark counts
+    Command.Tick tick = stopwatch.poll(System.nanoTime(), leads, state);
     if (tick != null) {
       commits.submitInternal(tick, this::decided, stopwatch::refused);
     }

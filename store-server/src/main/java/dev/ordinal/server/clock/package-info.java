@@ -1,6 +1,6 @@
 /**
- * Who moves replicated time: the leader measures, on a monotonic clock, and proposes ticks. What a
- * tick does is decided where it is applied.
+ * The replicated clock, which expires leases and sessions. The leader measures time on a monotonic
+ * clock and proposes ticks. The state machine applies them.
  */
 @NullMarked
 package dev.ordinal.server.clock;

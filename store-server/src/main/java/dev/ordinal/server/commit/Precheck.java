@@ -45,9 +45,9 @@ final class Precheck {
   private void count(Outcome known, Origin origin) {
     if (origin.hasSession()
         && replica.journal().recordedOutcome(origin.session(), origin.sequence()) != null) {
-      replica.counts().repeatedAtDoor();
+      replica.counts().retryAnswered();
     } else {
-      replica.counts().refusedAtDoor(known);
+      replica.counts().refusedByPrecheck(known);
     }
   }
 }

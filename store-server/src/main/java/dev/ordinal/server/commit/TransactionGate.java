@@ -29,8 +29,8 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checks that a client's transaction passes before it enters the log: the store's own keys, its
- * author's rights, and its author's share. Each throws what the author is told.
+ * The access checks on a client's transaction: the store's reserved keys, its author's rights, and
+ * its author's quota. Each throws {@link RequestFailure}.
  */
 final class TransactionGate {
   private final Journal journal;
@@ -41,7 +41,10 @@ final class TransactionGate {
     this.access = access;
   }
 
-  /** Checks the rights. The result may differ from what was sent, see {@link StoreKeys}. */
+  /**
+   * Checks the rights. It rewrites the transaction if a range deletion must skip the {@link
+   * StoreKeys}, or if a key with a time to live needs an owner.
+   */
   CheckedCommand authorize(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
     Transaction transaction = sent.transaction();
     boolean skipsKeys = StoreKeys.areWrittenBy(transaction);
@@ -66,7 +69,9 @@ final class TransactionGate {
     }
   }
 
-  /** To whom the leases count that {@code transaction} makes for a time to live. */
+  /**
+   * The owner of the implicit leases that {@code transaction} creates for keys with a time to live.
+   */
   private long ownerOfLeases(@Nullable AuthorizedCall author, Transaction transaction) {
     return author != null
             && access.isEnforced()

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server is found, and where it looks for others.
+ * The addresses that a server advertises, listens on and joins through.
  *
- * @param address what it tells peers and clients; null: what the configuration in its log says
- * @param listenPeers what it binds to for peers; null: as {@code address}
- * @param listenClients likewise for clients
- * @param join peers' addresses to ask for the members, for whom the log does not help
- * @param dialFrom the local address that connections to peers leave from; null: the system chooses
+ * @param address the advertised address; null takes it from the configuration in the log
+ * @param listenPeers the bind address for peers; null uses {@code address}
+ * @param listenClients the same for clients
+ * @param join seed addresses, for a node whose log does not name the members
+ * @param dialFrom the source address of connections to peers; null lets the system choose
  */
 public record Addressing(
     @Nullable NodeAddress address,
@@ -21,12 +21,12 @@ public record Addressing(
     Metrics metrics,
     List<HostPort> join,
     @Nullable HostPort dialFrom) {
-  /** Unless told otherwise, metrics are so many ports above the clients. */
+  /** The default metrics port is the client port plus this. */
   private static final int METRICS_OFFSET = 200;
 
-  /** Where metrics are answered. */
+  /** Where metrics are served. */
   public sealed interface Metrics {
-    /** On the interface of the clients' door. */
+    /** On the host of the client port. */
     record BesideClients() implements Metrics {}
 
     record At(HostPort address) implements Metrics {}
@@ -35,11 +35,11 @@ public record Addressing(
   }
 
   /**
-   * What a process announces, and what it binds to.
+   * The resolved addresses that a process advertises and binds to.
    *
-   * @param metrics null: nowhere
+   * @param metrics null if metrics are off
    */
-  public record Doors(
+  public record Endpoints(
       NodeAddress address, HostPort peers, HostPort clients, @Nullable HostPort metrics) {}
 
   public Addressing {
@@ -52,24 +52,24 @@ public record Addressing(
   }
 
   /**
-   * The doors of a server whose log knows it to be at {@code configured}, null if it does not. An
-   * address that others cannot dial is good enough for who is there already: it may be alone, or be
-   * asked by clients that take such names.
+   * Resolves the addresses. A configured address is accepted even if gRPC cannot dial it: the node
+   * may be alone, or its clients may accept such names.
    *
-   * @throws ConfigRefused if nobody says where it is, or if others could not dial it there
+   * @param configured this node's address in the log; null if it has none
+   * @throws ConfigRefused if no address is known, or others could not dial a new one
    */
-  public Doors doors(@Nullable NodeAddress configured) {
+  public Endpoints endpoints(@Nullable NodeAddress configured) {
     NodeAddress announced = address == null ? configured : address;
     if (announced == null) {
       throw new ConfigRefused(
-          "address is missing: the configuration in this node's log does not name it, so say"
-              + " --address PEERHOST:PORT/CLIENTHOST:PORT, where others find it");
+          "address is missing: this node is not in the member list of its log, so give"
+              + " its advertised address with --address PEERHOST:PORT/CLIENTHOST:PORT");
     }
     if (!announced.equals(configured)) {
       requireDiallable(announced);
     }
     HostPort clients = listenClients == null ? announced.clients() : listenClients;
-    return new Doors(
+    return new Endpoints(
         announced,
         listenPeers == null ? announced.peers() : listenPeers,
         clients,
@@ -94,7 +94,8 @@ public record Addressing(
       return clients.withPort(port);
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(
-          "listen-metrics is missing: %d, %d above the port for clients, is no port; say"
+          ("listen-metrics is missing: %d, %d above the client port, is not a valid"
+                      + " port; give")
                   .formatted(port, METRICS_OFFSET)
               + " HOST:PORT, or off");
     }

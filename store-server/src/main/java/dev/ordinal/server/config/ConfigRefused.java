@@ -3,7 +3,7 @@ package dev.ordinal.server.config;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** What the operator asked for cannot be; the message says what, which value, what is allowed. */
+/** Invalid configuration. The message names the setting, its value, and what is allowed. */
 public final class ConfigRefused extends RuntimeException {
   @Serial private static final long serialVersionUID = 1L;
 

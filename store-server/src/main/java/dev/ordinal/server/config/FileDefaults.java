@@ -43,7 +43,7 @@ public final class FileDefaults {
               "%s: unknown key '%s'; known are %s".formatted(file, name, allowed));
         }
         if (values.setProperty(key, written.getProperty(name).strip()) != null) {
-          throw new ConfigRefused("%s: the key '%s' stands there twice".formatted(file, key));
+          throw new ConfigRefused("%s: the key '%s' occurs twice".formatted(file, key));
         }
       }
     }

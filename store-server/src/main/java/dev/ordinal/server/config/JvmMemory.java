@@ -5,9 +5,9 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * The memory that a JVM may use.
+ * The memory limits of a JVM.
  *
- * @param machineBytes of the machine, or the limit of the container
+ * @param machineBytes the memory of the machine, or the limit of the container
  */
 public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
   public static JvmMemory ofThisProcess() {

@@ -33,7 +33,7 @@ public enum Profile {
     return directMib;
   }
 
-  /** What the connections of clients may hold. */
+  /** The memory limits for client connections. */
   public MemoryLimits clients() {
     return switch (this) {
       case SMALL -> MemoryLimits.SMALL;
@@ -41,7 +41,7 @@ public enum Profile {
     };
   }
 
-  /** Threads for the sockets of clients. Each may exceed the bounds for answers by one answer. */
+  /** The number of event loops for clients. Each may exceed the reply limits by one reply. */
   public int clientThreads(int processors) {
     int threadsMax =
         switch (this) {
@@ -51,7 +51,7 @@ public enum Profile {
     return Math.clamp(processors / 2, 1, threadsMax);
   }
 
-  /** As options, files and peers spell it. */
+  /** The name in options, files and the peer handshake. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -63,7 +63,10 @@ public enum Profile {
     };
   }
 
-  /** Fixed when the cluster is formatted: verdicts depend on it, on every replica alike. */
+  /**
+   * The size of the conflict window. Outcomes depend on it, so it is fixed when the cluster is
+   * formatted.
+   */
   public Horizon.Limits horizon() {
     return switch (this) {
       case SMALL -> Horizon.Limits.SMALL;

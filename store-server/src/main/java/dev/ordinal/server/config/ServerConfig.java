@@ -12,28 +12,29 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a server is told when it starts.
+ * The configuration of a server. The options of the command {@code server} state the allowed
+ * ranges.
  *
- * @param node who it is
- * @param place where it is, and where others are
- * @param driving time and threads of consensus
+ * @param node its identity
+ * @param addressing its addresses, and those to join through
+ * @param consensus the timing, queues and threads of consensus
  */
 public record ServerConfig(
     Node node,
-    Addressing place,
-    Driving driving,
+    Addressing addressing,
+    Consensus consensus,
     Profile profile,
     ClientLimits clientLimits,
     Tls tls) {
-  /** Throws {@link IllegalArgumentException} if some of it makes no sense. */
+  /** Throws {@link IllegalArgumentException} if the consensus settings are inconsistent. */
   public ServerConfig {
-    var _ = driving.settings();
-    var _ = driving.driver();
+    var _ = consensus.settings();
+    var _ = consensus.driver();
   }
 
-  /** Starts threads for sockets, which dial peers as this says. */
+  /** Starts event loops that dial peers with this source address and TLS. */
   public EventLoops loops(String name, int threads) {
-    return new EventLoops(name, threads, place.dialFrom(), tls.peers());
+    return new EventLoops(name, threads, addressing.dialFrom(), tls.peers());
   }
 
   /** Encryption at the ports for clients and metrics, and between peers. */
@@ -42,29 +43,29 @@ public record ServerConfig(
   }
 
   /**
-   * Who a server is, as the operator believes; the data directory has the last word.
+   * The identity that the operator expects. It is checked against the data directory.
    *
-   * @param cluster null: whatever the directory belongs to
+   * @param cluster null accepts any cluster
    */
   public record Node(Path dir, int number, @Nullable UUID cluster) {}
 
   /**
-   * How consensus runs.
+   * The settings of consensus.
    *
    * @param tick the unit of {@code timing}
-   * @param queue what may wait to be logged
-   * @param logBytesMax what of the log is kept for members that are behind
-   * @param rates of the work beside it
+   * @param queue the limit for commands that wait to be logged
+   * @param logBytesMax the log that is kept for lagging members
+   * @param rates the rate limits of background work
    */
-  public record Driving(
+  public record Consensus(
       Duration tick,
       Timing timing,
       Quota queue,
       long logBytesMax,
       Rates rates,
       DriverSettings.Threading threading) {
-    public static final Driving DEFAULT =
-        new Driving(
+    public static final Consensus DEFAULT =
+        new Consensus(
             DriverSettings.DEFAULT.tick(),
             Timing.DEFAULT,
             Settings.DEFAULT.queue(),
@@ -94,26 +95,25 @@ public record ServerConfig(
   }
 
   /**
-   * What work in the background may take of disk and network, in MiB a second.
+   * Rate limits for background work, in MiB a second.
    *
    * @param snapshotMib for all receivers of snapshots together
-   * @param scrubMib of own files that are read again; 0: none
+   * @param scrubMib for rereading the data files; 0 turns scrubbing off
    */
   public record Rates(long snapshotMib, long scrubMib) {
     /**
-     * Snapshots: above what a new replica should get at least, and little beside what a disk gives.
-     * Scrubbing: a terabyte takes a day and a half.
+     * Snapshots use a small part of a disk's bandwidth. Scrubbing a terabyte takes a day and a
+     * half.
      */
     public static final Rates DEFAULT = new Rates(80, 8);
   }
 
   /**
-   * What clients may take.
+   * Limits on the load from clients.
    *
-   * @param streamCredit transactions unanswered on one stream
-   * @param readThreads for big and linearizable reads
-   * @param readQueueMax reads under way, whether they wait for one of them or for what they are to
-   *     see
+   * @param streamCredit transactions in flight on one stream
+   * @param readThreads threads for large reads, and reads that had to wait
+   * @param readQueueMax reads that may wait for a thread, or for this replica to catch up
    */
   public record ClientLimits(
       int streamCredit, int readThreads, int readQueueMax, int subscribersMax) {

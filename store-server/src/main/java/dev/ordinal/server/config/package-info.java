@@ -1,4 +1,4 @@
-/** What an operator says: members, directories, listeners, timings and limits, as values. */
+/** The configuration of a server as immutable values: members, addresses, timings and limits. */
 @NullMarked
 package dev.ordinal.server.config;
 

@@ -9,20 +9,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who shall administer the store, in the words of whoever may write into a data directory.
+ * A file in the data directory that asks the server to make an identity an administrator.
  *
- * @param first only if the store has no rules so far; it then judges rights from the beginning
+ * @param first whether it applies only to a store without rules, and also turns access control on
  */
 public record AdminNomination(String identity, boolean first) {
   private static final String FILE = "administrator";
   private static final String FIRST = "first";
 
-  /** Leaves it for the server of {@code dir}, whether that runs or not. */
+  /** Writes the file into {@code dir}. The server need not be running. */
   public void leaveIn(Path dir) {
     Folders.replace(dir.resolve(FILE), identity + "\n" + (first ? FIRST + "\n" : ""));
   }
 
-  /** Null: there is none. */
+  /** Null if {@code dir} has no such file. */
   public static @Nullable AdminNomination in(Path dir) {
     List<String> lines =
         Folders.read(dir.resolve(FILE), text -> text.lines().toList()).orElse(List.of());
@@ -31,7 +31,7 @@ public record AdminNomination(String identity, boolean first) {
         : new AdminNomination(lines.getFirst(), lines.lastIndexOf(FIRST) > 0);
   }
 
-  /** It was done, or is of no use any more. */
+  /** Deletes the file, once it is applied or obsolete. */
   public static void removeFrom(Path dir) {
     try {
       Files.deleteIfExists(dir.resolve(FILE));

@@ -3,7 +3,7 @@ package dev.ordinal.server.data;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** A part of the data directory is not what was written, or gone. */
+/** A part of the data directory is corrupt or missing. */
 public final class Damage extends RuntimeException {
   @Serial private static final long serialVersionUID = 1L;
 

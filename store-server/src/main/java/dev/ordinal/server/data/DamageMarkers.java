@@ -8,8 +8,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in a data directory: which part of it is not to be trusted, and why. Whoever finds out says
- * it here and ends; the next start mends it ({@link Repair}), whatever happens in between.
+ * Marker files that record which part of the data directory is damaged, and why. The code that
+ * detects damage writes a marker and stops the server. The next start runs {@link Repair}, even
+ * after a crash in between.
  */
 public final class DamageMarkers {
   private final Path dir;
@@ -23,12 +24,12 @@ public final class DamageMarkers {
     Folders.replace(file(part), why + "\n");
   }
 
-  /** Why {@code part} is not to be trusted; null if it is. */
+  /** Why {@code part} is marked as damaged; null if it is not. */
   @Nullable String about(Part part) {
     return Folders.read(file(part), String::strip).orElse(null);
   }
 
-  /** {@code part} is mended. */
+  /** Removes the marker after {@code part} was repaired. */
   void settle(Part part) throws IOException {
     Files.deleteIfExists(file(part));
   }

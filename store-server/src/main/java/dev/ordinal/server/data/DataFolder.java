@@ -15,7 +15,7 @@ import dev.ordinal.journal.store.StateRefused;
 import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
-import dev.ordinal.server.snapshot.Installer;
+import dev.ordinal.server.snapshot.SnapshotInstaller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,10 +40,10 @@ public final class DataFolder implements AutoCloseable {
   private final Image image;
 
   /**
-   * Opens what is there, if it belongs to the node that {@code node} describes.
+   * Opens the directory if it belongs to {@code node}.
    *
-   * @param stores how log and state are reached
-   * @param failed told if the state cannot be made durable; the process must end then
+   * @param stores wraps the log and the state
+   * @param failed called if the state cannot be made durable; the process must then exit
    */
   public DataFolder(
       ServerConfig.Node node,
@@ -73,12 +73,15 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Throws {@link Damage} if the log must not vote. */
+  /** Throws {@link Damage} if the log is corrupt, so that the node does not vote with it. */
   static Opened.Clean openLog(Path dir) {
     return switch (RocksLog.open(dir)) {
       case Opened.Clean clean -> clean;
       case Opened.Torn(LogStore log, Image image, long group) -> {
-        LOG.info("the last write was cut off; it was never acknowledged: group {}", group);
+        LOG.info(
+            "discarded a torn write at the end of the log, which was never acknowledged:"
+                + " group {}",
+            group);
         yield new Opened.Clean(log, image);
       }
       case Opened.Damaged(String reason) -> throw new Damage(Part.LOG, reason);
@@ -94,10 +97,10 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** A snapshot that waits comes first: log and state may be between two of its steps. */
+  /** Finishes a pending snapshot installation first: log and state may not match until then. */
   private void install(Stores stores) {
     try {
-      new Installer(dir, statePath(), Formatting.owner(identity), stores::log).run();
+      new SnapshotInstaller(dir, statePath(), Formatting.owner(identity), stores::log).run();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot install the snapshot in " + dir + ": " + e, e);
     }
@@ -117,12 +120,12 @@ public final class DataFolder implements AutoCloseable {
     return DataDirectory.identify(node.dir(), expected, node.number());
   }
 
-  /** The parts that grow, by name. */
+  /** The directories that grow, by name. */
   public Map<String, Path> parts() {
     return Map.of("log", DataDirectory.log(dir), Formatting.STATE, dir.resolve(Formatting.STATE));
   }
 
-  /** The file system that holds it, as it is now. */
+  /** The current size and free space of its file system. */
   public Volume volume() {
     return stores.volume(dir);
   }
@@ -131,19 +134,21 @@ public final class DataFolder implements AutoCloseable {
     return dir;
   }
 
-  /** Where it is noted who started this disk: part of the log, whose votes depend on it. */
-  public Path ownStarts() {
+  /**
+   * The file with this disk's boot history. It is in the log's directory, and is discarded with it.
+   */
+  public Path bootHistory() {
     return DataDirectory.log(dir).resolve("starts");
   }
 
-  /** Where it is noted how often other nodes' disks were started. */
+  /** The file with the last boot of each peer's disk. */
   public Path otherDisks() {
     return dir.resolve("disks");
   }
 
   /**
-   * The others count on this disk: what it replaced, if it did, is worth nothing any more. Returns
-   * at once.
+   * Deletes the data that a {@link Renewal} set aside, in the background. Call it once this disk is
+   * a member.
    */
   public void forgetFormer() {
     Renewal renewal = new Renewal(dir);
@@ -160,12 +165,12 @@ public final class DataFolder implements AutoCloseable {
     return journal;
   }
 
-  /** What snapshots are taken of. */
+  /** The database that snapshots are taken from. */
   public RocksStateStore state() {
     return state;
   }
 
-  /** The files that log and state consist of, for whoever reads them again. */
+  /** The table files of the log and the state, for the scrubber. */
   public Map<Part, Supplier<List<Path>>> tables() {
     return Map.of(Part.LOG, log::tables, Part.STATE, state::tables);
   }
@@ -178,7 +183,7 @@ public final class DataFolder implements AutoCloseable {
     return log;
   }
 
-  /** What its state was formatted with. */
+  /** The profile that it was formatted with. */
   public Profile profile() {
     return Formatting.profile(dir);
   }
@@ -188,12 +193,12 @@ public final class DataFolder implements AutoCloseable {
     return image;
   }
 
-  /** Who the members were when it was opened. */
+  /** The cluster configuration at the time it was opened. */
   public Configuration configuration() {
     return image.stretch().configuration();
   }
 
-  /** Makes all durable first, so that the next start has nothing to replay. */
+  /** Flushes first, so that the next start has nothing to replay. */
   @Override
   public void close() {
     journal.close();

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the data directories of new nodes. */
 public final class Formatting {
-  /** Verdicts depend on its horizon, so a state that is made again needs to know it. */
+  /**
+   * The file with the profile. A rebuilt state needs it, because outcomes depend on its horizon.
+   */
   static final String PROFILE = "profile";
 
   static final String STATE = "state";
@@ -37,9 +39,9 @@ public final class Formatting {
   }
 
   /**
-   * Makes {@code dir} the directory of a node that joins a cluster that is there.
+   * Formats {@code dir} for a node that joins an existing cluster.
    *
-   * @param history the one that the cluster is in; null if it is still its first
+   * @param history the cluster's current history; null if that is still its first
    */
   public static void newcomer(
       Path dir, UUID cluster, @Nullable UUID history, int node, Profile profile) {
@@ -52,8 +54,8 @@ public final class Formatting {
   }
 
   /**
-   * The identity comes last, so that a format that was cut off leaves an unformatted directory, and
-   * a state that is missing later was there.
+   * Writes the identity last. An interrupted format thus leaves an unformatted directory, and a
+   * missing state in a formatted one is damage.
    */
   private static void make(Path dir, Identity identity, Configuration first, Profile profile) {
     DataDirectory.requireUnformatted(dir);
@@ -67,7 +69,7 @@ public final class Formatting {
     DataDirectory.format(dir, identity, first);
   }
 
-  /** An empty state. */
+  /** Creates an empty state. */
   static void state(Path dir, Identity identity, Profile profile) {
     RocksStateStore.format(
         dir.resolve(STATE),
@@ -87,22 +89,23 @@ public final class Formatting {
       return Profile.valueOf(Files.readString(file).strip().toUpperCase(Locale.ROOT));
     } catch (IOException | IllegalArgumentException e) {
       throw new ConfigRefused(
-          "%s does not say with which profile this node was formatted: write small or large there"
+          ("%s does not name the profile that this node was formatted with: write small"
+                  + " or large into it")
               .formatted(file));
     }
   }
 
-  /** The same for all members, who are formatted one by one. */
+  /** Derived from the cluster ID, so that members formatted separately agree on it. */
   private static UUID firstHistory(UUID cluster) {
     return UUID.nameUUIDFromBytes(("first history of " + cluster).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Whose state a node of this identity has. */
+  /** The cluster and history that the state of this node must belong to. */
   public static StateOwner owner(Identity identity) {
     return new StateOwner(bits(identity.clusterId()), bits(identity.historyId()));
   }
 
-  /** Half of an ID is enough where it is only compared; never 0, which stands for none. */
+  /** Shortens an ID to 64 bits, which is enough for comparisons. Never 0, which means none. */
   public static long bits(UUID id) {
     return id.getMostSignificantBits() | 1;
   }

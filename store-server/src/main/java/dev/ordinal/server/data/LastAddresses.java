@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where this node and the members were last, for a start at which the log cannot tell. It may be
- * old, or missing: then a person has to say it.
+ * A cache of the members' addresses, for a start at which the log is unusable. If it is stale or
+ * missing, the operator has to give the addresses.
  */
 public final class LastAddresses {
   private static final Logger LOG = LoggerFactory.getLogger(LastAddresses.class);
@@ -20,17 +20,17 @@ public final class LastAddresses {
 
   private LastAddresses() {}
 
-  /** Without a sync, because consensus waits. A disk that refuses will say so where it matters. */
+  /** Does not sync, because it runs on the consensus thread. A failure is only logged. */
   public static void remember(Path dir, Members members) {
     try {
       Path draft = Files.writeString(dir.resolve(FILE + ".new"), members + "\n");
       Files.move(draft, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("could not note where the members are");
+      LOG.atWarn().setCause(e).log("cannot save the members' addresses");
     }
   }
 
-  /** Nobody, if nothing is known. */
+  /** Empty if the file is missing. */
   public static Members remembered(Path dir) {
     return Folders.read(dir.resolve(FILE), Members::parse).orElse(new Members(Map.of()));
   }

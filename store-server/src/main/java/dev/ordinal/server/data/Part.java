@@ -5,16 +5,16 @@ import dev.ordinal.consensus.log.LogFailure;
 import dev.ordinal.journal.store.StorageFailure;
 import org.jspecify.annotations.Nullable;
 
-/** What of a data directory can fail by itself. */
+/** The parts of a data directory that can be damaged independently. */
 public enum Part {
-  /** With it go votes: its node must not vote with this disk again. */
+  /** It holds the node's votes. After damage, the node must not vote with this disk again. */
   LOG,
-  /** It can be made again, from the log or from another replica's. */
+  /** It can be rebuilt from the log, or from another replica's snapshot. */
   STATE;
 
   /**
-   * What has to be mended after {@code failure}; null: nothing. What a disk answered wrongly, it
-   * would answer wrongly again; a disk that refuses may be well the next time.
+   * The part to repair after {@code failure}; null if there is none. Corruption needs a repair. An
+   * I/O error does not, because it may be transient.
    */
   public static @Nullable Part damagedBy(Throwable failure) {
     return switch (failure) {

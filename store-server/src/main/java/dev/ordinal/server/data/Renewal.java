@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node that cannot trust its log starts over: as one that joins under its own number, with a disk
- * that nobody has ever counted a vote of. What it had stays in {@code former/} until the others
- * have taken the new disk in: if all of them start over at once, nothing may be lost.
+ * Discards an untrusted log. The node rejoins under its own ID with a new disk identity, which has
+ * never voted. The old data stays in {@code former/} until the new disk is a member, so that
+ * nothing is lost if all nodes do this at once.
  *
- * <p>The new directory is made whole beside the old one, and then takes its place part by part, the
- * identity last: as long as that waits, {@link #finish} goes on where it was cut off.
+ * <p>The new directory is built beside the old one, and then moved in part by part. The identity
+ * moves last, and until then {@link #finish} can resume after a crash.
  *
- * <p>This is the only cure for a doubtful log. Repairing single entries would save a transfer in a
- * rare case, and be a second way to write a log.
+ * <p>This is the only repair for a log. Repairing single entries would rarely save a transfer, and
+ * would add a second way to write the log.
  */
 final class Renewal {
   private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
@@ -43,7 +43,7 @@ final class Renewal {
     Formatting.newcomer(next, after, profile);
   }
 
-  /** Answers whether there was something to finish. */
+  /** Moves a prepared directory into place. Returns false if there is none. */
   boolean finish() throws IOException {
     Path next = dir.resolve(NEXT);
     if (!Files.exists(next.resolve(IDENTITY))) {
@@ -62,7 +62,7 @@ final class Renewal {
     return true;
   }
 
-  /** The first of several renewals has the votes that may matter; later ones have none. */
+  /** Keeps the data from before the first renewal: only that has votes which may matter. */
   private void setAside(String part) throws IOException {
     Path former = dir.resolve(FORMER).resolve(part);
     if (Files.exists(former)) {
@@ -77,12 +77,12 @@ final class Renewal {
     return Files.exists(dir.resolve(FORMER));
   }
 
-  /** Others count on the new disk: what was before it is worth nothing any more. */
+  /** Deletes the old data, once the new disk is a member. */
   void forget() {
     try {
       Folders.delete(dir.resolve(FORMER));
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("could not delete what this disk replaced");
+      LOG.atWarn().setCause(e).log("cannot delete the replaced data in former/");
     }
   }
 }

@@ -17,20 +17,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a start does first about what {@link DamageMarkers} say. A log that is not to be trusted is
- * given up with the disk that it made ({@link Renewal}); a state is made again: from the log, if
- * that begins with the first slot, else from another replica's.
+ * Repairs the parts that {@link DamageMarkers} name, before a server starts. An untrusted log is
+ * discarded ({@link Renewal}). A damaged state is rebuilt: by replaying the log if that is
+ * complete, or else from another replica's snapshot.
  */
 public final class Repair {
   private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
   private static final String DAMAGED = "state.damaged";
 
   /**
-   * A state that this node cannot make by itself.
+   * A request for a snapshot.
    *
-   * @param members where this node and the others were last
-   * @param slot the state must have come so far at least
-   * @param former a folder whose undamaged files may be used again
+   * @param members the last known addresses of this node and the others
+   * @param slot the snapshot must include this slot
+   * @param former a folder whose intact files may be reused
    */
   public record Need(Identity identity, Profile profile, Members members, long slot, Path former) {}
 
@@ -39,7 +39,7 @@ public final class Repair {
   private final Renewal renewal;
   private final Consumer<Need> supplier;
 
-  /** {@code supplier} returns when a snapshot that meets the need waits to be installed. */
+  /** {@code supplier} blocks until a suitable snapshot is ready to be installed. */
   public Repair(Path dir, Consumer<Need> supplier) {
     this.dir = dir;
     this.markers = new DamageMarkers(dir);
@@ -48,9 +48,9 @@ public final class Repair {
   }
 
   /**
-   * Mends what is to be mended; may be cut off anywhere, and run again.
+   * Repairs all marked parts. It can be run again after a crash at any point.
    *
-   * @throws Damage if nobody is there to learn from
+   * @throws Damage if it needs another member, and none is known
    */
   public void run() {
     try {
@@ -66,7 +66,7 @@ public final class Repair {
         Folders.delete(dir.resolve(DAMAGED));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot mend " + dir, e);
+      throw new UncheckedIOException("cannot repair " + dir, e);
     }
   }
 
@@ -76,11 +76,11 @@ public final class Repair {
     if (isAlone(identity)) {
       throw new Damage(
           Part.LOG,
-          "%s; no other member is known that could replace what is lost: bring back a copy of %s"
+          "%s; no other member is known to recover from: restore a backup of %s"
               .formatted(why, dir));
     }
     LOG.warn(
-        "this disk will not vote again, and node {} joins with a new one: {}",
+        "the log cannot be trusted; node {} discards it and rejoins as a non-voter: {}",
         identity.nodeId(),
         why);
     renewal.begin(identity, Formatting.profile(dir));
@@ -104,11 +104,12 @@ public final class Repair {
     if (base > 0 && isAlone(identity)) {
       throw new Damage(
           Part.STATE,
-          "%s; the log begins behind slot %d, and no other member is known that has a state: bring"
+          ("%s; the log is truncated through slot %d, and no other member is known to"
+                      + " fetch a snapshot from:")
                   .formatted(why, base)
-              + " back a copy of %s".formatted(dir));
+              + " restore a backup of %s".formatted(dir));
     }
-    LOG.warn("the state is made again: {}", why);
+    LOG.warn("rebuilding the state: {}", why);
     Path state = dir.resolve(Formatting.STATE);
     if (Files.exists(state)) {
       Folders.delete(dir.resolve(DAMAGED));
@@ -122,7 +123,7 @@ public final class Repair {
     markers.settle(Part.STATE);
   }
 
-  /** Whether nobody is known to ask, or not where this node itself is. */
+  /** Whether no other member is known, or this node's own address is not. */
   private boolean isAlone(Identity identity) {
     List<Integer> nodes = LastAddresses.remembered(dir).nodes();
     return nodes.size() < 2 || !nodes.contains(identity.nodeId());

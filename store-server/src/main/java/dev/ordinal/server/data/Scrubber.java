@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads everything again, file by file and slowly, and compares it with its checksums: so that what
- * rots is found while others still have it, and not when it is needed. The newest writes are not in
- * such files yet; they are read at the next start.
+ * Background scrubbing: slowly rereads each table file and verifies its checksums. It finds bit rot
+ * while other replicas still have the data. The newest writes are not in table files yet; the next
+ * start verifies them.
  */
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -28,10 +28,10 @@ public final class Scrubber implements AutoCloseable {
   private record Table(Part part, Path path) {}
 
   /**
-   * How fast.
+   * The speed of scrubbing.
    *
-   * @param bytesPerSecond on the average; each file is read in one go
-   * @param restMillis between two times through it all
+   * @param bytesPerSecond the average; each file is read in one go
+   * @param restMillis the pause between two passes
    */
   public record Pace(long bytesPerSecond, long restMillis) {}
 
@@ -44,10 +44,10 @@ public final class Scrubber implements AutoCloseable {
           Thread.ofPlatform().name("scrub").daemon().factory());
 
   /**
-   * Starts reading after a rest.
+   * Starts the first pass after one pause.
    *
-   * @param tables the files that a part consists of now
-   * @param found told of damage; the server starts again then
+   * @param tables the current files of each part
+   * @param found called on corruption; the server then restarts
    */
   public Scrubber(
       Map<Part, Supplier<List<Path>>> tables, Pace pace, BiConsumer<Part, String> found) {
@@ -72,7 +72,7 @@ public final class Scrubber implements AutoCloseable {
     }
     String damage = damage(table.path);
     if (damage != null) {
-      LOG.warn("found damage: {}", damage);
+      LOG.warn("scrubbing found a corrupt file: {}", damage);
       found.accept(table.part, damage);
       return;
     }
@@ -80,17 +80,17 @@ public final class Scrubber implements AutoCloseable {
     later(left.isEmpty() ? Math.max(millis, pace.restMillis) : millis);
   }
 
-  /** What cannot be looked at now, is not damaged for that; its turn comes again. */
+  /** An unreadable file does not count as corrupt. The next pass tries it again. */
   private static @Nullable String damage(Path path) {
     try {
       return TableFile.damage(path);
     } catch (StorageFailure e) {
-      LOG.warn("left a file out: {}", e.getMessage());
+      LOG.warn("scrubbing skipped a file: {}", e.getMessage());
       return null;
     }
   }
 
-  /** Returns when nothing is being read any more. */
+  /** Blocks until the current file is read. */
   @Override
   public void close() {
     thread.shutdownNow();

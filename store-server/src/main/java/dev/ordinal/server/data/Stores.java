@@ -5,24 +5,21 @@ import dev.ordinal.journal.store.StateDatabase;
 import dev.ordinal.journal.store.StateStore;
 import java.nio.file.Path;
 
-/**
- * How a replica reaches the log and the state on its disk. Whoever wants to see it bear a disk that
- * fails, puts one of those between.
- */
+/** Hooks that wrap the log and the state of a replica. Tests use them to inject disk faults. */
 public interface Stores {
   Stores DIRECT = new Stores() {};
 
-  /** What writes to {@code log}, also while a snapshot is installed. */
+  /** Wraps {@code log}, also while a snapshot is installed. */
   default LogStore log(LogStore log) {
     return log;
   }
 
-  /** What writes to {@code state}. */
+  /** Wraps {@code state}. */
   default StateStore state(StateStore state) {
     return state;
   }
 
-  /** What the state writes its rows to. */
+  /** Wraps the database that holds the rows of the state. */
   default StateDatabase database(StateDatabase database) {
     return database;
   }

@@ -21,20 +21,20 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Makes a replica that does not run go on alone, in a history of its own, when most members are
- * gone for good ({@link SoleSurvivor}).
+ * Forces a new one-node cluster from a stopped replica after a permanent loss of quorum ({@link
+ * SoleSurvivor}). The cluster gets a new history ID.
  *
- * <p>Verdicts depend on the history that a transaction has read in. So everything is applied in the
- * former one first, and the log begins behind it: nobody will ever apply an old slot in the new
- * history. May be cut off anywhere and run again; in its last step, between the identity's history
- * and the state's, no server starts.
+ * <p>Outcomes depend on the history that a transaction read in. So the whole log is first applied
+ * in the old history and truncated: no old slot is ever applied in the new one. The recovery can be
+ * run again after a crash at any point. No server starts while the identity and the state have
+ * different histories.
  */
 public final class UnsafeRecovery {
   private final Path dir;
   private final Identity identity;
   private final Profile profile;
 
-  /** Throws {@link ConfigRefused} if others are to be preferred to what {@code dir} holds. */
+  /** Throws {@link ConfigRefused} if {@code dir} is damaged, and another replica should be used. */
   public UnsafeRecovery(Path dir) {
     this.dir = dir;
     this.identity = DataDirectory.identify(dir);
@@ -47,25 +47,27 @@ public final class UnsafeRecovery {
       }
     }
     if (new Renewal(dir).hasFormer()) {
-      throw refused("it had begun anew, and what it had before still lies in its folder 'former'");
+      throw refused(
+          "it discarded its log to rejoin the cluster; its old data is in its folder"
+              + " 'former'");
     }
   }
 
   /**
-   * What would go on.
+   * The replica that would be recovered.
    *
-   * @param profile what others have to be formatted with
-   * @param image what its log holds
+   * @param profile the profile to format the other nodes with
+   * @param image the contents of its log
    */
   public record Survivor(Identity identity, Profile profile, Image image) {
-    /** The last slot that it holds; it counts as decided if this replica goes on. */
+    /** The last slot in its log. Recovery treats it as decided. */
     public long accepted() {
       return image.decided() + image.tail().size();
     }
   }
 
-  /** Whether {@link #run} was cut off in its last step, and only has to be run again. */
-  public boolean isCutOff() {
+  /** Whether {@link #run} was interrupted in its last step, and only has to be run again. */
+  public boolean wasInterrupted() {
     try {
       long _ = RocksStateStore.label(state(), owner(identity.historyId())).history();
       return false;
@@ -74,17 +76,17 @@ public final class UnsafeRecovery {
     }
   }
 
-  /** Changes nothing that a start would not. */
-  public Survivor look() {
+  /** Describes the replica. It changes no more than a normal start does. */
+  public Survivor inspect() {
     try (DataFolder folder = open()) {
       return new Survivor(identity, profile, folder.image());
     }
   }
 
-  /** The history that begins here. */
+  /** Recovers, and returns the new history ID. */
   public UUID run() {
     UUID history = identity.historyId();
-    if (!isCutOff()) {
+    if (!wasInterrupted()) {
       decideAlone();
       applyAll();
       forgetOthers();
@@ -130,7 +132,7 @@ public final class UnsafeRecovery {
             });
     if (folder.image().stretch().configuration().number() == 0) {
       folder.close();
-      throw refused("it has learnt nothing from its cluster yet");
+      throw refused("it has not replicated anything from its cluster yet");
     }
     return folder;
   }

@@ -1,7 +1,4 @@
-/**
- * The data directory of a server: who it belongs to, its log, its state, and what is done about
- * either when it cannot be trusted.
- */
+/** The data directory of a server: its identity, log and state, and their repair after damage. */
 @NullMarked
 package dev.ordinal.server.data;
 

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
  * replica does so, which lets a new leader know at once how full the store is.
  */
 public final class DiskMonitor {
-  /** How often {@link #look} is to be called. */
+  /** How often {@link #poll} is to be called. */
   public static final Duration PERIOD = Duration.ofMillis(200);
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
 
-  /** A warning is repeated after so many looks: ten minutes. */
-  private static final int WARNING_LOOKS = 3000;
+  /** A warning is repeated after this many polls: ten minutes. */
+  private static final int WARNING_POLLS = 3000;
 
   private final DataFolder folder;
   private final DiskReports reports;
@@ -61,7 +61,7 @@ public final class DiskMonitor {
   }
 
   /** For one thread; it may block. */
-  public void look() {
+  public void poll() {
     MemberDisk own = measure();
     peers.accept(DiskReports.toReport(own));
     gate.follow(disks(own));
@@ -71,7 +71,7 @@ public final class DiskMonitor {
     relieve(space, own);
   }
 
-  /** The unflushed bytes come first: a flush in between then counts twice, not never. */
+  /** Reads the unflushed bytes first, so a concurrent flush is counted twice and not missed. */
   private MemberDisk measure() {
     long unflushed = folder.journal().unflushedBytes();
     StateSize state = folder.state().size();
@@ -95,7 +95,7 @@ public final class DiskMonitor {
 
   private void announce(DiskSpace space, MemberDisk own) {
     looks++;
-    boolean repeats = looks % WARNING_LOOKS == 0;
+    boolean repeats = looks % WARNING_POLLS == 0;
     if (space.level() != announced || (repeats && announced != DiskSpace.Level.OK)) {
       switch (space.level()) {
         case FULL -> LOG.error("the store is full and refuses writes: {}", gate.advice());
@@ -106,7 +106,8 @@ public final class DiskMonitor {
     }
     if (own.isShort() && (repeats || !wasShort)) {
       LOG.warn(
-          "the disk of {} has only {} MiB free: make room, or this replica may end with code 74",
+          "the disk of {} has only {} MiB free: make room, or this replica may exit"
+              + " with code 74",
           folder.dir(),
           own.free() >> 20);
     }

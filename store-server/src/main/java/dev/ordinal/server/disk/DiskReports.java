@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The last report of each member about its disk. Safe for use by several threads. */
 public final class DiskReports {
-  /** A member that has not reported for so long counts as silent. */
+  /** A member that has not reported for this long counts as silent. */
   private static final Duration FRESH = Duration.ofSeconds(3);
 
   private final Map<Integer, Heard> byNode = new ConcurrentHashMap<>();

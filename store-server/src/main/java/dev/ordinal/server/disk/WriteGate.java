@@ -11,33 +11,34 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Admits transactions to the log while the members' disks have room for them. It decides no
- * verdict: a transaction that is held back never enters the log. Safe for use by several threads.
+ * Enforces the disk quota: admits transactions to the log while the members' disks have room. A
+ * rejected transaction never enters the log, so this does not affect determinism. Safe for use by
+ * several threads.
  */
 public final class WriteGate {
   /** What a transaction adds to the disk beside its encoding. */
   private static final long RECORD_BYTES = 128;
 
-  /** What was admitted during so many looks may be missing from the members' reports. */
-  private static final int UNREPORTED_LOOKS = 5;
+  /** Bytes admitted during this many polls may be missing from the members' reports. */
+  private static final int UNREPORTED_POLLS = 5;
 
   private final AtomicLong admittedBytes = new AtomicLong();
   private final LongAdder refused = new LongAdder();
 
-  /** {@link #admittedBytes} at the last looks, the oldest first. Used by the thread that looks. */
+  /** {@link #admittedBytes} at the last polls, oldest first. Used by the polling thread. */
   private final Deque<Long> marks = new ArrayDeque<>();
 
   private final Supplier<Head> head;
   private volatile Allowance allowance;
 
-  /** The room counts from {@code sinceBytes} of admitted commands. */
+  /** The room that was free when {@code sinceBytes} of commands had been admitted. */
   private record Allowance(StoreDisks disks, long quotaSetting, DiskSpace space, long sinceBytes) {
     static Allowance of(StoreDisks disks, long setting, DiskSpace.Level before, long sinceBytes) {
       return new Allowance(disks, setting, disks.space(setting, before), sinceBytes);
     }
   }
 
-  /** What becomes of a transaction. */
+  /** The decision about a transaction. */
   public enum Entry {
     ADMITTED,
     /** The disks may have no room until a flush or a compaction is over; it can be sent again. */
@@ -50,7 +51,7 @@ public final class WriteGate {
     this.allowance = Allowance.of(disks, head.get().settings().quotaBytes(), DiskSpace.Level.OK, 0);
   }
 
-  /** A new quota holds from the command that sets it, not from the next look. */
+  /** A new quota takes effect with the command that sets it, not at the next poll. */
   private Allowance present() {
     Allowance last = allowance;
     long setting = head.get().settings().quotaBytes();
@@ -59,7 +60,7 @@ public final class WriteGate {
         : Allowance.of(last.disks(), setting, DiskSpace.Level.OK, last.sinceBytes());
   }
 
-  /** How full the store was at the last look. */
+  /** How full the store was at the last poll. */
   public DiskSpace space() {
     return present().space();
   }
@@ -75,10 +76,10 @@ public final class WriteGate {
     return refused.sum();
   }
 
-  /** Takes the result of a look at the disks. For one thread. */
+  /** Takes a new measurement of the disks. For one thread. */
   void follow(StoreDisks disks) {
     marks.addLast(admittedBytes.get());
-    long since = marks.size() > UNREPORTED_LOOKS ? marks.removeFirst() : marks.getFirst();
+    long since = marks.size() > UNREPORTED_POLLS ? marks.removeFirst() : marks.getFirst();
     Allowance last = present();
     allowance = Allowance.of(disks, last.quotaSetting(), last.space().level(), since);
   }

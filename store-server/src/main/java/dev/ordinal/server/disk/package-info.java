@@ -1,5 +1,6 @@
 /**
- * Measures this replica's disk, hears of the others', and holds back writes that would fill one.
+ * Measures this replica's disk, collects the peers' reports, and rejects writes that would fill a
+ * disk.
  */
 @NullMarked
 package dev.ordinal.server.disk;

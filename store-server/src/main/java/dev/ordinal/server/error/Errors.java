@@ -33,12 +33,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Everything that can go wrong, as gRPC errors: docs/reference/errors.md is this class in words.
- * The codes follow what the caller should do: call again (UNAVAILABLE), read again (ABORTED), mend
- * the state first (FAILED_PRECONDITION).
+ * Creates all errors that clients get; docs/reference/errors.md lists them. The code tells the
+ * client what to do: retry (UNAVAILABLE), read again and retry (ABORTED), or fix the state first
+ * (FAILED_PRECONDITION).
  */
 public final class Errors {
-  /** After this a leader may be known, or a queue shorter. */
+  /** The suggested delay before a retry. */
   public static final long RETRY_AFTER_MILLIS = 50;
 
   /** The reason of {@link #storeFull}. */
@@ -47,13 +47,14 @@ public final class Errors {
   private static final int REFUSALS_MAX = 16;
 
   /**
-   * Clients of gRPC take 8 KiB of trailers unless they are told otherwise, and get nothing at all
-   * of longer ones. Details travel in base64, with the message; a key at its limit fits.
+   * By default gRPC clients accept 8 KiB of trailers, and drop longer ones entirely. Details are
+   * sent in base64, with the message. The longest key fits.
    */
   private static final int REFUSALS_BYTES_MAX = 4_300;
 
   public static final String RULES_CHANGED =
-      "the rules of access changed while this was under way; nothing happened, ask again";
+      "the access rules changed while the request was in flight; it had no effect,"
+          + " send it again";
 
   public static final String SLOT_FULL =
       "other transactions are deleting many keys; nothing happened, send this one again";
@@ -74,12 +75,12 @@ public final class Errors {
         detail);
   }
 
-  /** The command was refused at the door, before it could enter the log. */
+  /** The request is invalid. It did not enter the log. */
   public static RequestFailure malformed(String reason) {
     return error(Code.INVALID_ARGUMENT, "MALFORMED", reason);
   }
 
-  /** {@code order} is not, or no longer, an order ID that can be read at. */
+  /** The requested order ID is outside the range that can be read. */
   public static RequestFailure notRetained(String message, Retained detail) {
     return error(Code.OUT_OF_RANGE, "NOT_RETAINED", message, detail);
   }
@@ -91,7 +92,7 @@ public final class Errors {
         : limit(breach.what(), breach.value(), breach.allowed());
   }
 
-  /** What a read or a subscription asks for lies below the floor. */
+  /** A read or a subscription asked for an order ID below the floor (etcd: compacted). */
   public static RequestFailure of(NotRetained trimmed) {
     return notRetained(
         String.valueOf(trimmed.getMessage()),
@@ -102,7 +103,7 @@ public final class Errors {
             .build());
   }
 
-  /** The leader says so, who knows: nothing had committed at {@code wanted} when it was asked. */
+  /** A read index confirmed that {@code wanted} is a future order ID. */
   public static RequestFailure beyondHead(long wanted, Head head) {
     long floor = head.retention().floor();
     long last = head.order().order();
@@ -114,23 +115,22 @@ public final class Errors {
         retained(floor, last, head.history()).toBuilder().setWantedOrder(wanted).build());
   }
 
-  /** What a read must see was not applied here in time. */
+  /** This replica did not catch up in time for a read. */
   public static RequestFailure lag(long wanted, long applied, LeaderHint leader) {
     return error(
         Code.UNAVAILABLE,
         "REPLICA_BEHIND",
-        "this replica has applied order ID %d and waited for %s in vain; ask the leader"
-            .formatted(applied, wanted > applied ? wanted : "what was decided before the read"),
+        "this replica has applied order ID %d and timed out waiting for %s; ask the leader"
+            .formatted(applied, wanted > applied ? wanted : "the read index"),
         Lag.newBuilder().setAppliedOrder(applied).setWantedOrder(wanted).setLeader(leader).build());
   }
 
   private static RequestFailure notConfirmed(LeaderHint asked) {
     String message =
         asked.getNode() == 0
-            ? "this replica knows no leader that could say what a linearizable read must see"
-            : "node %d, which leads as far as this replica knows, did not say in time what a"
-                    .formatted(asked.getNode())
-                + " linearizable read must see, or found no majority";
+            ? "this replica knows no leader that could confirm a linearizable read"
+            : "node %d, the last known leader, did not confirm the".formatted(asked.getNode())
+                + " linearizable read in time, or could not reach a quorum";
     return error(
         Code.UNAVAILABLE,
         "NOT_CONFIRMED",
@@ -142,12 +142,12 @@ public final class Errors {
     return error(
         Code.RESOURCE_EXHAUSTED,
         "OVERLOADED",
-        "%d %s wait already; try again later".formatted(queued, what),
+        "overloaded: %d %s are pending; try again later".formatted(queued, what),
         Overloaded.newBuilder().setQueued(queued).setQueuedMax(queuedMax).build(),
         retryInfo());
   }
 
-  /** A replica that leads since a moment ago may have yet to hear of it. */
+  /** Retryable, because a new leader may not have applied the session's creation yet. */
   public static RequestFailure sessionAhead(long session, long opened) {
     return again(
         "OVERLOADED",
@@ -158,8 +158,8 @@ public final class Errors {
   public static RequestFailure notLeader(LeaderHint leader) {
     String message =
         leader.getNode() == 0
-            ? "this replica does not lead, and knows no leader at present"
-            : "this replica does not lead; node %d at %s does"
+            ? "this replica is not the leader, and no leader is known"
+            : "this replica is not the leader; the leader is node %d at %s"
                 .formatted(leader.getNode(), leader.getAddress());
     return error(
         Code.UNAVAILABLE,
@@ -169,12 +169,12 @@ public final class Errors {
         retryInfo());
   }
 
-  /** A change of the members that cannot be; {@code message} says what to do. */
+  /** A membership or access change is not allowed; {@code message} says what to do. */
   public static RequestFailure changeRefused(String reason, String message) {
     return error(Code.FAILED_PRECONDITION, reason, message);
   }
 
-  /** A change of the members that may be asked for again soon, as it was. */
+  /** A membership change can be retried soon. */
   public static RequestFailure changeLater(String reason, String message) {
     return error(Code.UNAVAILABLE, reason, message, retryInfo());
   }
@@ -192,7 +192,7 @@ public final class Errors {
     return error(Code.INTERNAL, "UNEXPECTED", "unexpected failure in the server: " + cause);
   }
 
-  /** What consensus said instead of logging a command or confirming a read. */
+  /** The error for a command that consensus did not decide, or a read that it did not confirm. */
   public static RequestFailure of(RequestAnswer verdict, Origin origin, LeaderHints leaders) {
     return switch (verdict) {
       case RequestAnswer.NotLeader(int leader) -> notLeader(leaders.hint(leader));
@@ -202,7 +202,8 @@ public final class Errors {
       case RequestAnswer.Undetermined() ->
           outcomeUnknown(
               "UNDETERMINED",
-              "leadership was lost while the transaction was under way; it may take effect or not",
+              "leadership was lost while the transaction was in flight; it may or may not"
+                  + " commit",
               origin);
       case RequestAnswer.Unconfirmed(int leader) -> notConfirmed(leaders.hint(leader));
       case RequestAnswer.ReadableAt _, RequestAnswer.OnMembership _ ->
@@ -210,19 +211,20 @@ public final class Errors {
     };
   }
 
-  /** The error for every outcome but {@link Outcome.Committed} and the sessions' own. */
+  /** The error for an outcome that is not a success. */
   public static RequestFailure of(Outcome outcome, Origin origin, long history) {
     return switch (outcome) {
       case Outcome.Refused(List<GroupOutcome> groups, long currentOrder) ->
           refused(groups, currentOrder);
       case Outcome.TooOld(long horizon, long currentOrder) ->
           notRetained(
-              "the snapshot is older than order ID %d, the oldest still judged; read again"
+              ("the snapshot is older than order ID %d, the oldest that can still be"
+                      + " validated; read again")
                   .formatted(horizon),
               retained(horizon, currentOrder, history));
       case Outcome.OutOfRange(long currentOrder, long present) ->
           notRetained(
-              "the snapshot lies beyond order ID %d, or in another history than %016x"
+              "the snapshot is newer than order ID %d, or belongs to a history other than %016x"
                   .formatted(currentOrder, present),
               retained(0, currentOrder, present));
       case Outcome.SessionUnknown(long session) ->
@@ -234,7 +236,8 @@ public final class Errors {
       case Outcome.SequenceForgotten(long sequence, long acknowledgedThrough) ->
           outcomeUnknown(
               "SEQUENCE_FORGOTTEN",
-              "sequence %d is not judged again: everything through %d was acknowledged"
+              ("the outcome of sequence %d was discarded: the client acknowledged everything"
+                      + " through %d")
                   .formatted(sequence, acknowledgedThrough),
               origin);
       case Outcome.Malformed(String reason) -> malformed(reason);
@@ -246,7 +249,8 @@ public final class Errors {
           error(
               Code.RESOURCE_EXHAUSTED,
               "LEASES_FULL",
-              "the store has %d leases, and they or their keys fill its bound; end some first"
+              ("the store has %d leases, and they or their keys reach its limit; revoke some"
+                      + " first")
                   .formatted(leasesMax));
       case Outcome.Committed _,
           Outcome.SessionOpened _,
@@ -302,7 +306,7 @@ public final class Errors {
             .formatted(share, identity));
   }
 
-  /** The caller can come again with a certificate or a token that was renewed. */
+  /** The caller can retry with a renewed certificate or token. */
   public static RequestFailure renewalNeeded(String why) {
     return error(Code.UNAUTHENTICATED, "EXPIRED", why);
   }
@@ -338,7 +342,7 @@ public final class Errors {
             + " somebody first");
   }
 
-  /** Nothing happened, and the same call can be made again soon. */
+  /** The request had no effect, and can be retried soon. */
   private static RequestFailure again(String reason, String message) {
     Overloaded detail = Overloaded.getDefaultInstance();
     return error(Code.RESOURCE_EXHAUSTED, reason, message, detail, retryInfo());
@@ -362,7 +366,8 @@ public final class Errors {
   public static RequestFailure rulesAwaited() {
     return again(
         "RULES_CHANGED",
-        "the store opens once a leader that was formatted with --administrator has made the rules");
+        "the store is waiting for a leader that was formatted with --administrator to"
+            + " create the access rules");
   }
 
   private static RequestFailure holdRefused(Outcome.HoldRefused refused, long history) {
@@ -383,7 +388,9 @@ public final class Errors {
 
   public static RequestFailure leaseUnknown(long lease) {
     return error(
-        Code.NOT_FOUND, "LEASE_UNKNOWN", "lease %d has ended, or never was".formatted(lease));
+        Code.NOT_FOUND,
+        "LEASE_UNKNOWN",
+        "lease %d has expired, was revoked, or never existed".formatted(lease));
   }
 
   public static Retained retained(long floor, long currentOrder, long history) {
@@ -395,8 +402,8 @@ public final class Errors {
   }
 
   /**
-   * One conflict is enough: reading again is what helps then, whatever else does not hold. It is
-   * told first.
+   * Reports a conflict if there is any, and lists it first: the client must then read again,
+   * whatever else failed.
    */
   private static RequestFailure refused(List<GroupOutcome> groups, long currentOrder) {
     List<Refusal> ordered = new ArrayList<>();
@@ -421,7 +428,10 @@ public final class Errors {
         Violation.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
   }
 
-  /** As many as there is room for; the first one always, if need be without its range. */
+  /**
+   * The refusals that fit into the trailers. The first is always included, if necessary without its
+   * keys.
+   */
   private static List<dev.ordinal.proto.store.v1.Refusal> fitting(List<Refusal> refusals) {
     List<dev.ordinal.proto.store.v1.Refusal> fitting = new ArrayList<>();
     int bytes = 0;

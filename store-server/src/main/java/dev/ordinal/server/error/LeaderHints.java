@@ -5,7 +5,7 @@ import dev.ordinal.server.net.NodeAddress;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients find the leader. */
+/** Builds the hints that redirect clients to the leader. */
 public final class LeaderHints {
   private final IntFunction<@Nullable NodeAddress> addresses;
 
@@ -14,7 +14,8 @@ public final class LeaderHints {
   }
 
   /**
-   * The hint to {@code node}; empty for 0, when no leader is known, or nobody knows where it is.
+   * The hint to {@code node}. It is empty for node 0, which means no leader, and for an unknown
+   * address.
    */
   public LeaderHint hint(int node) {
     NodeAddress address = node == 0 ? null : addresses.apply(node);

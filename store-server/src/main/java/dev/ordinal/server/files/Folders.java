@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the file system is asked for more than once. */
+/** File system helpers. */
 public final class Folders {
   private static final Logger LOG = LoggerFactory.getLogger(Folders.class);
 
@@ -33,8 +33,8 @@ public final class Folders {
   }
 
   /**
-   * What {@code file} says; empty if it is not there. Nothing may depend on such a note: if {@code
-   * parse} throws {@link IllegalArgumentException}, it is damaged, and as good as none.
+   * Parses {@code file}; empty if it is missing. If {@code parse} throws {@link
+   * IllegalArgumentException}, the file counts as missing, so safety must not depend on it.
    */
   public static <T> Optional<T> read(Path file, Function<String, T> parse) {
     try {
@@ -42,14 +42,14 @@ public final class Folders {
     } catch (NoSuchFileException none) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      LOG.warn("forgot what it had noted: {} is damaged: {}", file, e.getMessage());
+      LOG.warn("ignoring the corrupt file {}: {}", file, e.getMessage());
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);
     }
   }
 
-  /** A piece at a time: the file is never in memory as a whole. */
+  /** Streams the file, so its size does not matter. */
   public static ByteString sha256(Path file) throws IOException {
     return ByteString.copyFrom(MoreFiles.asByteSource(file).hash(Hashing.sha256()).asBytes());
   }
@@ -61,7 +61,7 @@ public final class Folders {
     }
   }
 
-  /** {@code file} says {@code text}, all or what it said before; durable when this returns. */
+  /** Replaces the content of {@code file} atomically. It is durable when this returns. */
   public static void replace(Path file, String text) {
     try {
       replace(file, text.getBytes(StandardCharsets.UTF_8));

@@ -1,4 +1,4 @@
-/** What is asked of the file system in more than one place. */
+/** File system helpers: atomic replacement, syncing and hashing. */
 @NullMarked
 package dev.ordinal.server.files;
 

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes administrators of those who are named in the data directory, once this replica leads. */
+/**
+ * Makes the identity that a file in the data directory names an administrator, once this replica
+ * leads.
+ */
 public final class AdminBootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(AdminBootstrap.class);
   private static final String ROLE = "administrators";
@@ -40,14 +43,14 @@ public final class AdminBootstrap {
     this.replica = replica;
     this.commits = commits;
     this.dir = dir;
-    look(); // before any client is let in
+    poll(); // before any client is let in
   }
 
   /** Reads the disk, so it may block. For one thread. */
-  public void look() {
+  public void poll() {
     try {
       AdminNomination wanted = AdminNomination.in(dir);
-      // A store with commits is open elsewhere: to close this replica would protect nothing.
+      // If the store has commits, other replicas are open: closing this one protects nothing.
       access.expectRules(wanted != null && wanted.first() && replica.progress().order() == 0);
       if (wanted == null) {
         return;
@@ -59,18 +62,18 @@ public final class AdminBootstrap {
         propose(wanted);
       }
     } catch (UncheckedIOException e) {
-      LOG.atWarn().setCause(e).log("cannot see who shall administer the store");
+      LOG.atWarn().setCause(e).log("cannot read the file that names the administrator");
     }
   }
 
-  /** A store that is new has no older nodes, and is not open until its last one has come. */
+  /** A new store has no older nodes, so its first administrator never waits for them. */
   private boolean isHeldUp(AdminNomination wanted) {
     FeatureLevel level = RuleChange.levelOf(List.of(new Rule.Member(ROLE, wanted.identity())));
     List<Integer> older = wanted.first() ? List.of() : access.heldUpBy(level);
     if (!older.isEmpty() && !older.equals(heldUpBy)) {
       LOG.atWarn()
           .addKeyValue("nodes", older)
-          .log("an administrator waits for nodes that are away or run an older version");
+          .log("cannot add the administrator yet: some nodes are offline or run an older version");
     }
     heldUpBy = older;
     return !older.isEmpty();
@@ -89,7 +92,7 @@ public final class AdminBootstrap {
                 .<Operation>map(rule -> new Operation.Put(rule.key(), Value.of(""), true))
                 .toList());
     Command command = new Command.Submit(appoint, Command.Submit.BY_THE_STORE);
-    // After a refusal, whoever leads next looks by itself; this one looks again.
+    // After a failure, the next poll proposes it again.
     commits.submitInternal(command, _ -> appointed(wanted), _ -> {});
   }
 

@@ -26,7 +26,7 @@ public final class FeatureGate {
   private final Supplier<FeatureLevel> required;
   private final AtomicBoolean underWay = new AtomicBoolean();
 
-  /** The level that was last logged. Used by the thread that calls {@link #look}. */
+  /** The level that was last logged. Used by the thread that calls {@link #poll}. */
   private FeatureLevel announced;
 
   /**
@@ -76,7 +76,7 @@ public final class FeatureGate {
   }
 
   /** Proposes the highest level that all nodes support. For one thread, several times a second. */
-  public void look() {
+  public void poll() {
     if (level() != announced) {
       announced = level();
       LOG.info("the feature level is now {}: older versions are refused", announced.version());
@@ -92,7 +92,7 @@ public final class FeatureGate {
     }
   }
 
-  /** After a refusal, the next look of whoever leads proposes it again. */
+  /** After a failure, the leader's next poll proposes it again. */
   private void raiseTo(FeatureLevel next, Runnable answered) {
     Command command = new Command.Configure(new SettingsChange.RaiseLevel(next));
     commits.submitInternal(command, _ -> answered.run(), _ -> answered.run());

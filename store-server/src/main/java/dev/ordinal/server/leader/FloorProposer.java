@@ -10,8 +10,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Proposes to move the floor while this replica leads, as the policy asks for. Two leaders may both
- * propose: the floor never falls.
+ * MVCC compaction: while this replica leads, proposes to raise the floor, the oldest readable order
+ * ID, as the retention policy requires. Proposals of two leaders do no harm, since the floor never
+ * falls.
  */
 public final class FloorProposer {
   private final StoreReplica replica;
@@ -24,7 +25,7 @@ public final class FloorProposer {
   }
 
   /** Reads the journal, so it may block. */
-  public void look() {
+  public void poll() {
     if (replica.consensus().role() == ReplicaView.Role.LEADER) {
 
       wanted().ifPresent(order -> propose(new RetentionChange.MoveFloor(order)));
@@ -35,11 +36,11 @@ public final class FloorProposer {
     try {
       return replica.journal().wantedFloor();
     } catch (NotRetained moved) {
-      return OptionalLong.empty(); // another's proposal moved the floor just now
+      return OptionalLong.empty(); // another proposal has just moved the floor
     }
   }
 
-  /** One at a time. After a refusal, whoever leads next looks by itself. */
+  /** One proposal at a time. After a failure, the leader's next poll proposes it again. */
   private void propose(RetentionChange change) {
     if (underWay.compareAndSet(false, true)) {
       Command command = new Command.Retain(change);

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the seat of a member that lost its disk: as soon as another disk waits under its number and
- * has caught up, the leader proposes that it takes the place of the lost one. Nobody has to ask for
- * it, as no other node can wait under that number while the old disk is connected. With rules on,
- * only a node with the member's certificate name catches up.
+ * Automatically replaces a member that lost its disk. When a node with the same ID and a new disk
+ * has caught up, the leader proposes it in place of the old one. No operator has to approve,
+ * because no other node can use that ID while the old disk is connected. With access control on,
+ * only a node with the member's certificate name can catch up.
  */
 public final class MemberReplacer {
   private static final Logger LOG = LoggerFactory.getLogger(MemberReplacer.class);
@@ -34,7 +34,7 @@ public final class MemberReplacer {
   }
 
   /** Never blocks. */
-  public void look() {
+  public void poll() {
     ReplicaView view = replica.consensus();
     if (view.role() != ReplicaView.Role.LEADER || view.guests().isEmpty()) {
       return;
@@ -63,10 +63,10 @@ public final class MemberReplacer {
         && members.now().member(node) != null;
   }
 
-  /** What was refused is asked for again at the next look. */
+  /** A refused change is proposed again at the next poll. */
   private void replaced(int node, RequestAnswer verdict) {
     if (verdict instanceof RequestAnswer.Reconfigured) {
-      LOG.info("node {} is back with another disk, which counts from now on", node);
+      LOG.info("node {} rejoined with a new disk, which replaces its old one", node);
       if (peers.policy().enforced()) {
         AuditLog.replacedDisk(node, peers.memberName(node));
       }

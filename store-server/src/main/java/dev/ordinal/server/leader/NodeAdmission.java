@@ -51,7 +51,7 @@ public final class NodeAdmission {
   private boolean exposed;
   private volatile boolean proposing;
 
-  /** Comes before anything is applied to {@code journal}. */
+  /** Must be created before anything is applied to {@code journal}. */
   public NodeAdmission(Authorizer access, Journal journal, PeerNetwork peers, ServerConfig config) {
     this.access = access;
     this.journal = journal;
@@ -96,7 +96,7 @@ public final class NodeAdmission {
   }
 
   /** Reads the disk, so it may block. For one thread. */
-  public void look(StoreReplica replica, CommitPipeline commits) {
+  public void poll(StoreReplica replica, CommitPipeline commits) {
     try {
       trust(TrustedNodes.in(config.node().dir()));
     } catch (UncheckedIOException e) {

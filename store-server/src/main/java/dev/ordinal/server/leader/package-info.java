@@ -1,4 +1,7 @@
-/** What a replica proposes by itself while it leads. */
+/**
+ * The leader's background tasks: feature level, retention floor, first administrator, and the
+ * admission and replacement of nodes.
+ */
 @NullMarked
 package dev.ordinal.server.leader;
 

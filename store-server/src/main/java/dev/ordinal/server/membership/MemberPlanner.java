@@ -11,8 +11,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From a wish to the next configuration. It judges what the wish means here; whether enough voters
- * of the next configuration are at hand is judged by consensus, at the moment of the proposal.
+ * Turns a requested membership change into the next configuration. Consensus checks separately,
+ * when it proposes the change, that the next configuration has a live quorum.
  */
 public final class MemberPlanner {
   private final MembershipView view;
@@ -23,8 +23,8 @@ public final class MemberPlanner {
     this.now = view.now();
   }
 
-  /** Why {@code node} cannot take over the lead; null if it can. */
-  public MemberPlan.@Nullable Refused hindranceToLead(int node) {
+  /** Why {@code node} cannot become the leader; null if it can. */
+  public MemberPlan.@Nullable Refused refusalToLead(int node) {
     Member member = now.member(node);
     if (member == null) {
       return notAMember(node);
@@ -51,7 +51,7 @@ public final class MemberPlanner {
           "node %d is a %s with disk %s; disk %s waits under its number: 'member replace %d %d'"
                   .formatted(
                       node, name(present), present.incarnation(), guest.incarnation(), node, node)
-              + " puts it in the place of the other");
+              + " replaces the old disk with it");
     }
     if (guest == null) {
       return notConnected(node);
@@ -114,7 +114,7 @@ public final class MemberPlanner {
     }
     if (node == with && guest == null) {
       return view.isReady(old)
-          ? new MemberPlan.AlreadySo("node %d lives, with the disk of the member".formatted(node))
+          ? new MemberPlan.AlreadySo("node %d is healthy and still has its disk".formatted(node))
           : notConnected(node);
     }
     if (successor != null && node != with && guest != null) {
@@ -126,7 +126,8 @@ public final class MemberPlanner {
     if (successor != null && node != with && successor.role() == Role.VOTER) {
       return new MemberPlan.Refused(
           Reason.WRONG_ROLE,
-          "node %d is a voter itself: 'member remove %d' leaves the place of the other empty"
+          ("node %d is a voter itself: 'member remove %d' removes the other without a"
+                  + " replacement")
               .formatted(with, node));
     }
     Member fresh;
@@ -140,7 +141,7 @@ public final class MemberPlanner {
       return notConnected(with);
     }
     if (fresh.role() == Role.VOTER && lives(old) && !view.isReady(fresh)) {
-      return notReady(fresh, "put it in the place of node %d, which lives".formatted(node));
+      return notReady(fresh, "let it replace node %d, which is still running".formatted(node));
     }
     return next(old, fresh);
   }
@@ -170,7 +171,7 @@ public final class MemberPlanner {
         member, new Member(node, member.role(), priority, member.incarnation(), member.address()));
   }
 
-  /** {@code fresh} in the place of {@code old}, either of which may be nobody. */
+  /** Replaces {@code old} with {@code fresh}. Either may be null. */
   private MemberPlan next(@Nullable Member old, @Nullable Member fresh) {
     List<Member> members = new ArrayList<>(now.members());
     members.removeIf(member ->
@@ -183,7 +184,10 @@ public final class MemberPlanner {
         Configuration.ofMajorities(now.number() + 1, firstLeader(members), members));
   }
 
-  /** The present leader if it goes on voting; else the best of those who are ready. */
+  /**
+   * The current leader if it stays a voter. Otherwise the best voter by readiness, priority and log
+   * length.
+   */
   private int firstLeader(List<Member> members) {
     List<Member> voters = members.stream().filter(member -> member.role() == Role.VOTER).toList();
     for (Member voter : voters) {
@@ -209,7 +213,8 @@ public final class MemberPlanner {
   private MemberPlan.Refused notConnected(int node) {
     return new MemberPlan.Refused(
         Reason.NODE_NOT_CONNECTED,
-        "node %d is not connected to the leader, node %d; those that wait are %s: format it with"
+        ("node %d is not connected to the leader, node %d; the nodes waiting to join"
+                    + " are %s: format it with")
                 .formatted(node, view.leader(), view.guests().keySet())
             + " --join and start it with 'ordinal server --join HOST:PORT', then ask again");
   }
@@ -224,7 +229,7 @@ public final class MemberPlanner {
     if (standing.health() == MembershipView.Health.UNHEARD) {
       return new MemberPlan.Refused(
           Reason.LEADER_IS_NEW,
-          "node %d has not told the leader, node %d, how far it is; ask again"
+          "node %d has not reported its progress to the leader, node %d; try again"
               .formatted(member.node(), view.leader()));
     }
     return new MemberPlan.Refused(
@@ -239,6 +244,6 @@ public final class MemberPlanner {
   private static MemberPlan.Refused lastVoter(int node) {
     return new MemberPlan.Refused(
         Reason.LAST_VOTER,
-        "node %d is the only voter: promote or put another in its place first".formatted(node));
+        "node %d is the only voter: promote a learner or replace this node first".formatted(node));
   }
 }

@@ -8,13 +8,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows when it is asked for a change.
+ * The leader's view of the cluster, as input for a membership change.
  *
- * @param leader the node that leads
- * @param now the configuration in force
- * @param decided everything through this slot is
- * @param standings how far the members are, with the disks that the configuration names
- * @param guests who waits, by node
+ * @param now the current configuration
+ * @param decided the last decided slot
+ * @param standings the replication progress of the members
+ * @param guests the connected non-members, by node
  */
 public record MembershipView(
     int leader,
@@ -28,21 +27,21 @@ public record MembershipView(
   }
 
   /**
-   * How far a disk is.
+   * The replication progress of a node.
    *
-   * @param matched its log equals the leader's through here; -1 if unknown
+   * @param matched the last slot known to match the leader's log (Raft: match index); -1 if unknown
    */
   public record Standing(long matched, long applied, long silentMillis, Health health) {
     static final Standing UNKNOWN = new Standing(-1, 0, 0, Health.UNHEARD);
   }
 
-  /** What can be expected of a disk. */
+  /** Whether a node could vote now. */
   public enum Health {
-    /** It lives and is within a window of what is decided. */
+    /** It responds, and lags by at most one replication window. */
     READY,
     /** It is silent, or further behind. */
     NOT_READY,
-    /** This leader is new to it, and will soon know. */
+    /** It has not reported to this new leader yet. */
     UNHEARD
   }
 
@@ -57,7 +56,7 @@ public record MembershipView(
     return new MembershipView(leader, now, decided, standings, more);
   }
 
-  /** How far {@code member} is with its disk. */
+  /** The replication progress of {@code member}. */
   Standing standing(Configuration.Member member) {
     Waiting waiting = guests.get(member.node());
     Standing standing =

@@ -20,7 +20,10 @@ public record NodePolicy(boolean enforced, boolean encrypted, Roster roster, Set
     trusted = Collections.unmodifiableSet(new TreeSet<>(trusted));
   }
 
-  /** Why {@code claim} waits for an administrator, to follow "node N"; null if it is let in. */
+  /**
+   * Why {@code claim} needs an administrator's approval, as the rest of a sentence after "node N";
+   * null if it is admitted.
+   */
   public @Nullable String objection(Claim claim, Configuration now) {
     int node = claim.node();
     if (!enforced || trusted.contains(claim.name()) || isAdmitted(claim)) {

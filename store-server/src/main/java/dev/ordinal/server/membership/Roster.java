@@ -28,12 +28,12 @@ import java.util.regex.Pattern;
 public record Roster(Map<Integer, String> members, Map<Integer, Claim> guests) {
   public static final Roster EMPTY = new Roster(new TreeMap<>(), new TreeMap<>());
 
-  /** More guests than that cannot be admitted at a time. */
+  /** The most guests that can be admitted at a time. */
   public static final int GUESTS_MAX = Configuration.MEMBERS_MAX;
 
   private static final String PREFIX = Reserved.RULE_PREFIX + "node/";
 
-  /** Where the rows are. */
+  /** The key range of the roster's rows. */
   public static final KeyRange ROWS = KeyRange.under(Key.of(PREFIX));
 
   private static final Pattern ROW =

@@ -1,7 +1,4 @@
-/**
- * What an operator's wish for other members comes to: the next configuration, or why there is none.
- * PURE.
- */
+/** Plans membership changes, and decides which nodes are admitted. PURE. */
 @NullMarked
 package dev.ordinal.server.membership;
 

@@ -9,16 +9,16 @@ public final class Account {
   /** The heap of an idle connection, measured and rounded up. */
   static final int CONNECTION_BYTES = 8 << 10;
 
-  /** What TLS adds to that; likewise. */
+  /** The heap that TLS adds to a connection, measured and rounded up. */
   static final int TLS_BYTES = 10 << 10;
 
-  /** The heap of a call that waits, without its headers and messages; likewise. */
+  /** The heap of an idle call without its headers and messages, measured and rounded up. */
   static final int CALL_BYTES = 2 << 10;
 
-  /** A connection may always have so many calls, so that others cannot take the last place. */
+  /** The calls that each connection is guaranteed, so that others cannot starve it. */
   private static final int OWN_CALLS = 4;
 
-  /** Of a connection that has ended: it counts nothing. */
+  /** The account of a closed connection. It counts nothing. */
   public static final Account CLOSED = closed();
 
   private final Ledger ledger;
@@ -55,7 +55,7 @@ public final class Account {
     ledger.enforce();
   }
 
-  /** Counts answers that the caller has not taken; negative: it took them. As {@link #addHeap}. */
+  /** Counts unread reply bytes; a negative number releases them. May evict any connection. */
   public void addUnsent(long bytes) {
     synchronized (this) {
       if (closed) {
@@ -67,7 +67,10 @@ public final class Account {
     ledger.enforce();
   }
 
-  /** Whether a request may keep so much, and still leave an eighth of the bound for reading. */
+  /**
+   * Whether a request may hold {@code bytes}, and still leave an eighth of the limit for socket
+   * reads.
+   */
   public boolean hasRoom(long bytes) {
     return ledger.heap().hasRoom(bytes + ledger.heap().bytesMax() / 8);
   }

@@ -28,13 +28,13 @@ final class CountedBuffers implements ByteBufAllocator {
     this.shared = shared;
   }
 
-  /** For what a socket is read into. */
+  /** Allocates for socket reads. */
   @Override
   public ByteBuf ioBuffer(int initialCapacity) {
     return new Counted(initialCapacity);
   }
 
-  /** For frames that were read in part, and for what TLS has decrypted. */
+  /** Allocates for partly read frames, and for decrypted TLS data. */
   @Override
   public ByteBuf buffer(int initialCapacity) {
     return initialCapacity > HEADER_BYTES_MAX

@@ -89,7 +89,7 @@ public final class Ledger {
     while (!open.isEmpty() && !pool.hasRoom(-leaving(held))) {
       Account largest = open.stream().max(Comparator.comparingLong(held)).orElseThrow();
       count(
-          "closed the connection that held the most: %s exceed %d MiB"
+          "closed the connection that used the most memory: %s exceed %d MiB"
               .formatted(what, pool.bytesMax() >> 20));
       evict(largest);
     }

@@ -1,7 +1,7 @@
 package dev.ordinal.server.memory;
 
 /**
- * What all connections of one port may hold together.
+ * The memory limits for all connections of one port together.
  *
  * @param connectionBytesMax the part of {@code heapBytesMax} for the connections themselves
  * @param heapBytesMax for the connections, their calls, and what these have received
@@ -13,7 +13,7 @@ public record MemoryLimits(long connectionBytesMax, long heapBytesMax, long unse
   public static final MemoryLimits SMALL = new MemoryLimits(24 * MIB, 56 * MIB, 36 * MIB);
   public static final MemoryLimits LARGE = new MemoryLimits(96 * MIB, 256 * MIB, 96 * MIB);
 
-  /** Consensus bounds what members send; this is for whoever else connects to their port. */
+  /** For the peer port. Consensus bounds what members send; this bounds other callers. */
   public static final MemoryLimits PEERS = new MemoryLimits(8 * MIB, 64 * MIB, Long.MAX_VALUE);
 
   /** Connections and calls stay below this, so that they leave room for the largest request. */

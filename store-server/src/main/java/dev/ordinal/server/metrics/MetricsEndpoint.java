@@ -30,18 +30,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /metrics}, {@code /health} and {@code /ready} over HTTP. Nothing can be changed through
- * it. Only the first refuses plaintext: supervisors that probe have no certificates, and learn no
- * secret. The probes are answered where they come in, whatever scrapes are under way; and when
- * there are too many connections the oldest ends, so that a probe always gets one. A scrape is 20
- * kB; the first hundred let an idle process grow from 160 to 180 MiB.
+ * Serves {@code /metrics}, {@code /health} and {@code /ready} over HTTP, read-only. Only {@code
+ * /metrics} can require TLS: supervisors probe without certificates, and probes reveal no secret.
+ *
+ * <p>Probes are answered on the event loop, so scrapes do not delay them. At the connection limit
+ * the oldest connection is closed, so a probe always gets one. A scrape is 20 kB; the first hundred
+ * let an idle process grow from 160 to 180 MiB.
  */
 public final class MetricsEndpoint implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
   private static final int CONNECTIONS_MAX = 64;
   private static final int REQUEST_BYTES_MAX = 8 << 10;
 
-  /** Longer than scrapes are apart that keep their connection. */
+  /** Longer than the interval of scrapers that keep their connection open. */
   private static final int SILENCE_SECONDS_MAX = 75;
 
   private static final int WRITE_SECONDS_MAX = 10;
@@ -82,7 +83,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     LOG.info("listening on {} for metrics", address);
   }
 
-  /** The address with the port that was really taken. */
+  /** The bound address, with the actual port. */
   public HostPort address() {
     return address;
   }
@@ -105,7 +106,7 @@ public final class MetricsEndpoint implements AutoCloseable {
               new HttpServerKeepAliveHandler(),
               new HttpObjectAggregator(REQUEST_BYTES_MAX),
               new FlowControlHandler(),
-              new Pages(metrics, scrapes, tlsRequired));
+              new MetricsHandler(metrics, scrapes, tlsRequired));
     }
   }
 

@@ -28,16 +28,16 @@ final class ProcessMeters implements AutoCloseable {
     new UptimeMetrics().bindTo(registry);
     Gauge.builder("process.resident.memory", ProcessFigures::residentBytes)
         .baseUnit("bytes")
-        .description("What the process takes of the machine's memory")
+        .description("Resident memory of the process")
         .register(registry);
   }
 
-  /** To be called before somebody looks. */
+  /** Call before each scrape. */
   void refresh() {
     processor.refresh();
   }
 
-  /** Ends listening to the collector. */
+  /** Stops listening to the garbage collector. */
   @Override
   public void close() {
     collections.close();

@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Processor time by what it is spent on. Linux counts it for each thread, so that nothing has to be
- * measured between two looks; elsewhere all of it is {@link Use#OTHER}. For one thread.
+ * CPU time by kind of thread. Linux counts it per thread, so nothing is measured between scrapes.
+ * On other systems all of it is {@link Use#OTHER}. For one thread.
  */
 final class ProcessorTimes {
   private static final Path THREADS = Path.of("/proc/self/task");
 
-  /** Of the unit in which Linux counts. */
+  /** The clock tick in which Linux reports CPU time. */
   private static final long MICROS_PER_TICK = 10_000;
 
   /** Fields of {@code /proc/PID/stat} behind the name. */
@@ -33,10 +33,10 @@ final class ProcessorTimes {
 
   private final Map<Use, Long> micros = new EnumMap<>(Use.class);
 
-  /** What each thread had used at the last look. */
+  /** The CPU time of each thread at the last scrape. */
   private Map<String, Long> threads = Map.of();
 
-  /** What threads are for, by how their names begin. The first that fits counts. */
+  /** The kinds of thread, by the prefix of their names. The first match counts. */
   enum Use {
     APPLY("consensus-apply|journal-upkeep"),
     CONSENSUS("consensus"),
@@ -44,7 +44,7 @@ final class ProcessorTimes {
     COLLECTOR("GC Thread|G1 "),
     COMPILER("C1 |C2 "),
     ROCKSDB("rocksdb:"),
-    /** Also threads that ended between two looks. */
+    /** Includes threads that ended between two scrapes. */
     OTHER("");
 
     private final Pattern names;
@@ -64,7 +64,7 @@ final class ProcessorTimes {
   void register(MeterRegistry registry) {
     for (Use use : Use.values()) {
       FunctionCounter.builder("ordinal.cpu.seconds", this, it -> it.seconds(use))
-          .description("Processor time by what it is spent on")
+          .description("CPU time by kind of thread")
           .tag("use", use.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
@@ -74,12 +74,12 @@ final class ProcessorTimes {
     return (double) micros.getOrDefault(use, 0L) / TimeUnit.SECONDS.toMicros(1);
   }
 
-  /** Looks at all threads. */
+  /** Reads the CPU time of all threads. */
   void refresh() {
     Map<String, Long> now = new HashMap<>();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(THREADS)) {
       for (Path thread : all) {
-        look(thread, now);
+        poll(thread, now);
       }
     } catch (IOException | DirectoryIteratorException e) {
       now.clear();
@@ -92,7 +92,7 @@ final class ProcessorTimes {
     micros.merge(Use.OTHER, ProcessFigures.cpuMicros() - known, Math::max);
   }
 
-  private void look(Path thread, Map<String, Long> now) {
+  private void poll(Path thread, Map<String, Long> now) {
     String stat;
     try {
       stat = Files.readString(thread.resolve("stat"));

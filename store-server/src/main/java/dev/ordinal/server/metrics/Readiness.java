@@ -1,6 +1,7 @@
 package dev.ordinal.server.metrics;
 
 import dev.ordinal.consensus.core.ReplicaView;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether requests should be sent to this replica, and if not, why.
@@ -8,13 +9,20 @@ import dev.ordinal.consensus.core.ReplicaView;
  * @param why for people; one line
  */
 record Readiness(boolean ready, String why) {
-  /** So many decided slots may be missing here: what a replica under load is behind anyway. */
+  /**
+   * The most decided slots that a ready replica may lag by. Lag below this is normal under load.
+   */
   static final long LAG_SLOTS_MAX = 1_000;
 
-  /** {@code applied} is the last slot that readers see. */
-  static Readiness of(ReplicaView view, long applied) {
+  /**
+   * Decides by the leader and the lag.
+   *
+   * @param applied the last slot that readers see
+   * @param refusal why a peer does not talk to this node; null if none refuses it
+   */
+  static Readiness of(ReplicaView view, long applied, @Nullable String refusal) {
     if (view.leader() == 0) {
-      return new Readiness(false, "no leader is known");
+      return new Readiness(false, refusal == null ? "no leader is known" : refusal);
     }
     long lag = Math.max(view.heard(), view.decided()) - applied;
     if (lag > LAG_SLOTS_MAX) {

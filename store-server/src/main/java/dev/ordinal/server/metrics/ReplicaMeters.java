@@ -11,7 +11,7 @@ import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.quota.DiskSpace;
-import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.replica.RefusalKind;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.status.ReplicaFacts;
@@ -31,7 +31,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** What is known of one replica. All of it is read when somebody looks. */
+/** The meters of one replica. All are read at scrape time. */
 final class ReplicaMeters {
   private static final double MILLIS_PER_SECOND = Duration.ofSeconds(1).toMillis();
   private static final double NANOS_PER_SECOND = Duration.ofSeconds(1).toNanos();
@@ -48,10 +48,19 @@ final class ReplicaMeters {
     this.registry = registry;
     this.replica = replica;
     this.facts = facts;
-    lag = ofMembers("ordinal.member.lag", "slots", "Logged here, not known to be durable there");
+    lag =
+        ofMembers(
+            "ordinal.member.lag",
+            "slots",
+            "Slots in the leader's log that the member has not acknowledged");
     applyLag =
-        ofMembers("ordinal.member.apply.lag", "slots", "Decided, not known to be applied there");
-    silence = ofMembers("ordinal.member.silence", "seconds", "Since the last heartbeat it echoed");
+        ofMembers(
+            "ordinal.member.apply.lag",
+            "slots",
+            "Decided slots that the member has not reported as applied");
+    silence =
+        ofMembers(
+            "ordinal.member.silence", "seconds", "Time since the member last answered a heartbeat");
     LogStore log = facts.folder().log();
     leadership();
     slots(log, replica.journal());
@@ -68,84 +77,111 @@ final class ReplicaMeters {
   /** Members come and go, so their gauges are made anew each time. */
   void refresh() {
     ReplicaView view = replica.consensus();
-    double tick = facts.config().driving().tick().toNanos() / NANOS_PER_SECOND;
+    double tick = facts.config().consensus().tick().toNanos() / NANOS_PER_SECOND;
     rows(lag, view, peer -> peer.matched() < 0 ? Double.NaN : view.length() - peer.matched());
     rows(applyLag, view, peer -> Math.max(0, view.decided() - peer.applied()));
     rows(silence, view, peer -> peer.silentTicks() * tick);
   }
 
   Readiness readiness() {
-    return Readiness.of(replica.consensus(), replica.progress().slots().value());
+    return Readiness.of(
+        replica.consensus(), replica.progress().slots().value(), facts.peers().refusal());
   }
 
   private void leadership() {
-    ofView("ordinal.leader.node", "Which node leads, 0 if none is known", ReplicaView::leader);
+    ofView(
+        "ordinal.leader.node", "The ID of the leader, or 0 if none is known", ReplicaView::leader);
     for (ReplicaView.Role role : ReplicaView.Role.values()) {
       gauge(
           "ordinal.role",
-          "1 for what this replica is",
+          "1 for the current role of this replica, 0 for the others",
           () -> replica.consensus().role() == role ? 1 : 0,
           Tag.of("role", label(role)));
     }
-    ofView("ordinal.ballot.round", "Of the highest promised ballot", it -> it.promised().round());
-    ofView("ordinal.ballot.node", "Of the highest promised ballot", it -> it.promised().node());
-    counter("ordinal.leader.changes", "New leaders seen", facts.leaderChanges()::getAsLong);
+    ofView(
+        "ordinal.ballot.round",
+        "The round of the highest promised ballot (Raft: term)",
+        it -> it.promised().round());
+    ofView(
+        "ordinal.ballot.node",
+        "The node of the highest promised ballot",
+        it -> it.promised().node());
+    counter(
+        "ordinal.leader.changes",
+        "Leader changes that this replica has seen",
+        facts.leaderChanges()::getAsLong);
   }
 
   private void slots(LogStore log, Journal journal) {
     ofView("ordinal.slot.logged", "The last slot in the log", ReplicaView::length);
-    ofView("ordinal.slot.decided", "All is decided through this slot", ReplicaView::decided);
-    ofView("ordinal.slot.heard", "Decided through here, as any member said", ReplicaView::heard);
-    ofHead("ordinal.slot.applied", "Readers see all through this slot", it -> it.slot().slot());
+    ofView(
+        "ordinal.slot.decided", "The last decided slot (Raft: commit index)", ReplicaView::decided);
+    ofView(
+        "ordinal.slot.heard",
+        "The highest decided slot that any member has reported",
+        ReplicaView::heard);
+    ofHead(
+        "ordinal.slot.applied",
+        "The last applied slot, which reads can see",
+        it -> it.slot().slot());
     gauge(
         "ordinal.slot.durable",
-        "The state survives a crash through this slot",
+        "The last slot in the flushed state; a restart replays the log from here",
         journal::durableSlot);
-    gauge("ordinal.slot.base", "The log begins after this slot", () -> log.base().slot());
+    gauge(
+        "ordinal.slot.base",
+        "The last slot that was truncated from the log",
+        () -> log.base().slot());
   }
 
   private void orders(Journal journal) {
     ofHead("ordinal.order", "The last order ID", it -> it.order().order());
-    ofHead("ordinal.order.horizon", "Verdicts reach back to here", it -> it.horizon().order());
-    ofHead("ordinal.order.floor", "Reads reach back to here", it -> it.retention().floor());
+    ofHead(
+        "ordinal.order.horizon",
+        "The oldest order ID that a transaction's snapshot may have",
+        it -> it.horizon().order());
+    ofHead(
+        "ordinal.order.floor",
+        "The oldest order ID that can be read (etcd: compaction revision)",
+        it -> it.retention().floor());
     gauge(
         "ordinal.order.collected",
-        "What lies before is removed here",
+        "The order ID through which old versions are garbage-collected here",
         () -> journal.collection().through());
     gauge(
         "ordinal.collect.wait.max.seconds",
-        "The longest that applying waited for a step of collecting",
+        "The longest time that applying waited for a garbage collection step",
         () -> journal.collection().longestWaitNanos() / NANOS_PER_SECOND);
     gauge(
         "ordinal.clock.seconds",
-        "Replicated time: what the leaders have measured so far",
+        "The replicated clock, which expires leases and sessions",
         () -> journal.head().clock().millis() / MILLIS_PER_SECOND);
     ofHead("ordinal.sessions.opened", "Sessions ever opened", Head::sessionsOpened);
   }
 
-  private void counts(Counts counts) {
-    counter("ordinal.commits", "Transactions that took effect", counts::committed);
+  private void counts(CommitCounters counts) {
+    counter("ordinal.commits", "Committed transactions", counts::committed);
     counter(
         "ordinal.door.repeats",
-        "Recorded outcomes, told once more without a slot",
-        counts::repeatsAtDoor);
+        "Retries that got their recorded outcome without entering the log",
+        counts::retriesAnswered);
     for (RefusalKind kind : RefusalKind.values()) {
       Tag tag = Tag.of("kind", kind.label());
       counter(
           "ordinal.refusals",
-          "Transactions that were judged and refused",
+          "Transactions that failed validation after entering the log",
           () -> counts.refused(kind),
           tag);
       counter(
           "ordinal.door.refusals",
-          "Transactions that were refused before they took a slot",
-          () -> counts.refusedAtDoor(kind),
+          "Transactions that the precheck refused before they entered the log",
+          () -> counts.refusedByPrecheck(kind),
           tag);
     }
-    for (Counts.NotLogged reason : Counts.NotLogged.values()) {
+    for (CommitCounters.NotLogged reason : CommitCounters.NotLogged.values()) {
       counter(
           "ordinal.not.logged",
-          "Commands that consensus did not take, or cannot tell of",
+          "Commands that consensus rejected, or whose result it does not know",
           () -> counts.notLogged(reason),
           Tag.of("reason", label(reason)));
     }
@@ -153,28 +189,31 @@ final class ReplicaMeters {
 
   private void log(LogStore log) {
     ofView("ordinal.queue.commands", "Commands waiting to be logged", ReplicaView::queuedCommands);
-    ofView("ordinal.log.open.groups", "Writes under way", ReplicaView::openGroups);
+    ofView("ordinal.log.open.groups", "Log writes in flight", ReplicaView::openGroups);
     counter("ordinal.log.entries", "Entries appended", () -> log.figures().entries());
     counter(
         "ordinal.log.payload.bytes", "Payload of appended entries", () -> log.figures().bytes());
   }
 
   private void threads() {
-    ofDriver("ordinal.driver.turns", "Steps of the core", DriverFigures::turns);
-    ofDriver("ordinal.driver.events", "What the steps took in", DriverFigures::events);
+    ofDriver("ordinal.driver.turns", "Steps of the consensus state machine", DriverFigures::turns);
+    ofDriver(
+        "ordinal.driver.events",
+        "Events that the consensus state machine processed",
+        DriverFigures::events);
     ofDriver(
         "ordinal.driver.messages.dropped",
-        "Messages of peers that found no room",
+        "Peer messages dropped because the consensus inbox was full",
         DriverFigures::messagesDropped);
     ofDriver(
         "ordinal.driver.requests.refused",
-        "Requests of clients that found no room",
+        "Client requests refused because the consensus inbox was full",
         DriverFigures::requestsRefused);
   }
 
   /** For the stages of a commit, the time that they keep their threads busy. */
   private void stages(LogStore log) {
-    for (Counts.Stage stage : Counts.Stage.values()) {
+    for (CommitCounters.Stage stage : CommitCounters.Stage.values()) {
       stage(label(stage), () -> replica.counts().nanos(stage));
     }
     stage("decide", () -> replica.driving().turnNanos());
@@ -190,20 +229,20 @@ final class ReplicaMeters {
   }
 
   private void outbound(Outbound outbound) {
-    gauge("ordinal.outbound.bytes", "Sent to clients, and not taken by them yet", outbound::bytes);
+    gauge("ordinal.outbound.bytes", "Reply bytes that clients have not read yet", outbound::bytes);
     gauge(
         "ordinal.outbound.waiting",
-        "Answers that wait until there is room to make them",
-        () -> outbound.turns().size());
+        "Replies delayed by backpressure",
+        () -> outbound.scheduler().size());
     counter(
         "ordinal.outbound.given.up",
-        "Calls that ended because their clients did not read while others waited",
-        outbound::givenUp);
+        "Calls cancelled because their clients stopped reading while others waited",
+        outbound::cancelledCalls);
     Ledger memory = outbound.memory();
     gauge("ordinal.client.connections", "Open connections of clients", memory::openConnections);
     gauge(
         "ordinal.client.heap.bytes",
-        "Held by the connections, calls and requests of clients",
+        "Heap held by the connections, calls and requests of clients",
         memory::heapBytes);
     counter(
         "ordinal.client.connections.shed",
@@ -212,26 +251,57 @@ final class ReplicaMeters {
   }
 
   private void room(LogStore log) {
-    bytes("ordinal.rocksdb.memory", "log", log::nativeBytes);
-    bytes("ordinal.rocksdb.memory", "state", replica.journal()::nativeBytes);
+    bytes("ordinal.rocksdb.memory", "Native memory of RocksDB", "log", log::nativeBytes);
+    bytes(
+        "ordinal.rocksdb.memory",
+        "Native memory of RocksDB",
+        "state",
+        replica.journal()::nativeBytes);
     Journal journal = replica.journal();
-    bytes("ordinal.heap.used", "leases", () -> journal.heapUse().leaseBytes());
-    bytes("ordinal.heap.used", "sessions", () -> journal.heapUse().sessionBytes());
-    bytes("ordinal.heap.max", "leases", () -> journal.heapUse().leaseBytesMax());
-    bytes("ordinal.heap.max", "sessions", () -> journal.heapUse().sessionBytesMax());
+    bytes(
+        "ordinal.heap.used",
+        "Heap used by leases or sessions",
+        "leases",
+        () -> journal.heapUse().leaseBytes());
+    bytes(
+        "ordinal.heap.used",
+        "Heap used by leases or sessions",
+        "sessions",
+        () -> journal.heapUse().sessionBytes());
+    bytes(
+        "ordinal.heap.max",
+        "Heap limit for leases or sessions",
+        "leases",
+        () -> journal.heapUse().leaseBytesMax());
+    bytes(
+        "ordinal.heap.max",
+        "Heap limit for leases or sessions",
+        "sessions",
+        () -> journal.heapUse().sessionBytesMax());
     for (var part : facts.folder().parts().entrySet()) {
-      bytes("ordinal.disk.used", part.getKey(), () -> diskBytes(part.getValue()));
+      bytes(
+          "ordinal.disk.used",
+          "Size of each part of the data directory",
+          part.getKey(),
+          () -> diskBytes(part.getValue()));
       gauge(
           "ordinal.disk.files",
-          "By what they are for",
+          "Files in each part of the data directory",
           () -> (double) files(part.getValue()).count(),
           Tag.of("part", part.getKey()));
-      bytes("ordinal.disk.free", part.getKey(), part.getValue().toFile()::getUsableSpace);
+      bytes(
+          "ordinal.disk.free",
+          "Free space for each part of the data directory",
+          part.getKey(),
+          part.getValue().toFile()::getUsableSpace);
     }
   }
 
   private void quota(WriteGate gate) {
-    gauge("ordinal.quota.bytes", "The store is full at this size", () -> gate.space().quotaBytes());
+    gauge(
+        "ordinal.quota.bytes",
+        "The disk quota: the state size at which the store is full",
+        () -> gate.space().quotaBytes());
     gauge(
         "ordinal.quota.used.bytes",
         "The largest state of any member",
@@ -284,8 +354,8 @@ final class ReplicaMeters {
     counter(name, what, () -> figure.applyAsDouble(replica.driving()));
   }
 
-  private void bytes(String name, String part, DoubleSupplier figure) {
-    gauge(name + ".bytes", "By what it is for", figure, Tag.of("part", part));
+  private void bytes(String name, String what, String part, DoubleSupplier figure) {
+    gauge(name + ".bytes", what, figure, Tag.of("part", part));
   }
 
   private void gauge(String name, String what, DoubleSupplier figure, Tag... tags) {

@@ -25,12 +25,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that is measured here; {@code docs/reference/metrics.md} lists it. Counters and gauges
- * are read from their owners when somebody looks; what is recorded is recorded once a group or
- * slot.
+ * All metrics of a server; {@code docs/reference/metrics.md} lists them. Counters and gauges are
+ * read from their owners at scrape time. Histograms are recorded once per log write or slot.
  */
 public final class ServerMetrics implements AutoCloseable {
-  /** From a memory write to a disk that is given up, three a decade. */
+  /** Histogram buckets from 100 microseconds to 250 milliseconds, three per decade. */
   private static final Duration[] BUCKETS =
       LongStream.of(100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000)
           .mapToObj(micros -> Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(micros)))
@@ -42,14 +41,17 @@ public final class ServerMetrics implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ProcessMeters process = new ProcessMeters(registry);
-  private final Timer writes = timer("ordinal.log.write", "One durable group, sync included");
-  private final Timer applies = timer("ordinal.slot.apply", "One slot, until readers see it");
+  private final Timer writes =
+      timer("ordinal.log.write", "Duration of one log write, including its sync");
+  private final Timer applies = timer("ordinal.slot.apply", "Time to apply one slot");
   private final Timer commits =
-      timer("ordinal.slot.commit", "From a slot's first command here to its outcomes");
+      timer(
+          "ordinal.slot.commit",
+          "Time from the proposal of a slot's first command to its outcomes");
   private final DistributionSummary commands =
       summary("ordinal.slot.commands", "Commands in a slot", COMMANDS);
   private final DistributionSummary bytes =
-      summary("ordinal.slot.payload.bytes", "Encoded commands of a slot", BYTES);
+      summary("ordinal.slot.payload.bytes", "Encoded size of the commands in a slot", BYTES);
 
   private volatile @Nullable ReplicaMeters serving;
 
@@ -73,7 +75,7 @@ public final class ServerMetrics implements AutoCloseable {
   public void certificate(String use, Encryption encryption) {
     Gauge.builder("ordinal.certificate.remaining", encryption, ServerMetrics::remainingSeconds)
         .baseUnit("seconds")
-        .description("Until the first certificate of the TLS chain or its authorities ends")
+        .description("Time until the first certificate of the TLS chain or its CAs expires")
         .tag("use", use)
         .register(registry);
   }
@@ -98,7 +100,7 @@ public final class ServerMetrics implements AutoCloseable {
   /** For the consensus thread; rare. */
   public void observed(Observation observation) {
     Counter.builder("ordinal.observations")
-        .description("What consensus observed")
+        .description("Consensus events, such as elections, by kind")
         .tag("kind", kind(observation))
         .register(registry)
         .increment();
@@ -137,7 +139,7 @@ public final class ServerMetrics implements AutoCloseable {
             .register(registry));
   }
 
-  /** Must be called before the replica closes: from now on nobody looks into it. */
+  /** Must be called before the replica closes. Later scrapes no longer read it. */
   public synchronized void stop() {
     stopping = true;
   }
@@ -154,13 +156,13 @@ public final class ServerMetrics implements AutoCloseable {
     return registry.scrape();
   }
 
-  /** Waits for no scrape: it reads only what outlasts the replica. */
+  /** Takes no lock, so that a scrape cannot delay it. It is safe after the replica closed. */
   Readiness readiness() {
     if (stopping) {
       return new Readiness(false, "stopping");
     }
     return serving == null
-        ? new Readiness(false, "starting: what the log holds is being applied")
+        ? new Readiness(false, "starting: replaying the log")
         : serving.readiness();
   }
 

@@ -1,6 +1,6 @@
 /**
- * What operators and their tools look at: metrics, health and readiness over HTTP. The only place
- * that knows Micrometer. It reads what the server counts anyway and decides nothing for it.
+ * Metrics, liveness and readiness over HTTP. This is the only package that uses Micrometer. It only
+ * reads the server's counters.
  */
 @NullMarked
 package dev.ordinal.server.metrics;

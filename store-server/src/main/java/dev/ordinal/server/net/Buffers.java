@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Memory of all sockets. They are read into the heap, where a request stays until it is whole:
- * there is little direct memory, and it is for what is sent, to peers above all.
+ * The buffer allocator of all sockets. Reads go to the heap, where a request stays until it is
+ * complete. The scarce direct memory is kept for writes, above all to peers.
  */
 final class Buffers extends PooledByteBufAllocator {
   private static final Logger LOG = LoggerFactory.getLogger(Buffers.class);
 
-  /** One for the process: what one connection gives back, another can use. */
+  /** One pool for the process, so that connections reuse each other's buffers. */
   static final Buffers ALL = new Buffers();
 
   /** Chunks of 2 MiB: Netty's own are for larger processes. */
@@ -24,7 +24,7 @@ final class Buffers extends PooledByteBufAllocator {
   /** Netty's caches keep megabytes of freed buffers for each thread, outside every bound. */
   private static final int CACHED_BUFFERS = 0;
 
-  /** Of one HTTP/2 frame, and some. */
+  /** Enough for the header of one HTTP/2 frame. */
   private static final int HEADER_BYTES_MAX = 256;
 
   private final PooledByteBufAllocator reads =
@@ -50,28 +50,26 @@ final class Buffers extends PooledByteBufAllocator {
         false);
   }
 
-  /**
-   * Netty closes the connection that finds no memory, whosever it is, and may say nothing of it.
-   */
+  /** Logs the failure: Netty closes whichever connection runs out of memory, possibly silently. */
   @Override
   protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
     try {
       return super.newDirectBuffer(initialCapacity, maxCapacity);
     } catch (OutOfMemoryError e) {
-      LOG.atError().setCause(e).log("no direct memory is left for what is to be sent");
+      LOG.atError().setCause(e).log("out of direct memory for outgoing messages");
       throw e;
     }
   }
 
-  /** For what a socket is read into. */
+  /** Allocates for socket reads. */
   @Override
   public ByteBuf ioBuffer(int initialCapacity) {
     return reads.heapBuffer(initialCapacity);
   }
 
   /**
-   * For frames that were read in part, which grow, and for headers that are sent. What is sent of
-   * messages is asked for with a greatest capacity.
+   * Allocates for partly read frames, which grow, and for outgoing headers. Outgoing messages use
+   * the overload with a maximum capacity.
    */
   @Override
   public ByteBuf buffer(int initialCapacity) {

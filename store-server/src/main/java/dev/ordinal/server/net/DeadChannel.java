@@ -10,7 +10,7 @@ import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Leads nowhere: each call ends when it starts, and says why the address cannot be dialled. */
+/** A channel to an address that cannot be dialled. Each call fails at once, and says why. */
 final class DeadChannel extends ManagedChannel {
   private final HostPort to;
 

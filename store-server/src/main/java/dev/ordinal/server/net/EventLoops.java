@@ -25,16 +25,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The threads that own sockets. Everything that gRPC calls runs directly on them, so nothing there
- * may block.
- */
+/** The Netty event loops. All gRPC callbacks run directly on them, so none may block. */
 public final class EventLoops implements AutoCloseable {
-  /** Beside heartbeats, a silent connection is probed so that a vanished host is noticed. */
+  /** The interval of keep-alive pings on a silent connection, which detect a dead host. */
   private static final long KEEP_ALIVE_SECONDS = 10;
 
   /**
-   * The system retries a connection ever more rarely. Dialling anew finds a network that is back
+   * TCP retries a connect with exponential backoff. Dialling again finds a recovered network
    * sooner.
    */
   private static final int CONNECT_MILLIS_MAX = 2_000;
@@ -91,9 +88,9 @@ public final class EventLoops implements AutoCloseable {
   }
 
   /**
-   * A channel without retries: what may be repeated is not gRPC's to decide. Names are looked up on
-   * threads of gRPC's own, because that can take seconds. Where {@code to} is no address for gRPC,
-   * every call ends at once, as it does for an unknown name.
+   * Opens a channel without gRPC's retries, since only the caller knows what is safe to repeat. DNS
+   * lookups run on gRPC's threads, because they can take seconds. If gRPC cannot dial {@code to},
+   * every call fails at once, as for an unknown name.
    */
   public ManagedChannel dial(HostPort to, int messageBytesMax) {
     if (!to.isDiallable()) {
@@ -128,7 +125,7 @@ public final class EventLoops implements AutoCloseable {
     }
   }
 
-  /** Of connections with peers, both ways. */
+  /** The TLS settings of inbound and outbound peer connections. */
   public Encryption encryption() {
     return encryption;
   }

@@ -7,8 +7,8 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 
 /**
- * Where something listens. Port 0 lets the system choose, for listeners in tests. What can be
- * listened on cannot always be dialled: see {@link #requireDiallable}.
+ * A host and a port. Port 0 lets the system choose, for tests. Not every bind address can be
+ * dialled: see {@link #requireDiallable}.
  */
 public record HostPort(String host, int port) {
   private static final int PORT_MAX = 65_535;
@@ -49,7 +49,9 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** This address; throws {@link IllegalArgumentException} if it {@link #isDiallable} not. */
+  /**
+   * Returns this address; throws {@link IllegalArgumentException} unless it {@link #isDiallable}.
+   */
   public HostPort requireDiallable() {
     if (!isDiallable()) {
       throw new IllegalArgumentException(undiallable());
@@ -58,8 +60,8 @@ public record HostPort(String host, int port) {
   }
 
   String undiallable() {
-    return ("others cannot dial '%s': a host name has letters, digits, '-' and '.' only, and what"
-            + " follows its last '.' begins with a letter; choose such a name, or say the IP"
+    return ("others cannot dial '%s': a host name has letters, digits, '-' and '.' only,"
+            + " and its last label begins with a letter; choose such a name, or use the IP"
             + " address")
         .formatted(this);
   }
@@ -68,9 +70,7 @@ public record HostPort(String host, int port) {
     return new HostPort(host, chosen);
   }
 
-  /**
-   * False also where the name cannot be resolved: then nothing is known about who can listen in.
-   */
+  /** False also if the name cannot be resolved. */
   public boolean isLoopback() {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();

@@ -22,15 +22,14 @@ public final class Listener implements AutoCloseable {
   private static final long DRAIN_SECONDS = 2;
 
   /**
-   * Whoever says nothing for so long is asked whether it is still there; gRPC allows no less. A
-   * machine that lost its power or its network never says goodbye, and as long as a peer counts as
-   * here, its number is taken.
+   * A silent connection is pinged after this time, the shortest that gRPC allows. A host that loses
+   * power or network closes no connection, and a connected peer blocks its node ID.
    */
   private static final long SILENCE_SECONDS = 10;
 
   private static final long ANSWER_SECONDS_MAX = 3;
 
-  /** What one connection may send before anybody takes it. */
+  /** The HTTP/2 flow control window of one connection. */
   private static final int WINDOW_BYTES = 1 << 20;
 
   private final Server server;
@@ -41,9 +40,9 @@ public final class Listener implements AutoCloseable {
     this.address = address;
   }
 
-  /** Who calls, and what TLS asks of them. */
+  /** The kind of callers, and whether TLS requires a certificate of them. */
   public enum Callers {
-    /** With a certificate if they have one: what they may do without is not decided here. */
+    /** A certificate is optional. The access rules decide what a client may do without one. */
     CLIENTS(ClientAuth.OPTIONAL),
     /** Other nodes. */
     PEERS(ClientAuth.REQUIRE);
@@ -61,10 +60,9 @@ public final class Listener implements AutoCloseable {
   }
 
   /**
-   * What a listener offers and to whom.
+   * The services and settings of a listener.
    *
-   * @param encryption of what callers send and get
-   * @param fitting what else the listener is to have
+   * @param fitting customizes the server builder
    */
   public record Offer(
       Callers callers,
@@ -98,7 +96,8 @@ public final class Listener implements AutoCloseable {
     TlsCredentials credentials = offer.encryption().credentials();
     if (credentials != null) {
       builder.protocolNegotiator(
-          new Negotiation(credentials, offer.callers().certificate, offer.encryption().required()));
+          new TlsNegotiator(
+              credentials, offer.callers().certificate, offer.encryption().required()));
       builder.addTransportFilter(new CallerCertificate.Port(credentials, offer.callers()));
     }
     if (offer.callers() == Callers.PEERS) {
@@ -119,7 +118,7 @@ public final class Listener implements AutoCloseable {
     return listener;
   }
 
-  /** The address with the port that was really taken. */
+  /** The bound address, with the actual port. */
   public HostPort address() {
     return address;
   }
@@ -145,7 +144,7 @@ public final class Listener implements AutoCloseable {
     return String.valueOf(root.getMessage());
   }
 
-  /** Refuses new calls and gives running ones a moment. */
+  /** Refuses new calls, and waits briefly for running ones. */
   public void drain() {
     server.shutdown();
     try {
@@ -155,7 +154,7 @@ public final class Listener implements AutoCloseable {
     }
   }
 
-  /** Ends what still runs. */
+  /** Cancels the remaining calls. */
   @Override
   public void close() {
     server.shutdownNow();

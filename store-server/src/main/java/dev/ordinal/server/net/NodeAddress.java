@@ -3,11 +3,11 @@ package dev.ordinal.server.net;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where one replica is found by its peers and by clients. Its text, {@code
- * PEERHOST:PORT/CLIENTHOST:PORT}, is what configurations in the log carry.
+ * The peer address and the client address of one replica. Configurations in the log carry its text,
+ * {@code PEERHOST:PORT/CLIENTHOST:PORT}.
  */
 public record NodeAddress(HostPort peers, HostPort clients) {
-  /** Throws {@link IllegalArgumentException}, which says what is wrong, if it is none. */
+  /** Throws {@link IllegalArgumentException} if {@code text} is malformed. */
   public static NodeAddress parse(String text) {
     String[] sides = text.strip().split("/", -1);
     if (sides.length != 2) {
@@ -17,7 +17,7 @@ public record NodeAddress(HostPort peers, HostPort clients) {
     return new NodeAddress(HostPort.parse(sides[0]), HostPort.parse(sides[1]));
   }
 
-  /** As {@link #parse}; null if {@code text} is none. */
+  /** As {@link #parse}, but returns null if {@code text} is malformed. */
   public static @Nullable NodeAddress parseOrNull(String text) {
     try {
       return parse(text);

@@ -45,7 +45,7 @@ public final class NodesOnly implements ServerInterceptor {
     return Contexts.interceptCall(Context.current().withValue(NAME, name), call, headers, next);
   }
 
-  /** There is no session in plaintext, which the port has let pass. */
+  /** {@code session} is null on a plaintext connection, which the port has already allowed. */
   private static String name(@Nullable SSLSession session) throws CertificateRefused {
     if (session == null) {
       return CertificateNames.NONE;

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses that answered TLS with something else. The next connection to one of them is in
- * plaintext, and the one after that tries TLS again: then it may have been started with it.
+ * The peers that answered a TLS handshake in plaintext. The next connection to one of them is in
+ * plaintext. The one after that tries TLS again, since the peer may have restarted with it.
  */
 final class PlaintextPeers {
   private final Set<HostPort> present = ConcurrentHashMap.newKeySet();

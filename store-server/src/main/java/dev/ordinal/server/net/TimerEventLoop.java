@@ -28,8 +28,10 @@ final class TimerEventLoop extends SingleThreadIoEventLoop {
     return nanos <= 0 || nanos == Long.MAX_VALUE ? nanos : nanos + HALF_A_MILLI_NANOS;
   }
 
-  /** What a timer throws would stay in a future that nobody asks, and it would never run again. */
-  private static Runnable telling(Runnable task) {
+  /**
+   * Logs exceptions. Otherwise they would stay in an unread future, and silently stop the timer.
+   */
+  private static Runnable logging(Runnable task) {
     return () -> {
       try {
         task.run();
@@ -42,18 +44,18 @@ final class TimerEventLoop extends SingleThreadIoEventLoop {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    return super.schedule(telling(task), delay, unit);
+    return super.schedule(logging(task), delay, unit);
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(
       Runnable task, long initialDelay, long period, TimeUnit unit) {
-    return super.scheduleAtFixedRate(telling(task), initialDelay, period, unit);
+    return super.scheduleAtFixedRate(logging(task), initialDelay, period, unit);
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(
       Runnable task, long initialDelay, long delay, TimeUnit unit) {
-    return super.scheduleWithFixedDelay(telling(task), initialDelay, delay, unit);
+    return super.scheduleWithFixedDelay(logging(task), initialDelay, delay, unit);
   }
 }

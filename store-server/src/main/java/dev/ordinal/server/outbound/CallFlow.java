@@ -8,14 +8,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way out of one call. Whatever it sends is counted until the connection has taken all of it,
- * or the call has ended; what the connection is not ready for waits here.
+ * The outbound flow control of one call. Sent bytes are counted until the connection has written
+ * them or the call ends. Messages queue here while the connection is over its limit.
  *
  * <p>Invariant: {@code load} is what this call adds to the loads of its connection and of all
  * together; 0 once it has ended.
  */
 public final class CallFlow {
-  private static final Context.Key<CallFlow> CURRENT = Context.key("passage");
+  private static final Context.Key<CallFlow> CURRENT = Context.key("call flow");
 
   /** What a message takes beside its bytes: frames, buffers, and the call itself. */
   private static final int OVERHEAD_BYTES = 256;
@@ -24,8 +24,8 @@ public final class CallFlow {
   private final ClientConnection connection;
   private final Context.CancellableContext call;
   private final boolean repeatable;
-  private final Queue<Parcel> waiting = new ArrayDeque<>(2);
-  private final Load load = new Load();
+  private final Queue<QueuedMessage> waiting = new ArrayDeque<>(2);
+  private final InFlightBytes load = new InFlightBytes();
   private @Nullable Runnable whenTaken;
   private long sinceNanos;
 
@@ -34,11 +34,13 @@ public final class CallFlow {
 
   private volatile boolean ended;
 
-  private record Parcel(long bytes, Runnable send) {}
+  private record QueuedMessage(long bytes, Runnable send) {}
 
   /**
-   * @param repeatable whether the client can ask again for what it did not read: it cannot on a
-   *     stream of requests, whose answers would be lost
+   * Creates the flow of one call.
+   *
+   * @param repeatable whether the client can safely repeat the call; it cannot on a stream of
+   *     requests, whose replies would be lost
    */
   CallFlow(
       Outbound outbound,
@@ -51,7 +53,7 @@ public final class CallFlow {
     this.repeatable = repeatable;
   }
 
-  /** That of the call that comes in on this thread. */
+  /** The flow of the call that the current thread serves. */
   public static CallFlow current() {
     return CURRENT.get();
   }
@@ -65,12 +67,11 @@ public final class CallFlow {
   }
 
   /**
-   * Whether something of this kind may be made and sent now. Everything before it must have been
-   * taken: one message of a call is under way at a time. If not, whoever waits is told when it is
-   * worth asking again, see {@link Outbound#whenRoom}.
+   * Whether a message of this class may be built and sent now. A call has one such message in
+   * flight at a time. After a false result, {@link Outbound#whenRoom} signals when to ask again.
    */
-  public boolean isOpen(TrafficClass cargo) {
-    return load.isBelow(1) && connection.hasRoom(cargo) && outbound.hasRoom(cargo);
+  public boolean isOpen(TrafficClass traffic) {
+    return load.isBelow(1) && connection.hasRoom(traffic) && outbound.hasRoom(traffic);
   }
 
   /** Counts heap that the call holds, until it ends; negative: it has returned some. */
@@ -88,14 +89,14 @@ public final class CallFlow {
     }
     long bytes = messageBytes + OVERHEAD_BYTES;
     if (waiting.isEmpty() && connection.admits(this)) {
-      depart(bytes, send);
+      transmit(bytes, send);
     } else {
-      waiting.add(new Parcel(bytes, send));
+      waiting.add(new QueuedMessage(bytes, send));
       hold(bytes);
     }
   }
 
-  /** Ends the call after what waits; no effect if it has ended, as its answer was dropped then. */
+  /** Closes the call after its queued messages. No effect if the call has ended. */
   synchronized void close(Runnable close) {
     if (ended) {
       return;
@@ -103,27 +104,27 @@ public final class CallFlow {
     if (waiting.isEmpty()) {
       close.run();
     } else {
-      waiting.add(new Parcel(0, close));
+      waiting.add(new QueuedMessage(0, close));
     }
   }
 
-  private void depart(long bytes, Runnable send) {
+  private void transmit(long bytes, Runnable send) {
     if (load.bytes() == 0) {
       sinceNanos = System.nanoTime();
       outbound.begins(this);
     }
-    load.comes(bytes);
-    connection.comes(bytes);
-    outbound.comes(bytes);
+    load.add(bytes);
+    connection.add(bytes);
+    outbound.add(bytes);
     send.run();
   }
 
   synchronized void proceed() {
     while (!waiting.isEmpty()) {
-      Parcel next = waiting.remove();
+      QueuedMessage next = waiting.remove();
       if (next.bytes() > 0) {
         hold(-next.bytes());
-        depart(next.bytes(), next.send());
+        transmit(next.bytes(), next.send());
       } else {
         next.send().run();
       }
@@ -152,7 +153,7 @@ public final class CallFlow {
     next.run();
   }
 
-  /** The connection may have taken all that was sent; {@code all} tells, while nothing is sent. */
+  /** Releases the counted bytes if {@code all} confirms, under the lock, that they were written. */
   void taken(BooleanSupplier all) {
     long bytes;
     boolean awaited;
@@ -162,18 +163,18 @@ public final class CallFlow {
       if (bytes == 0 || !all.getAsBoolean()) {
         return;
       }
-      awaited = load.leaves(bytes);
+      awaited = load.release(bytes);
       outbound.ends(this);
       next = whenTaken;
       whenTaken = null;
     }
-    outbound.leaves(connection, bytes, awaited);
+    outbound.release(connection, bytes, awaited);
     if (next != null) {
       next.run();
     }
   }
 
-  /** The call is over: nobody waits for what it has not sent. */
+  /** Ends the call, and drops its queued messages. */
   void end() {
     synchronized (this) {
       hold(-heldBytes);
@@ -189,14 +190,14 @@ public final class CallFlow {
     return load.bytes();
   }
 
-  /** Whether its client has taken nothing for so long, and could ask again for what it loses. */
+  /** Whether the client has read nothing for {@code patienceNanos}, and could repeat the call. */
   synchronized boolean isUnread(long nowNanos, long patienceNanos) {
     return repeatable && load.bytes() > 0 && nowNanos - sinceNanos >= patienceNanos;
   }
 
-  /** Ends the call, with all that its client has not taken; false if it has ended already. */
+  /** Cancels the call and drops its unread replies. False if it has ended already. */
   boolean giveUp() {
-    // gRPC resets a stream whose time is over, and no other: an error would queue behind the data.
+    // gRPC resets a stream only on a timeout. An error status would queue behind the data.
     return call.cancel(new TimeoutException("the client did not read, and others waited"));
   }
 }

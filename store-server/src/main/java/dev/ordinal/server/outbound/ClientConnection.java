@@ -6,15 +6,15 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a client. Short answers are made at once, and wait here, in the order in which
- * they came, if their client has left too much lying.
+ * The outbound flow control of one client connection. Short replies are built at once, and queue
+ * here in FIFO order while the client has too much unread.
  */
 public final class ClientConnection {
-  /** More than long answers can be, so that short ones do not wait for them. */
+  /** Above the limits of all traffic classes, so that short replies do not wait for long ones. */
   private static final long BYTES_MAX = 8 << 20;
 
   private final Account account;
-  private final Load load = new Load();
+  private final InFlightBytes load = new InFlightBytes();
   private final SequencedSet<CallFlow> waiting = new LinkedHashSet<>();
 
   ClientConnection(Account account) {
@@ -26,36 +26,36 @@ public final class ClientConnection {
     return account;
   }
 
-  boolean hasRoom(TrafficClass cargo) {
-    return load.isBelow(cargo.connectionBytesMax());
+  boolean hasRoom(TrafficClass traffic) {
+    return load.isBelow(traffic.connectionBytesMax());
   }
 
-  /** Whether anything waits for what is under way here. */
+  /** Whether a sender waits for this connection's bytes in flight. */
   boolean isAwaited() {
     return load.isAwaited();
   }
 
-  /** Whether {@code passage} may send now; if not, it is told to {@link CallFlow#proceed}. */
-  synchronized boolean admits(CallFlow passage) {
+  /** Whether {@code flow} may send now; if not, it is told to {@link CallFlow#proceed}. */
+  synchronized boolean admits(CallFlow flow) {
     if (waiting.isEmpty() && load.isBelow(BYTES_MAX)) {
       return true;
     }
-    waiting.add(passage);
+    waiting.add(flow);
     return false;
   }
 
-  synchronized void forget(CallFlow passage) {
-    waiting.remove(passage);
+  synchronized void forget(CallFlow flow) {
+    waiting.remove(flow);
   }
 
-  void comes(long bytes) {
-    load.comes(bytes);
+  void add(long bytes) {
+    load.add(bytes);
     account.addUnsent(bytes);
   }
 
-  /** As {@link Load#leaves}; answers that waited go on. */
-  boolean leaves(long bytes) {
-    boolean awaited = load.leaves(bytes);
+  /** As {@link InFlightBytes#release}, and resumes queued replies. */
+  boolean release(long bytes) {
+    boolean awaited = load.release(bytes);
     account.addUnsent(-bytes);
     for (CallFlow next = next(); next != null; next = next()) {
       next.proceed();

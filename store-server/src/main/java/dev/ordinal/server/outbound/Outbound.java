@@ -25,38 +25,38 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All that is under way to the clients of one door. */
+/** Backpressure for replies: bounds the bytes in flight to all clients of one port. */
 public final class Outbound implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbound.class);
 
-  /** So long a client may leave an answer lying while others wait for the memory that it takes. */
+  /** How long a client may leave a reply unread while others wait for its memory. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private static final long LOOKS_A_PATIENCE = 10;
+  private static final long POLLS_PER_TIMEOUT = 10;
 
-  /** Between two lines of the log about clients that do not read. */
+  /** The shortest interval between two log lines about slow clients. */
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** At a time on one connection; clients of gRPC keep to it, and send the next when one ends. */
+  /** The limit of concurrent HTTP/2 streams on one connection. gRPC clients queue further calls. */
   private static final int CALLS_MAX = 4_096;
 
   private static final Attributes.Key<ClientConnection> CONNECTION =
       Attributes.Key.create("client-connection");
   private static final Context.Key<Context.CancellableContext> CALL = Context.key("call");
 
-  private final Load load = new Load();
-  private final Set<CallFlow> passages = ConcurrentHashMap.newKeySet();
-  private final ReplyScheduler turns = new ReplyScheduler();
+  private final InFlightBytes load = new InFlightBytes();
+  private final Set<CallFlow> flows = ConcurrentHashMap.newKeySet();
+  private final ReplyScheduler scheduler = new ReplyScheduler();
   private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
-  private final AtomicLong givenUp = new AtomicLong();
+  private final AtomicLong cancelledCalls = new AtomicLong();
   private final long patienceNanos;
   private final CountedPort port;
 
-  /** Of {@code givenUp}, what the log says; for the timer, as is the next. */
-  private long told;
+  /** How many of {@code cancelledCalls} are logged. This and the next field belong to the timer. */
+  private long loggedCalls;
 
   private long quietUntilNanos = System.nanoTime();
-  private final Future<?> looking;
+  private final Future<?> polling;
 
   /** With the limits of the small profile. */
   public Outbound(ScheduledExecutorService timer, Duration patience) {
@@ -64,24 +64,27 @@ public final class Outbound implements AutoCloseable {
   }
 
   /**
-   * @param timer for looks that do not block
+   * Starts the periodic check for slow clients.
+   *
+   * @param timer runs that check, which does not block
    */
   public Outbound(ScheduledExecutorService timer, Duration patience, MemoryLimits limits) {
     this.port = new CountedPort(limits);
     this.patienceNanos = patience.toNanos();
-    long everyNanos = patienceNanos / LOOKS_A_PATIENCE;
-    this.looking =
+    long everyNanos = patienceNanos / POLLS_PER_TIMEOUT;
+    this.polling =
         timer.scheduleWithFixedDelay(
-            () -> look(System.nanoTime()), everyNanos, everyNanos, TimeUnit.NANOSECONDS);
+            () -> poll(System.nanoTime()), everyNanos, everyNanos, TimeUnit.NANOSECONDS);
   }
 
-  /** Lets everything that {@code door} sends pass here. */
-  public void guard(NettyServerBuilder door) {
-    port.guard(door);
-    door.maxConcurrentCallsPerConnection(CALLS_MAX)
+  /** Installs the flow control on {@code server}. */
+  public void guard(NettyServerBuilder server) {
+    port.guard(server);
+    server
+        .maxConcurrentCallsPerConnection(CALLS_MAX)
         .addTransportFilter(new ConnectionFilter())
         .addStreamTracerFactory(new Calls())
-        .intercept(new Way());
+        .intercept(new FlowInterceptor());
   }
 
   /** The memory that the connections hold. */
@@ -89,89 +92,91 @@ public final class Outbound implements AutoCloseable {
     return port.ledger();
   }
 
-  /** For answers that are made when there is room for them. */
-  public ReplyScheduler turns() {
-    return turns;
+  /** The scheduler for replies that are built only when there is room. */
+  public ReplyScheduler scheduler() {
+    return scheduler;
   }
 
-  /** {@code again} is run when there is room for what {@link CallFlow#isOpen} had none for. */
+  /** Registers {@code again}, which runs when {@link CallFlow#isOpen} may have become true. */
   public void whenRoom(Runnable again) {
     waiting.add(again);
   }
 
-  /** Under way to clients at this moment. */
+  /** The bytes in flight to clients. */
   public long bytes() {
     return load.bytes();
   }
 
-  /** Calls that were ended because their clients did not read while others waited. */
-  public long givenUp() {
-    return givenUp.get();
+  /** How many calls were cancelled because their clients stopped reading while others waited. */
+  public long cancelledCalls() {
+    return cancelledCalls.get();
   }
 
-  boolean hasRoom(TrafficClass cargo) {
-    return load.isBelow(cargo.bytesMax());
+  boolean hasRoom(TrafficClass traffic) {
+    return load.isBelow(traffic.bytesMax());
   }
 
-  void begins(CallFlow passage) {
-    passages.add(passage);
+  void begins(CallFlow flow) {
+    flows.add(flow);
   }
 
-  void ends(CallFlow passage) {
-    passages.remove(passage);
+  void ends(CallFlow flow) {
+    flows.remove(flow);
   }
 
-  void comes(long bytes) {
-    load.comes(bytes);
+  void add(long bytes) {
+    load.add(bytes);
   }
 
   /**
-   * @param awaited whether somebody waits for the call itself
+   * Releases written bytes, and wakes waiting senders.
+   *
+   * @param awaited whether a sender waits for the call itself
    */
-  void leaves(ClientConnection connection, long bytes, boolean awaited) {
-    boolean all = load.leaves(bytes);
-    boolean own = connection.leaves(bytes);
+  void release(ClientConnection connection, long bytes, boolean awaited) {
+    boolean all = load.release(bytes);
+    boolean own = connection.release(bytes);
     if (all || own || awaited) {
-      turns.lookAgain();
+      scheduler.wakeWorkers();
       waiting.forEach(Runnable::run);
     }
   }
 
   /**
-   * Ends what has been lying for too long and takes most of the room that somebody waits for: a
-   * slow reader of short messages is not worth it.
+   * Cancels the stalled calls that hold the most of the memory that others wait for. Slow readers
+   * of short messages are spared.
    */
-  void look(long nowNanos) {
+  void poll(long nowNanos) {
     List<CallFlow> unread =
-        passages.stream()
+        flows.stream()
             .filter(each -> load.isAwaited() || each.connection().isAwaited())
             .filter(each -> each.isUnread(nowNanos, patienceNanos))
             .toList();
     long most = unread.stream().mapToLong(CallFlow::bytes).max().orElse(0);
     long ended =
         unread.stream().filter(each -> each.bytes() > most / 2).filter(CallFlow::giveUp).count();
-    givenUp.addAndGet(ended);
-    tell(nowNanos);
+    cancelledCalls.addAndGet(ended);
+    logSlowClients(nowNanos);
   }
 
-  private void tell(long nowNanos) {
-    long calls = givenUp.get() - told;
+  private void logSlowClients(long nowNanos) {
+    long calls = cancelledCalls.get() - loggedCalls;
     if (calls > 0 && nowNanos - quietUntilNanos >= 0) {
-      told += calls;
+      loggedCalls += calls;
       quietUntilNanos = nowNanos + QUIET_NANOS;
       LOG.atWarn()
           .addKeyValue("calls", calls)
-          .log("ended calls whose clients did not read their answers, while others waited");
+          .log("cancelled calls of slow clients, whose unread replies blocked other clients");
     }
   }
 
   @Override
   public void close() {
-    looking.cancel(false);
-    turns.close();
+    polling.cancel(false);
+    scheduler.close();
   }
 
-  /** Knows each connection from its first call to its last. */
+  /** Attaches a {@link ClientConnection} to each transport. */
   private final class ConnectionFilter extends ServerTransportFilter {
     @Override
     public Attributes transportReady(Attributes attributes) {
@@ -180,7 +185,7 @@ public final class Outbound implements AutoCloseable {
     }
   }
 
-  /** Makes each call one that can be ended from here. */
+  /** Makes each call cancellable by the server. */
   private static final class Calls extends ServerStreamTracer.Factory {
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
@@ -194,18 +199,18 @@ public final class Outbound implements AutoCloseable {
     }
   }
 
-  /** Gives each call its passage. */
-  private final class Way implements ServerInterceptor {
+  /** Attaches a {@link CallFlow} to each call. */
+  private final class FlowInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      CallFlow passage =
+      CallFlow flow =
           new CallFlow(
               Outbound.this,
               Objects.requireNonNull(call.getAttributes().get(CONNECTION)),
               CALL.get(),
               call.getMethodDescriptor().getType().clientSendsOneMessage());
-      return OutboundCall.start(call, passage, headers, next);
+      return OutboundCall.start(call, flow, headers, next);
     }
   }
 }

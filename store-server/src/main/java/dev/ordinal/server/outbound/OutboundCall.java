@@ -12,64 +12,64 @@ import io.grpc.Status;
 
 /** A call that sends through its {@link CallFlow}. It is ready when its client has taken all. */
 final class OutboundCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-  private final CallFlow passage;
+  private final CallFlow flow;
 
-  private OutboundCall(ServerCall<Q, A> call, CallFlow passage) {
+  private OutboundCall(ServerCall<Q, A> call, CallFlow flow) {
     super(call);
-    this.passage = passage;
+    this.flow = flow;
   }
 
   static <Q, A> ServerCall.Listener<Q> start(
-      ServerCall<Q, A> call, CallFlow passage, Metadata headers, ServerCallHandler<Q, A> next) {
+      ServerCall<Q, A> call, CallFlow flow, Metadata headers, ServerCallHandler<Q, A> next) {
     call.setOnReadyThreshold(1);
-    return new Ears<>(
+    return new FlowListener<>(
         call,
-        passage,
+        flow,
         Contexts.interceptCall(
-            passage.within(Context.current()), new OutboundCall<>(call, passage), headers, next));
+            flow.within(Context.current()), new OutboundCall<>(call, flow), headers, next));
   }
 
   @Override
   public void sendMessage(A message) {
-    passage.send(((MessageLite) message).getSerializedSize(), () -> super.sendMessage(message));
+    flow.send(((MessageLite) message).getSerializedSize(), () -> super.sendMessage(message));
   }
 
   @Override
   public void close(Status status, Metadata trailers) {
-    passage.close(() -> super.close(status, trailers));
+    flow.close(() -> super.close(status, trailers));
   }
 
   @Override
   public boolean isReady() {
-    return !passage.isWaiting() && super.isReady();
+    return !flow.isWaiting() && super.isReady();
   }
 
-  /** Hears what becomes of what was sent. */
-  private static final class Ears<Q> extends SimpleForwardingServerCallListener<Q> {
+  /** Passes the call's events to its flow. */
+  private static final class FlowListener<Q> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<?, ?> call;
-    private final CallFlow passage;
+    private final CallFlow flow;
 
-    Ears(ServerCall<?, ?> call, CallFlow passage, ServerCall.Listener<Q> listener) {
+    FlowListener(ServerCall<?, ?> call, CallFlow flow, ServerCall.Listener<Q> listener) {
       super(listener);
       this.call = call;
-      this.passage = passage;
+      this.flow = flow;
     }
 
     @Override
     public void onReady() {
-      passage.taken(call::isReady);
+      flow.taken(call::isReady);
       super.onReady();
     }
 
     @Override
     public void onComplete() {
-      passage.end();
+      flow.end();
       super.onComplete();
     }
 
     @Override
     public void onCancel() {
-      passage.end();
+      flow.end();
       super.onCancel();
     }
   }

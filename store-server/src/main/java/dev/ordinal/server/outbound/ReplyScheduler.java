@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers that are not made yet, because there is no room for them. The most urgent kind comes
- * first, then the connections in turns, each with what it asked for first.
+ * Delays building replies until there is room to send them. It serves the most urgent traffic class
+ * first, connections round-robin within a class, and each connection in FIFO order.
  */
 public final class ReplyScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplyScheduler.class);
@@ -22,12 +22,12 @@ public final class ReplyScheduler implements AutoCloseable {
       new EnumMap<>(TrafficClass.class);
   private boolean closed;
 
-  /** Makes and sends one message; {@code passage} is that of its call. */
-  private record Task(CallFlow passage, Runnable work) {}
+  /** Makes and sends one message; {@code flow} is that of its call. */
+  private record Task(CallFlow flow, Runnable work) {}
 
   ReplyScheduler() {}
 
-  synchronized void lookAgain() {
+  synchronized void wakeWorkers() {
     if (!waiting.isEmpty()) {
       notifyAll();
     }
@@ -37,19 +37,19 @@ public final class ReplyScheduler implements AutoCloseable {
    * {@code work} makes and sends one message, after its client has taken the one before; it is
    * dropped if its call ends before its turn. One at a time for a call.
    */
-  public void add(TrafficClass cargo, CallFlow passage, Runnable work) {
-    passage.whenTaken(() -> lineUp(cargo, passage, work));
+  public void add(TrafficClass traffic, CallFlow flow, Runnable work) {
+    flow.whenTaken(() -> enqueue(traffic, flow, work));
   }
 
-  private synchronized void lineUp(TrafficClass cargo, CallFlow passage, Runnable work) {
+  private synchronized void enqueue(TrafficClass traffic, CallFlow flow, Runnable work) {
     waiting
-        .computeIfAbsent(cargo, _ -> new LinkedHashMap<>())
-        .computeIfAbsent(passage.connection(), _ -> new ArrayDeque<>())
-        .add(new Task(passage, work));
+        .computeIfAbsent(traffic, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(flow.connection(), _ -> new ArrayDeque<>())
+        .add(new Task(flow, work));
     notifyAll();
   }
 
-  /** How many wait at this moment. */
+  /** The number of queued tasks. */
   public synchronized int size() {
     return waiting.values().stream()
         .flatMap(connections -> connections.values().stream())
@@ -57,10 +57,7 @@ public final class ReplyScheduler implements AutoCloseable {
         .sum();
   }
 
-  /**
-   * Does what there is room for, one after the other, until this is closed. For threads that have
-   * nothing else to do.
-   */
+  /** The loop of a worker thread: runs tasks as room allows, until this is closed. */
   public void work() {
     try {
       for (Runnable next = take(); next != null; next = take()) {
@@ -71,12 +68,12 @@ public final class ReplyScheduler implements AutoCloseable {
     }
   }
 
-  /** What fails takes no thread from what waits. */
+  /** A failing task must not end its worker thread. */
   private static void run(Runnable work) {
     try {
       work.run();
     } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("an answer could not be made");
+      LOG.atError().setCause(e).log("failed to build a reply");
     }
   }
 
@@ -90,10 +87,10 @@ public final class ReplyScheduler implements AutoCloseable {
     return closed ? null : next;
   }
 
-  /** Null: there is nothing that can be done now. */
+  /** The next task that has room; null if there is none. */
   synchronized @Nullable Runnable poll() {
-    for (TrafficClass cargo : TrafficClass.MOST_URGENT_FIRST) {
-      Runnable next = next(cargo);
+    for (TrafficClass traffic : TrafficClass.MOST_URGENT_FIRST) {
+      Runnable next = next(traffic);
       if (next != null) {
         return next;
       }
@@ -101,8 +98,8 @@ public final class ReplyScheduler implements AutoCloseable {
     return null;
   }
 
-  private @Nullable Runnable next(TrafficClass cargo) {
-    SequencedMap<ClientConnection, Queue<Task>> connections = waiting.get(cargo);
+  private @Nullable Runnable next(TrafficClass traffic) {
+    SequencedMap<ClientConnection, Queue<Task>> connections = waiting.get(traffic);
     if (connections == null) {
       return null;
     }
@@ -112,7 +109,7 @@ public final class ReplyScheduler implements AutoCloseable {
       Task task = first(entry.getValue());
       if (task == null) {
         each.remove();
-      } else if (task.passage().isOpen(cargo)) {
+      } else if (task.flow().isOpen(traffic)) {
         entry.getValue().remove();
         each.remove();
         connections.putLast(entry.getKey(), entry.getValue());
@@ -122,10 +119,10 @@ public final class ReplyScheduler implements AutoCloseable {
     return null;
   }
 
-  /** Of those whose calls have not ended. */
+  /** The first task whose call has not ended. */
   private static @Nullable Task first(Queue<Task> tasks) {
     Task first = tasks.peek();
-    while (first != null && first.passage().hasEnded()) {
+    while (first != null && first.flow().hasEnded()) {
       tasks.remove();
       first = tasks.peek();
     }

@@ -3,20 +3,20 @@ package dev.ordinal.server.outbound;
 import java.util.List;
 
 /**
- * What long answers consist of. Each kind is made only while less than its bound is under way to
- * all clients together, and less than a quarter of it to its own connection: so a later kind finds
- * room whatever the earlier ones do, and no connection has all of it. A replica of the small
- * profile has 48 MiB for this, for requests and for its peers.
+ * Priority classes of replies, with their limits in MiB. A reply is built only while the bytes in
+ * flight to all clients are below its class's limit, and those of its connection below a quarter of
+ * it. So a higher class always finds room, and no connection takes it all. With the small profile,
+ * replies, requests and peers share 48 MiB.
  */
 public enum TrafficClass {
-  /** The beginning of a state that a subscription loads: it can wait until others have theirs. */
+  /** The first page of a subscription's initial state. It can wait until other loads finish. */
   STATE(8),
-  /** The rest of it. */
+  /** The following pages of an initial state. */
   STATE_REST(12),
-  /** Pages of ranges, and whatever else may be long. */
+  /** Pages of range reads, and other large replies. */
   PAGE(16),
-  /** What somebody waits for at this moment: records that commit, a few keys. */
-  NEWS(24);
+  /** Latency-sensitive replies: new records for subscribers, and reads of a few keys. */
+  INTERACTIVE(24);
 
   static final List<TrafficClass> MOST_URGENT_FIRST = List.of(values()).reversed();
   private static final int CONNECTION_PART = 4;

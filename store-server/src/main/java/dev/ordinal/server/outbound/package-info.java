@@ -1,7 +1,7 @@
 /**
- * What is under way to clients. gRPC copies an answer into direct memory as soon as it is sent,
- * whether or not the connection takes it; so everything that is sent passes here, is counted, and
- * waits for its connection.
+ * Backpressure for replies. gRPC copies a reply into direct memory as soon as it is sent, even if
+ * the client does not read. So every reply passes through here, is counted, and waits for room on
+ * its connection.
  */
 @NullMarked
 package dev.ordinal.server.outbound;

@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
 final class AdmittedOnly implements ServerInterceptor {
   private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
 
-  private final PeerDirectory book;
+  private final PeerDirectory directory;
   private final BooleanSupplier started;
 
-  /** {@code started}: whether the log is replayed, and so the rules in it are known. */
-  AdmittedOnly(PeerDirectory book, BooleanSupplier started) {
-    this.book = book;
+  /** {@code started} tells whether the log is replayed, so that the access rules are known. */
+  AdmittedOnly(PeerDirectory directory, BooleanSupplier started) {
+    this.directory = directory;
     this.started = started;
   }
 
@@ -43,7 +43,7 @@ final class AdmittedOnly implements ServerInterceptor {
         if (refused) {
           return;
         }
-        Status verdict = judge((Message) request, name);
+        Status verdict = authorize((Message) request, name);
         refused = !verdict.isOk();
         if (refused) {
           call.close(verdict, new Metadata());
@@ -61,17 +61,17 @@ final class AdmittedOnly implements ServerInterceptor {
     };
   }
 
-  private Status judge(Message request, String name) {
+  private Status authorize(Message request, String name) {
     if (!started.getAsBoolean()) {
       return Status.UNAVAILABLE.withDescription("this node is starting");
     }
     Hello hello = helloIn(request);
     Claim claim = new Claim(hello.getNode(), PeerIdentity.disk(hello), name);
-    String objection = book.objectionToSnapshot(claim);
+    String objection = directory.objectionToSnapshot(claim);
     if (objection != null) {
       return Refusal.plain(objection).status();
     }
-    if (request instanceof SnapshotRequest && book.policy().isUnproven(claim)) {
+    if (request instanceof SnapshotRequest && directory.policy().isUnproven(claim)) {
       AUDIT
           .atWarn()
           .addKeyValue("node", claim.node())

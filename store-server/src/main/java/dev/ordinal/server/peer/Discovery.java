@@ -23,41 +23,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node that knows nobody finds the others: it says hello to whoever listens at the addresses
- * that it was given, one after the other, and hears who the members are. It goes on while no peer
- * is connected.
+ * Seed-based discovery for a joining node. It sends a hello to each seed address in turn, and
+ * learns the members from the reply. It repeats this while no peer is connected.
  */
 final class Discovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
   private static final long PAUSE_MILLIS = 300;
 
-  /** For an answer from far away; then the next address is tried. */
+  /** The timeout for one seed. */
   private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
 
   private final PeerIdentity self;
   private final List<HostPort> seeds;
   private final EventLoops loops;
   private final Consumer<Hello> onAnswer;
-  private final Consumer<String> onDoubt;
+  private final Consumer<String> onStaleDisk;
   private final Map<HostPort, String> lastProblems = new ConcurrentHashMap<>();
+  private final Map<HostPort, String> refusals = new ConcurrentHashMap<>();
   private volatile @Nullable Thread thread;
 
-  /** {@code onDoubt}: as {@link PeerLink.Watch#doubted}. */
+  /** {@code onStaleDisk}: as {@link PeerLink.Watch#reportedStale}. */
   Discovery(
       PeerIdentity self,
       List<HostPort> seeds,
       EventLoops loops,
       Consumer<Hello> onAnswer,
-      Consumer<String> onDoubt) {
+      Consumer<String> onStaleDisk) {
     this.self = self;
     this.seeds = List.copyOf(seeds);
     this.loops = loops;
     this.onAnswer = onAnswer;
-    this.onDoubt = onDoubt;
+    this.onStaleDisk = onStaleDisk;
   }
 
   void start(BooleanSupplier isConnected) {
     thread = Thread.ofPlatform().name("discovery").daemon().start(() -> run(isConnected));
+  }
+
+  /** Why some seed refused its last hello; null if none did. */
+  @Nullable String refusal() {
+    return refusals.values().stream().findFirst().orElse(null);
   }
 
   private void run(BooleanSupplier isConnected) {
@@ -65,6 +70,8 @@ final class Discovery implements AutoCloseable {
       for (HostPort seed : Iterables.cycle(seeds)) {
         if (!isConnected.getAsBoolean()) {
           ask(seed);
+        } else {
+          refusals.clear();
         }
         Thread.sleep(PAUSE_MILLIS);
       }
@@ -80,19 +87,30 @@ final class Discovery implements AutoCloseable {
       Hello hello = self.hello(PeerIdentity.ANYBODY, Lane.CONTROL);
       call.write(PeerFrame.newBuilder().setHello(hello).build());
       if (call.hasNext()) {
+        refusals.remove(seed);
         onAnswer.accept(call.read().getHello());
       }
     } catch (StatusException e) {
+      noteRefusal(seed, e.getStatus());
       explain(seed, e.getStatus());
-      if (Refusal.isForgetful(e.getStatus())) {
-        onDoubt.accept("this disk " + e.getStatus().getDescription());
+      if (Refusal.isStaleDisk(e.getStatus())) {
+        onStaleDisk.accept("this node " + e.getStatus().getDescription());
       }
     } finally {
       channel.shutdownNow();
     }
   }
 
-  /** Problems repeat: one line for each seed is enough. */
+  private void noteRefusal(HostPort seed, Status status) {
+    if (Refusal.isRefusal(status)) {
+      refusals.put(
+          seed, "refused by the node at %s: this node %s".formatted(seed, status.getDescription()));
+    } else {
+      refusals.remove(seed);
+    }
+  }
+
+  /** Logs each problem of a seed once. */
   private void explain(HostPort seed, Status status) {
     String problem = String.valueOf(status.getDescription());
     if (problem.equals(lastProblems.get(seed))) {

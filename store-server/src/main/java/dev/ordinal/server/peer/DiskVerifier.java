@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the disks of those who come, one after the other, on a thread of its own: what is new is
- * noted on this node's disk, and the threads of connections must not wait for that.
+ * Checks the boot history of connecting peers on its own thread. A new boot is written to disk,
+ * which an event loop must not wait for.
  */
 final class DiskVerifier implements AutoCloseable {
   private final KnownDisks disks;
@@ -20,16 +20,16 @@ final class DiskVerifier implements AutoCloseable {
           Thread.ofPlatform().name("disk-verifier").daemon().factory());
 
   /**
-   * Owns {@code disks} from now on.
+   * Takes ownership of {@code disks}.
    *
-   * @param loop where answers are given
+   * @param loop runs the callbacks
    */
   DiskVerifier(KnownDisks disks, Executor loop) {
     this.disks = disks;
     this.loop = loop;
   }
 
-  /** Tells {@code then} why the sender of {@code hello} must not vote; null if it may. */
+  /** Passes to {@code then} why the sender of {@code hello} must not vote; null if it may. */
   void examine(Hello hello, Consumer<@Nullable Refusal> then) {
     try {
       thread.execute(() -> {
@@ -37,11 +37,11 @@ final class DiskVerifier implements AutoCloseable {
         loop.execute(() -> then.accept(refusal));
       });
     } catch (RejectedExecutionException closed) {
-      then.accept(Refusal.plain("comes while this node ends"));
+      then.accept(Refusal.plain("connected while its peer was shutting down"));
     }
   }
 
-  /** Waits for what is being noted: another process may go on with the file at once. */
+  /** Waits for the current write, because a restarted server may open the file at once. */
   @Override
   public void close() {
     thread.close();

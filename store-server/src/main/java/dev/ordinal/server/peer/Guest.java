@@ -5,7 +5,7 @@ import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.net.NodeAddress;
 
 /**
- * A node that is connected and is no member: it waits to be admitted or added, or was removed.
+ * A connected node that is not a member. It waits to be admitted or added, or was removed.
  *
  * @param name in its certificate; empty without TLS
  */

@@ -15,65 +15,67 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * By whom each disk was started last, as far as this node has seen. A node that comes back with an
- * older copy of its disk has forgotten votes that may have decided something, and of two copies of
- * one disk each forgets what the other votes. Not safe for use by several threads.
+ * Detects disks that were rolled back or cloned, by recording the last boot of each peer's disk. A
+ * node on an older copy of its disk has forgotten votes that may have decided a slot. Two nodes on
+ * copies of one disk do not know each other's votes. Not safe for use by several threads.
  *
- * <p>Invariant: a disk is admitted only after its start is durable here. So whoever counted a vote
- * of it knows an older copy also after a restart of all nodes at once.
+ * <p>Invariant: a disk is admitted only after its boot is durable here. So a node that counted its
+ * vote detects an older copy, even after all nodes restart at once.
  */
 final class KnownDisks {
 
-  /** The oldest of more disks than that, which are no members', are forgotten. */
+  /** The most disks of non-members that are remembered. The oldest are dropped. */
   static final int OTHERS_MAX = Configuration.MEMBERS_MAX;
 
   private final Path file;
   private final Predicate<Incarnation> isMember;
 
-  /** In the order of their last new starts. */
-  private final Map<Incarnation, Start> starts = new LinkedHashMap<>();
+  /** Ordered by the time of their last boot. */
+  private final Map<Incarnation, Boot> starts = new LinkedHashMap<>();
 
   /**
-   * As {@code file} has them, if there is one.
+   * Loads {@code file}, if it exists.
    *
-   * @param isMember which disks must not be forgotten
+   * @param isMember the disks that must not be dropped
    */
   KnownDisks(Path file, Predicate<Incarnation> isMember) {
     this.file = file;
     this.isMember = isMember;
-    // What a damaged file said is lost; that can matter only if another disk is an old copy too.
+    // A corrupt file is ignored. That matters only if a peer's disk is rolled back too.
     Folders.read(file, KnownDisks::decode).ifPresent(starts::putAll);
   }
 
-  /** Why the sender of {@code hello} must not vote; null, and noted, if nothing is known of it. */
+  /**
+   * Why the sender of {@code hello} must not vote. If it may, records its boot and returns null.
+   */
   @Nullable Refusal refusalOf(Hello hello) {
     Incarnation disk = PeerIdentity.disk(hello);
-    Start said = PeerIdentity.start(hello);
-    Start seen = starts.get(disk);
+    Boot said = PeerIdentity.start(hello);
+    Boot seen = starts.get(disk);
     if (said.equals(seen)) {
       return null;
     }
     if (seen != null && said.boot() < seen.boot()) {
-      return Refusal.forgetful(
-          "comes with an older copy of its disk: this is start %d of it, and start %d was seen"
+      return Refusal.staleDisk(
+          "runs on an older copy of its disk: its boot count is %d, but %d was already seen"
               .formatted(said.boot(), seen.boot()));
     }
     if (seen != null && (said.boot() == seen.boot() || hasForgotten(hello, seen))) {
-      return Refusal.forgetful(
-          "comes with a copy of its disk: another process was start %d of it"
+      return Refusal.staleDisk(
+          "runs on a copy of its disk: another process already used boot count %d"
               .formatted(seen.boot()));
     }
     return note(disk, said);
   }
 
-  /** Whether what the disk remembers of its starts reaches back to {@code seen}, and lacks it. */
-  private static boolean hasForgotten(Hello hello, Start seen) {
-    List<Start> earlier = PeerIdentity.earlier(hello);
+  /** Whether the disk's boot history reaches back to {@code seen} and does not contain it. */
+  private static boolean hasForgotten(Hello hello, Boot seen) {
+    List<Boot> earlier = PeerIdentity.earlier(hello);
     return earlier.stream().anyMatch(one -> one.boot() <= seen.boot()) && !earlier.contains(seen);
   }
 
-  private @Nullable Refusal note(Incarnation disk, Start start) {
-    Map<Incarnation, Start> next = new LinkedHashMap<>(starts);
+  private @Nullable Refusal note(Incarnation disk, Boot start) {
+    Map<Incarnation, Boot> next = new LinkedHashMap<>(starts);
     next.remove(disk);
     next.put(disk, start);
     List<Incarnation> others = next.keySet().stream().filter(isMember.negate()).toList();
@@ -81,27 +83,28 @@ final class KnownDisks {
     try {
       Folders.replace(file, encode(next));
     } catch (UncheckedIOException e) {
-      return Refusal.plain("cannot be admitted, since its start cannot be noted: " + e.getCause());
+      return Refusal.plain(
+          "cannot be admitted, because its boot count cannot be saved: " + e.getCause());
     }
     starts.clear();
     starts.putAll(next);
     return null;
   }
 
-  private static String encode(Map<Incarnation, Start> starts) {
+  private static String encode(Map<Incarnation, Boot> starts) {
     StringBuilder lines = new StringBuilder();
     starts.forEach((disk, start) ->
         lines.append(new UUID(disk.high(), disk.low())).append(' ').append(start).append('\n'));
     return SealedText.seal(lines.toString());
   }
 
-  private static Map<Incarnation, Start> decode(String sealed) {
-    Map<Incarnation, Start> starts = new LinkedHashMap<>();
+  private static Map<Incarnation, Boot> decode(String sealed) {
+    Map<Incarnation, Boot> starts = new LinkedHashMap<>();
     for (String line : SealedText.open(sealed).lines().toList()) {
       String[] words = line.split(" ", 2);
       UUID id = UUID.fromString(words[0]);
       var disk = new Incarnation(id.getMostSignificantBits(), id.getLeastSignificantBits());
-      starts.put(disk, Start.parse(words[1]));
+      starts.put(disk, Boot.parse(words[1]));
     }
     return starts;
   }

@@ -4,8 +4,8 @@ import dev.ordinal.consensus.core.Message;
 import dev.ordinal.proto.peer.v1.Hello;
 
 /**
- * Two connections lead to each peer, so that no heartbeat or acknowledgement ever waits behind
- * megabytes of entries.
+ * Each peer gets two connections, to avoid head-of-line blocking: heartbeats and acknowledgements
+ * never wait behind megabytes of entries.
  */
 enum Lane {
   CONTROL(Hello.Lane.CONTROL),
@@ -21,7 +21,7 @@ enum Lane {
     return wire;
   }
 
-  /** What can carry entries takes the log lane. */
+  /** Messages that can carry entries use the log lane. */
   static Lane of(Message message) {
     return message instanceof Message.WithEntries ? LOG : CONTROL;
   }

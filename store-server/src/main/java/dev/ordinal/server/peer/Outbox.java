@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Frames that wait for one peer, bounded: what does not fit is dropped, consensus will repeat. */
+/**
+ * The bounded send queue for one peer. Frames that do not fit are dropped; consensus retransmits.
+ */
 final class Outbox {
   static final int FRAMES_MAX = 64;
   static final long BYTES_MAX = 8L << 20;

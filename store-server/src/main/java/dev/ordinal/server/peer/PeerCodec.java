@@ -35,7 +35,7 @@ import dev.ordinal.proto.peer.v1.Want;
 import dev.ordinal.server.wire.OwnedBytes;
 import java.util.List;
 
-/** Consensus messages and their frames; each frame of a message is that message again. */
+/** Converts consensus messages to protobuf frames and back, without loss. */
 final class PeerCodec {
   private PeerCodec() {}
 
@@ -75,7 +75,7 @@ final class PeerCodec {
     return frame.build();
   }
 
-  /** Throws {@link IllegalArgumentException} if {@code frame} is not one of a message. */
+  /** Throws {@link IllegalArgumentException} if {@code frame} is not a consensus message. */
   static Message decode(PeerFrame frame) {
     return switch (frame.getKindCase()) {
       case PROBE ->
@@ -102,9 +102,9 @@ final class PeerCodec {
       case READ_ANSWER -> decode(frame.getReadAnswer());
       case HELLO -> throw new IllegalArgumentException("a second hello");
       case STATE_DIGEST, DISK_REPORT ->
-          throw new IllegalArgumentException("what is not for consensus");
+          throw new IllegalArgumentException("a frame that is not a consensus message");
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("a message of a kind that this version lacks");
+          throw new IllegalArgumentException("a message type that this version does not know");
     };
   }
 

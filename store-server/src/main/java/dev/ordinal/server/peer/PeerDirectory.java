@@ -22,11 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes there are and where. The configuration has the word on who is a member; where a node
- * is, it knows best itself while it is connected. Safe for use by several threads.
+ * The known nodes and their addresses. The configuration decides who is a member. A connected
+ * node's advertised address overrides the configured one. Safe for use by several threads.
  */
 final class PeerDirectory {
-  /** More nodes than that at a time are strangers. */
+  /** The most non-members that may be connected at a time. */
   static final int GUESTS_MAX = Configuration.MEMBERS_MAX;
 
   private static final int TOLD_MAX = Configuration.MEMBERS_MAX + GUESTS_MAX;
@@ -37,15 +37,15 @@ final class PeerDirectory {
   private final PeerIdentity self;
   private final Map<Integer, Present> present = new TreeMap<>();
 
-  /** What members said of each other, for whoever is not one of them. */
+  /** The addresses that members reported, used while this node is not a member. */
   private final Map<Integer, NodeAddress> told = new TreeMap<>();
 
   /** The feature level that each node supported in its last hello. */
   private final Map<Integer, FeatureLevel> supported = new TreeMap<>();
 
   /**
-   * The members and their certificate names, as a node named by the operator told them. A new node
-   * replays old configurations, which may not know the members that it catches up from.
+   * The members and their certificate names, as a seed node reported them. A new node replays old
+   * configurations, which may not contain the members that it catches up from.
    */
   private final Map<Integer, String> vouched = new TreeMap<>();
 
@@ -53,13 +53,13 @@ final class PeerDirectory {
   private final Set<Claim> leftInPlaintext = new HashSet<>();
 
   /** By node. Read without the lock, for every message that is sent. */
-  private final Map<Integer, Farewell> farewells = new ConcurrentHashMap<>();
+  private final Map<Integer, RemovalGrace> graces = new ConcurrentHashMap<>();
 
   private String ownName;
   private Configuration configuration;
   private NodePolicy policy = NodePolicy.OPEN;
 
-  /** A node with lanes open to this one; its newest hello. */
+  /** A node with inbound connections, as of its last hello. */
   private static final class Present {
     private final Incarnation disk;
     private NodeAddress address;
@@ -79,10 +79,10 @@ final class PeerDirectory {
   }
 
   synchronized void enter(Configuration next) {
-    farewells.keySet().removeAll(next.nodes());
+    graces.keySet().removeAll(next.nodes());
     present.forEach((node, there) -> {
       if (policy.enforced() && configuration.names(node, there.disk) && next.member(node) == null) {
-        farewells.put(node, new Farewell(new Claim(node, there.disk, there.name), next.number()));
+        graces.put(node, new RemovalGrace(new Claim(node, there.disk, there.name), next.number()));
       }
     });
     vouched
@@ -96,19 +96,19 @@ final class PeerDirectory {
   }
 
   /** Null unless {@code node} was removed a moment ago, while rules were on. */
-  @Nullable Farewell farewell(int node) {
-    return farewells.get(node);
+  @Nullable RemovalGrace grace(int node) {
+    return graces.get(node);
   }
 
-  /** Ends those that began with the configuration {@code successor}. */
-  void endFarewells(long successor) {
-    farewells.values().removeIf(farewell -> farewell.successor() == successor);
+  /** Ends the farewells that began with the configuration {@code successor}. */
+  void endGraces(long successor) {
+    graces.values().removeIf(grace -> grace.successor() == successor);
   }
 
   /** Whether lanes to and from {@code claim} stay in use. */
   boolean keeps(Claim claim) {
-    Farewell farewell = farewell(claim.node());
-    return (farewell != null && farewell.member().equals(claim)) || objection(claim) == null;
+    RemovalGrace grace = grace(claim.node());
+    return (grace != null && grace.member().equals(claim)) || objection(claim) == null;
   }
 
   private boolean isSelfMember() {
@@ -127,7 +127,7 @@ final class PeerDirectory {
     return policy;
   }
 
-  /** {@code answer} came from an address that the operator named. */
+  /** Trusts the member list in {@code answer}, which came from a seed address. */
   synchronized void vouch(Hello answer) {
     if (!isSelfMember() && answer.getKnownCount() > 0) {
       vouched.clear();
@@ -137,13 +137,13 @@ final class PeerDirectory {
     }
   }
 
-  /** Why nothing is exchanged with {@code claim} yet; null if it is let in. */
+  /** Why {@code claim} is not admitted yet; null if it is. */
   synchronized @Nullable String objection(Claim claim) {
     String objection = isVouchedFor(claim) ? null : policy.objection(claim, configuration);
     return objection == null ? null : Printable.line(objection);
   }
 
-  /** A member that was told without a name may show any, unless the roster has one for it. */
+  /** A member that the seed reported without a name may show any, unless the roster has one. */
   private boolean isVouchedFor(Claim claim) {
     String name = vouched.get(claim.node());
     if (name == null) {
@@ -157,7 +157,8 @@ final class PeerDirectory {
   synchronized @Nullable String objectionToSnapshot(Claim claim) {
     if (!isSelfMember()) {
       // It may not have replayed the rules yet.
-      return "asks node %d, which is no member: only members send snapshots".formatted(self.node());
+      return "asks node %d, which is not a member: only members send snapshots"
+          .formatted(self.node());
     }
     if (claim.node() == self.node()) {
       return "calls itself node %d, which is the node that it asks".formatted(self.node());
@@ -170,7 +171,7 @@ final class PeerDirectory {
     return objection;
   }
 
-  /** A member that repairs its state has no lanes meanwhile, so its last ones count too. */
+  /** A member has no connections while it repairs its state, so its last ones count too. */
   private boolean usesPlaintext(Claim claim) {
     Present there = present.get(claim.node());
     return there == null
@@ -217,13 +218,15 @@ final class PeerDirectory {
     }
     if (!configuration.names(node, disk) && !address.peers().isDiallable()) {
       return Refusal.plain(
-          "says that it is at '%s', which others cannot dial: start it with another --address"
+          "advertises '%s', which others cannot dial: start it with another --address"
               .formatted(Refusal.quoted(address.peers().toString())));
     }
     return null;
   }
 
-  /** The sender of {@code hello}, which has no flaw, opened a lane. Why it may not; else null. */
+  /**
+   * Registers a lane that the sender of a valid {@code hello} opened. Returns the refusal, if any.
+   */
   synchronized @Nullable Refusal arrive(Hello hello, String name) {
     int node = hello.getNode();
     Incarnation disk = PeerIdentity.disk(hello);
@@ -267,7 +270,8 @@ final class PeerDirectory {
     Present there = present.get(node);
     if (!isMember && there != null && !there.disk.equals(disk)) {
       return Refusal.plain(
-          "comes with disk %s, and another node %d, with disk %s, is here: choose another number"
+          ("has disk %s, but another node %d, with disk %s, is connected: choose another"
+                  + " number")
               .formatted(disk, node, there.disk));
     }
     if (!isMember && there == null && guests().size() >= GUESTS_MAX) {
@@ -276,12 +280,12 @@ final class PeerDirectory {
     return null;
   }
 
-  /** Whether votes with {@code disk} count. */
+  /** Whether {@code disk} is that of a member. */
   synchronized boolean isMember(Incarnation disk) {
     return configuration.members().stream().anyMatch(one -> one.incarnation().equals(disk));
   }
 
-  /** A lane that {@link #arrive} admitted ended. */
+  /** Unregisters a lane that {@link #arrive} accepted. */
   synchronized void leave(int node, Incarnation disk) {
     Present there = present.get(node);
     if (there == null || !there.disk.equals(disk)) {
@@ -300,7 +304,7 @@ final class PeerDirectory {
     }
   }
 
-  /** What the node that was dialled says of itself and of the members. */
+  /** Records the addresses and the version from the reply to a hello. */
   synchronized void learn(Hello answer) {
     if (answer.getKnownCount() > 0) {
       told.clear();
@@ -332,7 +336,7 @@ final class PeerDirectory {
     return text.length() > ADDRESS_CHARACTERS_MAX ? null : NodeAddress.parseOrNull(text);
   }
 
-  /** For an answer to a hello: the members, where they were last. */
+  /** The members and their last known addresses, for the reply to a hello. */
   synchronized List<Known> members() {
     List<Known> known = new ArrayList<>();
     for (int node : configuration.nodes()) {
@@ -350,8 +354,8 @@ final class PeerDirectory {
   }
 
   /**
-   * To whom there should be connections, and where: to the other members, and to who is connected
-   * to this node; for whoever is no member also to those of whom it was told.
+   * The nodes to dial, with their addresses: the other members and all connected nodes. A
+   * non-member also dials the members that were reported to it.
    */
   synchronized Map<Integer, HostPort> wanted() {
     Set<Integer> nodes = new TreeSet<>(configuration.nodes());

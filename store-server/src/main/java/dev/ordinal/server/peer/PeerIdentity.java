@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a replica is to its peers. Messages are exchanged only within one history of one cluster;
- * whether a peer is a member there is for consensus.
+ * The identity that a replica presents in the peer handshake. Peers talk only within one history of
+ * one cluster. Consensus decides whether a peer is a member.
  *
  * @param cluster chosen at random when the cluster was formatted
- * @param history the line of order IDs that the cluster is in
- * @param node this replica's number
- * @param disk what it remembers its votes with
- * @param address where it is found
+ * @param history changes with each unsafe recovery, after which order IDs may be reused
+ * @param node this replica's ID
+ * @param disk the disk that holds its votes
+ * @param address its advertised address
  * @param required the feature level that a peer must support
  */
 public record PeerIdentity(
@@ -33,17 +33,17 @@ public record PeerIdentity(
 
   private static final int VERSION = version(FeatureLevel.NEWEST);
 
-  /** Stands for whoever listens at an address. */
+  /** The recipient of a hello to a seed address, whose node ID is not known yet. */
   static final int ANYBODY = 0;
 
   /**
    * The disk of a node.
    *
-   * @param incarnation drawn when it was formatted
-   * @param starts the last ones that it remembers, the present one at the end
-   * @param profile what its state was formatted with: verdicts depend on it
+   * @param incarnation a random ID, chosen when it was formatted
+   * @param starts its recent boots, the current one last
+   * @param profile the profile of its state; outcomes depend on it
    */
-  public record Disk(UUID incarnation, List<Start> starts, String profile) {
+  public record Disk(UUID incarnation, List<Boot> starts, String profile) {
     public Disk {
       starts = List.copyOf(starts);
     }
@@ -78,15 +78,15 @@ public record PeerIdentity(
     return new Incarnation(hello.getIncarnationHigh(), hello.getIncarnationLow());
   }
 
-  /** The present start of the disk of the sender of {@code hello}. */
-  static Start start(Hello hello) {
-    return new Start(hello.getBoot(), hello.getProcess());
+  /** The current boot of the sender of {@code hello}. */
+  static Boot start(Hello hello) {
+    return new Boot(hello.getBoot(), hello.getProcess());
   }
 
-  /** Those before it that the disk remembers. */
-  static List<Start> earlier(Hello hello) {
+  /** The earlier boots of the sender of {@code hello}. */
+  static List<Boot> earlier(Hello hello) {
     return hello.getEarlierList().stream()
-        .map(one -> new Start(one.getBoot(), one.getProcess()))
+        .map(one -> new Boot(one.getBoot(), one.getProcess()))
         .toList();
   }
 
@@ -95,16 +95,16 @@ public record PeerIdentity(
     return hello(to, lane.wire());
   }
 
-  /** For whole states, which travel on a connection of their own. */
+  /** The hello for a snapshot transfer, which uses its own connection. */
   public Hello bulkHello(int to) {
     return hello(to, Hello.Lane.BULK);
   }
 
   private Hello hello(int to, Hello.Lane lane) {
     Incarnation incarnation = disk.asConfigured();
-    Start now = disk.starts().getLast();
+    Boot now = disk.starts().getLast();
     Hello.Builder hello = Hello.newBuilder();
-    for (Start earlier : disk.starts().subList(0, disk.starts().size() - 1)) {
+    for (Boot earlier : disk.starts().subList(0, disk.starts().size() - 1)) {
       hello.addEarlierBuilder().setBoot(earlier.boot()).setProcess(earlier.process());
     }
     return hello
@@ -129,7 +129,7 @@ public record PeerIdentity(
     return hello(to, Lane.CONTROL).toBuilder().addAllKnown(known).build();
   }
 
-  /** Why nothing can be talked about with the sender of {@code hello}; null if all is well. */
+  /** Why the sender of {@code hello} is incompatible with this node; null if it is compatible. */
   public @Nullable String refusalOf(Hello hello) {
     FeatureLevel level = required.get();
     if (hello.getVersionHigh() >= VERSION_FIRST && !supported(hello).isAtLeast(level)) {

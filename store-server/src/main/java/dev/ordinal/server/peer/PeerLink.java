@@ -46,20 +46,23 @@ final class PeerLink implements AutoCloseable {
   private long backOffMillis = BACK_OFF_MILLIS_MIN;
   private String lastProblem = "";
   private boolean closed;
+  private volatile @Nullable String refusal;
 
-  /** Where a link leads: the peer's number, and one of its lanes. */
+  /** A peer's node ID, and one of its lanes. */
   record Destination(int peer, Lane lane) {}
 
-  /** Told of what becomes of a link, outside of its lock. */
+  /** Receives the events of a link, outside its lock. */
   interface Watch {
     /** Whether anything may be sent to {@code claim}. Asked inside the lock. */
     boolean admits(Claim claim);
 
-    /** The peer answered: what is sent from now on is on its way. */
+    /** The handshake succeeded, and frames can be sent. */
     void greeted(Hello answer);
 
-    /** The peer, with the certificate {@code name}, says that this node's disk has forgotten. */
-    void doubted(String name, String why);
+    /**
+     * The peer, with the certificate {@code name}, reports that this node's disk is a stale copy.
+     */
+    void reportedStale(String name, String why);
 
     /** The connection broke after it had been in use: messages could have been lost. */
     void lost();
@@ -84,6 +87,11 @@ final class PeerLink implements AutoCloseable {
       attempt = new Attempt(dialler.get());
       attempt.begin();
     }
+  }
+
+  /** Why the peer refused the last connection, or has not admitted this node; else null. */
+  @Nullable String refusal() {
+    return refusal;
   }
 
   synchronized boolean isGreeted() {
@@ -127,8 +135,12 @@ final class PeerLink implements AutoCloseable {
     if (lane == Lane.CONTROL && !answer.getWaits().isEmpty()) {
       LOG.atWarn()
           .addKeyValue("peer", peer)
-          .log("waits for admission: this node {}", Printable.line(answer.getWaits()));
+          .log("waiting for admission: this node {}", Printable.line(answer.getWaits()));
     }
+    refusal =
+        answer.getWaits().isEmpty()
+            ? null
+            : "not admitted by node %d: this node %s".formatted(peer, answer.getWaits());
     by.greeted = true;
     backOffMillis = BACK_OFF_MILLIS_MIN;
     lastProblem = "";
@@ -150,6 +162,10 @@ final class PeerLink implements AutoCloseable {
     }
     attempt = null;
     outbox.clear();
+    refusal =
+        Refusal.isRefusal(status)
+            ? "refused by node %d: this node %s".formatted(peer, status.getDescription())
+            : null;
     explain(status);
     redial = timer.schedule(this::open, backOffMillis, TimeUnit.MILLISECONDS);
     backOffMillis = Math.min(2 * backOffMillis, BACK_OFF_MILLIS_MAX);
@@ -157,8 +173,8 @@ final class PeerLink implements AutoCloseable {
   }
 
   /**
-   * A refusal and an unknown name may need a person, and one line is enough to find them; a lost
-   * peer is no news.
+   * Logs refusals, DNS failures and TLS failures once each, since they may need an operator. An
+   * ordinary disconnect is not logged.
    */
   private void explain(Status status) {
     String problem = String.valueOf(status.getDescription());
@@ -233,8 +249,8 @@ final class PeerLink implements AutoCloseable {
       if (ended(this, status)) {
         watch.lost();
       }
-      if (Refusal.isForgetful(status)) {
-        watch.doubted(peerName(), "this disk " + status.getDescription());
+      if (Refusal.isStaleDisk(status)) {
+        watch.reportedStale(peerName(), "this node " + status.getDescription());
       }
     }
   }

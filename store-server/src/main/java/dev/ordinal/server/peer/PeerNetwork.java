@@ -1,6 +1,7 @@
 package dev.ordinal.server.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
@@ -32,13 +33,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All connections of one replica to its peers, both ways: to the members of the configuration, and
- * to whoever is connected to it. So a member that was removed is spoken to until it ends, and a
- * node that is not one yet is served, unless the {@link NodePolicy} objects. Sending never blocks
- * and never fails: a message that cannot leave is lost, as it could be on any network.
+ * The peer transport: all connections of one replica to the members, and to other nodes that are
+ * connected to it. So it serves removed and joining nodes too, unless the {@link NodePolicy}
+ * objects. Sending never blocks and never fails: a message that cannot be sent is dropped, as on
+ * any network.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** A Sync or a Promise carries a whole window, and a command may exceed it by itself. */
@@ -46,21 +48,23 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private final PeerIdentity self;
   private final Sockets sockets;
-  private final PeerDirectory book;
+  private final PeerDirectory directory;
   private final List<HostPort> seeds;
   private final Watch watch;
   private final AtomicReference<PeerTransport.@Nullable Inbound> inbound;
-  private final Map<Integer, Line> lines = new ConcurrentSkipListMap<>();
-  private @Nullable Discovery introduction;
+  private final Map<Integer, PeerLanes> links = new ConcurrentSkipListMap<>();
+  private volatile @Nullable Discovery discovery;
   private volatile boolean closed;
 
   private record Sockets(
-      EventLoops loops, Listener listener, DiskVerifier doorman, PeerService service) {}
+      EventLoops loops, Listener listener, DiskVerifier verifier, PeerService service) {}
 
-  /** What peers say besides the messages of consensus. Called on their threads; never blocks. */
+  /**
+   * Receives the peers' messages that are not for consensus. Called on event loops; must not block.
+   */
   public interface Watch {
-    /** Why the disk of this node must not vote. */
-    void doubted(String why);
+    /** A peer reports that this node's disk is a stale copy, and must not vote. */
+    void reportedStale(String why);
 
     /** The state of {@code node} after {@code slot} has {@code digest}. */
     void stateOf(int node, long slot, Digest digest);
@@ -69,31 +73,31 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     void diskOf(int node, DiskReport report);
   }
 
-  /** All lanes to one peer, where it was when they were opened. */
-  private record Line(HostPort to, Map<Lane, PeerLink> lanes) {
+  /** All lanes to one peer, and the address that they were opened to. */
+  private record PeerLanes(HostPort to, Map<Lane, PeerLink> lanes) {
     void close() {
       lanes.values().forEach(PeerLink::close);
     }
   }
 
   /**
-   * What a network begins with.
+   * The arguments of {@link #open}.
    *
-   * @param listen where peers come in
-   * @param loops one thread, on which all connections to peers are
-   * @param configuration the newest that is known
-   * @param disks the file in which the starts of other nodes' disks are noted
-   * @param seeds peers' addresses to ask for the others, for whom the configuration does not help
-   * @param watch told what peers say besides the messages of consensus
+   * @param listen the bind address for peers
+   * @param loops the event loop for all peer connections
+   * @param configuration the newest known one
+   * @param disks the file that records the boots of the peers' disks
+   * @param seeds peer addresses for discovery
+   * @param watch receives the messages that are not for consensus
    */
-  public record Start(
+  public record Setup(
       HostPort listen,
       EventLoops loops,
       Configuration configuration,
       Path disks,
       List<HostPort> seeds,
       Watch watch) {
-    public Start {
+    public Setup {
       seeds = List.copyOf(seeds);
     }
   }
@@ -101,30 +105,29 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private PeerNetwork(
       PeerIdentity self,
       Sockets sockets,
-      PeerDirectory book,
-      Start start,
+      PeerDirectory directory,
+      Setup start,
       AtomicReference<PeerTransport.@Nullable Inbound> inbound) {
     this.self = self;
     this.sockets = sockets;
-    this.book = book;
+    this.directory = directory;
     this.seeds = start.seeds();
     this.watch = start.watch();
     this.inbound = inbound;
   }
 
   /**
-   * Listens at once, so that a port in use is known early. What peers say before {@link #start} is
-   * lost.
+   * Binds at once, so that a port in use fails early. Messages before {@link #start} are dropped.
    *
-   * @param more what else is offered to peers at the same address
+   * @param more further services on the peer port
    */
-  public static PeerNetwork open(PeerIdentity self, Start start, BindableService... more) {
+  public static PeerNetwork open(PeerIdentity self, Setup start, BindableService... more) {
     EventLoops loops = start.loops();
     AtomicReference<PeerTransport.@Nullable Inbound> inbound = new AtomicReference<>();
     AtomicReference<@Nullable PeerNetwork> network = new AtomicReference<>();
-    PeerDirectory book = new PeerDirectory(self, ownName(loops), start.configuration());
-    DiskVerifier doorman =
-        new DiskVerifier(new KnownDisks(start.disks(), book::isMember), loops.timer());
+    PeerDirectory directory = new PeerDirectory(self, ownName(loops), start.configuration());
+    DiskVerifier verifier =
+        new DiskVerifier(new KnownDisks(start.disks(), directory::isMember), loops.timer());
     Runnable onChange =
         () -> {
           PeerNetwork there = network.get();
@@ -135,9 +138,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     List<ServerServiceDefinition> offered = new ArrayList<>();
     PeerService service =
         new PeerService(
-            self, book, doorman, new PeerService.Ears(onChange, start.watch()), inbound);
+            self, directory, verifier, new PeerService.Listeners(onChange, start.watch()), inbound);
     offered.add(service.bindService());
-    AdmittedOnly guard = new AdmittedOnly(book, () -> inbound.get() != null);
+    AdmittedOnly guard = new AdmittedOnly(directory, () -> inbound.get() != null);
     for (BindableService other : more) {
       offered.add(ServerInterceptors.intercept(other, guard));
     }
@@ -154,18 +157,19 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                   MESSAGE_BYTES_MAX),
               loops);
     } catch (RuntimeException e) {
-      doorman.close();
+      verifier.close();
       throw e;
     }
     PeerNetwork opened =
-        new PeerNetwork(self, new Sockets(loops, listener, doorman, service), book, start, inbound);
+        new PeerNetwork(
+            self, new Sockets(loops, listener, verifier, service), directory, start, inbound);
     network.set(opened);
     return opened;
   }
 
   /** Takes this node's certificate name from its files again, so it may block. */
   public void refreshOwnName() {
-    book.rename(ownName(sockets.loops()));
+    directory.rename(ownName(sockets.loops()));
   }
 
   private static String ownName(EventLoops loops) {
@@ -184,40 +188,41 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     inbound.set(inbox);
     follow();
     if (!seeds.isEmpty()) {
-      introduction = new Discovery(self, seeds, sockets.loops(), this::discovered, watch::doubted);
-      introduction.start(this::isConnected);
+      discovery =
+          new Discovery(self, seeds, sockets.loops(), this::discovered, watch::reportedStale);
+      discovery.start(this::isConnected);
     }
   }
 
-  /** {@code next} is in force. Never blocks; safe from any thread. */
+  /** Called when {@code next} takes effect. Never blocks; safe from any thread. */
   public void configure(Configuration next) {
-    book.enter(next);
+    directory.enter(next);
     review();
-    Runnable part = () -> endFarewells(next.number());
-    var _ = loop().schedule(part, Farewell.DURATION.toMillis(), TimeUnit.MILLISECONDS);
+    Runnable part = () -> endGraces(next.number());
+    var _ = loop().schedule(part, RemovalGrace.DURATION.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** The lanes end before the filter does, so that nothing more leaves on them. */
-  private void endFarewells(long successor) {
-    lines.forEach((node, line) -> {
-      Farewell farewell = book.farewell(node);
-      if (farewell != null && farewell.successor() == successor) {
-        lines.remove(node);
+  /** Closes the lanes before it removes the filter, so that no later entry is sent on them. */
+  private void endGraces(long successor) {
+    links.forEach((node, line) -> {
+      RemovalGrace grace = directory.grace(node);
+      if (grace != null && grace.successor() == successor) {
+        links.remove(node);
         line.close();
       }
     });
-    book.endFarewells(successor);
+    directory.endGraces(successor);
     reviewNow();
   }
 
-  /** {@code policy} is in force, also for open connections. Never blocks; safe from any thread. */
+  /** Applies {@code policy}, also to open connections. Never blocks; safe from any thread. */
   public void enforce(NodePolicy policy) {
-    book.enforce(policy);
+    directory.enforce(policy);
     review();
   }
 
   public NodePolicy policy() {
-    return book.policy();
+    return directory.policy();
   }
 
   private void review() {
@@ -227,7 +232,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private void reviewNow() {
     if (!closed) {
       sockets.service().review();
-      lines.values().forEach(line -> line.lanes().values().forEach(PeerLink::review));
+      links.values().forEach(line -> line.lanes().values().forEach(PeerLink::review));
       followNow();
     }
   }
@@ -239,48 +244,48 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   /** The certificate names that the connected members show, this node among them. */
   public Map<Integer, String> memberNames() {
-    return book.memberNames();
+    return directory.memberNames();
   }
 
   /** The name that member {@code node} is bound to, or else shows; empty if there is none. */
   public String memberName(int node) {
-    return book.memberName(node);
+    return directory.memberName(node);
   }
 
-  /** Where peers come in, with the port that was really taken. */
+  /** The bound address of the peer port. */
   public HostPort listening() {
     return sockets.listener().address();
   }
 
-  /** Where {@code node} is found; null if that is not known. */
+  /** The address of {@code node}; null if it is unknown. */
   public @Nullable NodeAddress address(int node) {
-    return book.address(node);
+    return directory.address(node);
   }
 
   /** Nodes that are connected and let in, and that the configuration does not name. */
   public List<Guest> guests() {
-    return book.guests();
+    return directory.guests();
   }
 
   /** Other members and guests that are not known to support {@code level}. */
   public List<Integer> nodesBelow(FeatureLevel level) {
-    return book.nodesBelow(level);
+    return directory.nodesBelow(level);
   }
 
-  /** The answer of a node at an address that the operator named. */
+  /** Handles the reply of a seed node. */
   private void discovered(Hello answer) {
-    book.vouch(answer);
-    book.learn(answer);
+    directory.vouch(answer);
+    directory.learn(answer);
     review();
   }
 
-  /** The answer to a hello of this node. */
+  /** Handles the reply to a hello of this node. */
   private void learn(Hello answer) {
-    book.learn(answer);
+    directory.learn(answer);
     follow();
   }
 
-  /** Opens and closes lines, so that they lead to those who are wanted, where they are now. */
+  /** Opens and closes connections until they match the directory. */
   private void follow() {
     sockets.loops().timer().execute(this::followNow);
   }
@@ -290,15 +295,15 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     if (closed || inbox == null) {
       return;
     }
-    Map<Integer, HostPort> wanted = book.wanted();
-    lines.forEach((peer, line) -> {
+    Map<Integer, HostPort> wanted = directory.wanted();
+    links.forEach((peer, line) -> {
       if (!line.to().equals(wanted.get(peer))) {
-        lines.remove(peer);
+        links.remove(peer);
         line.close();
       }
     });
     wanted.forEach((peer, to) -> {
-      if (!lines.containsKey(peer)) {
+      if (!links.containsKey(peer)) {
         open(peer, to, inbox);
       }
     });
@@ -316,7 +321,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
               sockets.loops().timer(),
               new LinkWatch(peer, lane, inbox)));
     }
-    lines.put(peer, new Line(to, lanes));
+    links.put(peer, new PeerLanes(to, lanes));
     lanes.values().forEach(PeerLink::open);
   }
 
@@ -333,7 +338,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
     @Override
     public boolean admits(Claim claim) {
-      return book.keeps(claim);
+      return directory.keeps(claim);
     }
 
     @Override
@@ -345,9 +350,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
 
     @Override
-    public void doubted(String name, String why) {
-      if (book.admits(peer, name)) {
-        watch.doubted(why);
+    public void reportedStale(String name, String why) {
+      if (directory.admits(peer, name)) {
+        watch.reportedStale(why);
       }
     }
 
@@ -359,8 +364,21 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     }
   }
 
+  /** One line on why some peer refuses this node, or has not admitted it; null if none does. */
+  public @Nullable String refusal() {
+    Discovery seeking = discovery;
+    Stream<String> ofPeers =
+        links.values().stream()
+            .flatMap(line -> line.lanes().values().stream())
+            .flatMap(link -> Stream.ofNullable(link.refusal()));
+    return Stream.concat(ofPeers, Stream.ofNullable(seeking == null ? null : seeking.refusal()))
+        .findFirst()
+        .map(Printable::line)
+        .orElse(null);
+  }
+
   private boolean isConnected() {
-    return lines.values().stream()
+    return links.values().stream()
         .flatMap(line -> line.lanes().values().stream())
         .anyMatch(PeerLink::isGreeted);
   }
@@ -370,18 +388,18 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return sockets.loops().timer();
   }
 
-  /** Callable from any thread; what is sent to a stranger is lost. */
+  /** Safe from any thread. A message to an unknown node is dropped. */
   @Override
   public void send(int to, Message message) {
-    Farewell farewell = book.farewell(to);
-    Message allowed = farewell == null ? message : farewell.allowed(message);
-    if (allowed != null && lines.containsKey(to)) {
+    RemovalGrace grace = directory.grace(to);
+    Message allowed = grace == null ? message : grace.allowed(message);
+    if (allowed != null && links.containsKey(to)) {
       send(to, Lane.of(allowed), PeerCodec.encode(allowed));
     }
   }
 
   private void send(int to, Lane lane, PeerFrame frame) {
-    Line line = lines.get(to);
+    PeerLanes line = links.get(to);
     PeerLink link = line == null ? null : line.lanes().get(lane);
     if (link != null) {
       link.send(frame);
@@ -389,33 +407,33 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /** Tells all peers that the state here has {@code digest} after {@code slot}. */
-  public void tellState(long slot, Digest digest) {
+  public void broadcastDigest(long slot, Digest digest) {
     StateDigest state =
         StateDigest.newBuilder()
             .setSlot(slot)
             .setDigest(UnsafeByteOperations.unsafeWrap(digest.bytes()))
             .build();
     PeerFrame frame = PeerFrame.newBuilder().setStateDigest(state).build();
-    lines.keySet().forEach(peer -> send(peer, Lane.CONTROL, frame));
+    links.keySet().forEach(peer -> send(peer, Lane.CONTROL, frame));
   }
 
   /** Tells the peers how full the disk here is. Version 0.2 would refuse the frame. */
-  public void tellDisk(DiskReport report) {
+  public void broadcastDisk(DiskReport report) {
     PeerFrame frame = PeerFrame.newBuilder().setDiskReport(report).build();
-    lines.keySet().stream()
-        .filter(peer -> book.supports(peer, FeatureLevel.V0_3))
+    links.keySet().stream()
+        .filter(peer -> directory.supports(peer, FeatureLevel.V0_3))
         .forEach(peer -> send(peer, Lane.CONTROL, frame));
   }
 
   @Override
   public void close() {
     closed = true;
-    Discovery seeking = introduction;
+    Discovery seeking = discovery;
     if (seeking != null) {
       seeking.close();
     }
-    lines.values().forEach(Line::close);
+    links.values().forEach(PeerLanes::close);
     sockets.listener().close();
-    sockets.doorman().close();
+    sockets.verifier().close();
   }
 }

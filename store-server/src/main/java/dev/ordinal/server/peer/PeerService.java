@@ -37,50 +37,53 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private static final int WAITING_LANES_OF_NAME_MAX = 8 * Lane.values().length;
 
   private static final int LOGGED_NODES_MAX = 1_024;
-  private static final String PLAINTEXT = "let a node in without a certificate";
+  private static final String PLAINTEXT = "accepted a node without a certificate";
 
   private final PeerIdentity self;
-  private final PeerDirectory book;
-  private final DiskVerifier doorman;
-  private final Ears ears;
+  private final PeerDirectory directory;
+  private final DiskVerifier verifier;
+  private final Listeners listeners;
   private final AtomicReference<PeerTransport.@Nullable Inbound> inbound;
 
-  /** By node: the last problem that was logged. Callers choose their numbers, so it is bounded. */
+  /** The last logged problem of each node. Callers choose their node IDs, so the map is bounded. */
   private final Map<Integer, String> logged =
       CacheBuilder.newBuilder().maximumSize(LOGGED_NODES_MAX).<Integer, String>build().asMap();
 
-  /** By node: whose messages count. Of two that run on copies of one disk, the first must stop. */
-  private final Map<Integer, Start> newest = new ConcurrentHashMap<>();
+  /**
+   * The latest boot of each node. If two processes run on copies of one disk, the earlier is cut
+   * off.
+   */
+  private final Map<Integer, Boot> newest = new ConcurrentHashMap<>();
 
   /** The lanes that are in use. */
-  private final Map<Reception, Claim> admitted = new ConcurrentHashMap<>();
+  private final Map<InboundLane, Claim> admitted = new ConcurrentHashMap<>();
 
   /** The lanes of nodes that wait for an administrator. */
-  private final Map<Reception, Guest> waiting = new ConcurrentHashMap<>();
+  private final Map<InboundLane, Guest> waiting = new ConcurrentHashMap<>();
 
   /**
-   * Who is told of what is no message of consensus.
+   * The receivers of events that are not for consensus.
    *
-   * @param onChange when somebody came or left
+   * @param onChange runs when a node connects or disconnects
    */
-  record Ears(Runnable onChange, PeerNetwork.Watch watch) {}
+  record Listeners(Runnable onChange, PeerNetwork.Watch watch) {}
 
   PeerService(
       PeerIdentity self,
-      PeerDirectory book,
-      DiskVerifier doorman,
-      Ears ears,
+      PeerDirectory directory,
+      DiskVerifier verifier,
+      Listeners listeners,
       AtomicReference<PeerTransport.@Nullable Inbound> inbound) {
     this.self = self;
-    this.book = book;
-    this.doorman = doorman;
-    this.ears = ears;
+    this.directory = directory;
+    this.verifier = verifier;
+    this.listeners = listeners;
     this.inbound = inbound;
   }
 
   @Override
   public StreamObserver<PeerFrame> talk(StreamObserver<PeerFrame> answers) {
-    return new Reception(answers, NodesOnly.callerName());
+    return new InboundLane(answers, NodesOnly.callerName());
   }
 
   /** The nodes that wait for an administrator, ascending by node. */
@@ -94,28 +97,28 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** Ends the lanes whose admission has changed; their nodes dial again. For the peers' thread. */
   void review() {
     admitted.forEach((lane, claim) -> {
-      if (!book.keeps(claim)) {
+      if (!directory.keeps(claim)) {
         lane.end(Status.UNAVAILABLE.withDescription("is no longer admitted"));
       }
     });
     waiting.forEach((lane, guest) -> {
-      if (book.objection(guest.claim()) == null) {
+      if (directory.objection(guest.claim()) == null) {
         lane.end(Status.UNAVAILABLE.withDescription("is admitted now"));
       }
     });
   }
 
-  /** Calls of one lane come one after the other, the doorman's answer among them. */
-  private final class Reception implements StreamObserver<PeerFrame> {
+  /** One inbound lane. Its callbacks, including that of the disk verifier, run one at a time. */
+  private final class InboundLane implements StreamObserver<PeerFrame> {
     private final StreamObserver<PeerFrame> answers;
     private final String name;
     private int from;
     private @Nullable Incarnation disk;
-    private @Nullable Start start;
+    private @Nullable Boot start;
     private boolean examined;
     private boolean ended;
 
-    Reception(StreamObserver<PeerFrame> answers, String name) {
+    InboundLane(StreamObserver<PeerFrame> answers, String name) {
       this.answers = answers;
       this.name = name;
     }
@@ -123,26 +126,26 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     @Override
     public void onNext(PeerFrame frame) {
       if (ended) {
-        return; // what was under way already
+        return; // a frame that was already in flight
       }
       if (from != 0) {
         receive(frame);
       } else if (frame.hasHello() && !examined) {
         examine(frame.getHello());
       } else if (!waiting.containsKey(this)) {
-        refuse(Refusal.plain("did not say hello and wait for the answer"));
+        refuse(Refusal.plain("did not complete the handshake"));
       }
     }
 
     private void examine(Hello hello) {
       examined = true;
       String strange = self.refusalOf(hello);
-      Refusal flaw = strange == null ? book.flawOf(hello) : Refusal.plain(strange);
+      Refusal flaw = strange == null ? directory.flawOf(hello) : Refusal.plain(strange);
       if (flaw != null) {
-        turnAway(hello, flaw);
+        reject(hello, flaw);
       } else if (!hold(hello)) {
-        // Only now: what is noted of a disk can make its true owner give up its log.
-        doorman.examine(hello, ofDisk -> greet(hello, ofDisk));
+        // Only after admission: a recorded boot can make the disk's real owner discard its log.
+        verifier.examine(hello, ofDisk -> greet(hello, ofDisk));
       }
     }
 
@@ -150,20 +153,23 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       return new Claim(hello.getNode(), PeerIdentity.disk(hello), name);
     }
 
-    /** Lets the sender of {@code hello} wait for an administrator. False if it need not. */
+    /**
+     * Parks the sender of {@code hello} until an administrator admits it. False if it is admitted
+     * already.
+     */
     private boolean hold(Hello hello) {
-      String objection = book.objection(claim(hello));
+      String objection = directory.objection(claim(hello));
       if (objection == null) {
         return false;
       }
       if (waiting.size() >= WAITING_LANES_MAX) {
-        turnAway(hello, Refusal.plain("is one too many: others wait for admission; stop them"));
+        reject(hello, Refusal.plain("is one too many: others wait for admission; stop them"));
         return true;
       }
       long alike = waiting.values().stream().filter(other -> other.name().equals(name)).count();
       if (alike >= WAITING_LANES_OF_NAME_MAX) {
         String why = "is one too many: others wait under its certificate name; admit or stop them";
-        turnAway(hello, Refusal.plain(why));
+        reject(hello, Refusal.plain(why));
         return true;
       }
       int node = hello.getNode();
@@ -177,7 +183,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
             .addKeyValue("why", objection)
             .log("a node waits for admission");
       }
-      Hello answer = self.answer(node, book.members()).toBuilder().setWaits(objection).build();
+      Hello answer = self.answer(node, directory.members()).toBuilder().setWaits(objection).build();
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
       return true;
     }
@@ -186,9 +192,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       if (ended || hold(hello)) {
         return; // it did not wait, or the rules have changed meanwhile
       }
-      Refusal refusal = ofDisk == null ? book.arrive(hello, name) : ofDisk;
+      Refusal refusal = ofDisk == null ? directory.arrive(hello, name) : ofDisk;
       if (refusal != null) {
-        turnAway(hello, refusal);
+        reject(hello, refusal);
         return;
       }
       from = hello.getNode();
@@ -197,37 +203,37 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       newest.put(from, PeerIdentity.start(hello));
       admitted.put(this, claim(hello));
       noteArrival(claim(hello));
-      Hello answer = self.answer(from, book.members());
+      Hello answer = self.answer(from, directory.members());
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
-      ears.onChange.run();
+      listeners.onChange.run();
     }
 
     private void noteArrival(Claim claim) {
-      if (!book.policy().isUnproven(claim)) {
+      if (!directory.policy().isUnproven(claim)) {
         logged.remove(from);
       } else if (!PLAINTEXT.equals(logged.put(from, PLAINTEXT))) {
         AUDIT.atWarn().addKeyValue("node", from).addKeyValue("disk", claim.disk()).log(PLAINTEXT);
       }
     }
 
-    private void turnAway(Hello hello, Refusal refusal) {
+    private void reject(Hello hello, Refusal refusal) {
       warnOnce(hello.getNode(), refusal.why());
       refuse(refusal);
     }
 
     private void receive(PeerFrame frame) {
       if (!Objects.equals(start, newest.get(from))) {
-        refuse(Refusal.plain("was started again since"));
+        refuse(Refusal.plain("has restarted since this connection was opened"));
         return;
       }
       if (frame.hasStateDigest()) {
         StateDigest state = frame.getStateDigest();
         Digest digest = Digest.wrap(state.getDigest().toByteArray());
-        ears.watch.stateOf(from, state.getSlot(), digest);
+        listeners.watch.stateOf(from, state.getSlot(), digest);
         return;
       }
       if (frame.hasDiskReport()) {
-        ears.watch.diskOf(from, frame.getDiskReport());
+        listeners.watch.diskOf(from, frame.getDiskReport());
         return;
       }
       Message message;
@@ -251,9 +257,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         if (admitted.values().stream().noneMatch(claim -> claim.node() == from)) {
           newest.remove(from);
         }
-        book.leave(from, disk);
+        directory.leave(from, disk);
         disk = null;
-        ears.onChange.run();
+        listeners.onChange.run();
       }
     }
 
@@ -267,7 +273,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       answers.onError(status.asRuntimeException());
     }
 
-    /** The caller dials again every second: only news is worth a line. */
+    /** The peer redials every second, so only a new reason is logged. */
     private void warnOnce(int node, String refusal) {
       if (!refusal.equals(logged.put(node, refusal))) {
         LOG.atWarn().addKeyValue("peer", node).log("refused a peer: node {} {}", node, refusal);

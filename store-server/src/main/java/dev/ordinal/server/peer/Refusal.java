@@ -5,13 +5,12 @@ import dev.ordinal.client.Printable;
 import io.grpc.Status;
 
 /**
- * Why a node is not talked to.
+ * Why a peer is refused.
  *
- * @param forgetful whether its disk has forgotten something, or is a copy: then it must not vote,
- *     here or anywhere
- * @param why what it does or is, to be read behind "node N" or "this node"
+ * @param staleDisk whether its disk is a stale copy or a clone, which must not vote anywhere
+ * @param why the rest of a sentence that begins with "node N" or "this node"
  */
-record Refusal(boolean forgetful, String why) {
+record Refusal(boolean staleDisk, String why) {
   private static final int QUOTED_CHARACTERS_MAX = 100;
 
   /** A field of a hello, shortened and printable. */
@@ -23,20 +22,20 @@ record Refusal(boolean forgetful, String why) {
     return new Refusal(false, why);
   }
 
-  static Refusal forgetful(String why) {
+  static Refusal staleDisk(String why) {
     return new Refusal(true, why);
   }
 
   Status status() {
-    return (forgetful ? Status.DATA_LOSS : Status.FAILED_PRECONDITION).withDescription(why);
+    return (staleDisk ? Status.DATA_LOSS : Status.FAILED_PRECONDITION).withDescription(why);
   }
 
-  /** Whether the other end said so of this node's disk. */
-  static boolean isForgetful(Status status) {
+  /** Whether the peer reported this node's disk as a stale copy. */
+  static boolean isStaleDisk(Status status) {
     return status.getCode() == Status.Code.DATA_LOSS;
   }
 
   static boolean isRefusal(Status status) {
-    return isForgetful(status) || status.getCode() == Status.Code.FAILED_PRECONDITION;
+    return isStaleDisk(status) || status.getCode() == Status.Code.FAILED_PRECONDITION;
   }
 }

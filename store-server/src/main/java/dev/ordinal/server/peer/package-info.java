@@ -1,7 +1,7 @@
 /**
- * How replicas reach each other: consensus messages as protobuf over gRPC streams, one connection a
- * lane. Messages may be lost here, never forged, reordered within a lane, or taken from another
- * cluster.
+ * The peer transport: consensus messages as protobuf over gRPC streams, with one connection per
+ * lane. Messages may be lost. They are never forged, reordered within a lane, or accepted from
+ * another cluster.
  */
 @NullMarked
 package dev.ordinal.server.peer;

@@ -15,8 +15,8 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
   static final double RESUME_SHARE = 0.95;
 
   private static final String HELD =
-      ". A hold keeps the past: 'ordinal journal floor' lists the holds, and 'ordinal journal"
-          + " release NAME' must end them first";
+      ". A hold retains old versions: 'ordinal journal floor' lists the holds, and"
+          + " 'ordinal journal release NAME' must end them first";
 
   /** A store that is {@code FULL} refuses transactions that add data. */
   public enum Level {
@@ -62,9 +62,9 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
             : "";
     return figures
         + resumption
-        + ". To make room, drop the past ('ordinal journal floor --set last') or keep less of it"
-        + " ('ordinal journal retention --mib N'); delete keys ('ordinal delete --prefix PREFIX')"
-        + " and then drop the past; or "
+        + ". To make room, compact the history ('ordinal journal floor --set last') or"
+        + " keep less of it ('ordinal journal retention --mib N'); delete keys"
+        + " ('ordinal delete --prefix PREFIX') and then compact; or "
         + (isSet
             ? "raise the quota ('ordinal journal quota --mib N')"
             : "free or enlarge that disk")

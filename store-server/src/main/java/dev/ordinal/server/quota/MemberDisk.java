@@ -25,8 +25,8 @@ public record MemberDisk(
   }
 
   /**
-   * How large writes may make the state. Room for a second copy of the live data stays free,
-   * because a delete first copies its values into the past.
+   * The largest state that writes may produce. It leaves room for a second copy of the live data,
+   * because a delete first copies its values into the MVCC history.
    */
   long writeLimit() {
     return state + free - reserve() - live;

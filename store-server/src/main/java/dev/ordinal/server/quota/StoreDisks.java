@@ -24,8 +24,8 @@ import java.util.function.ToLongFunction;
 public record StoreDisks(
     Map<Integer, MemberDisk> reporting, Map<Integer, MemberDisk> silent, Set<Integer> voters) {
   /**
-   * A byte of a command takes up to so many on disk: in the log, in the journal, as the newest
-   * version, and as the room for its copy.
+   * Space amplification: one byte of a command takes up to this many on disk. It is in the log, in
+   * the journal and in the newest version, and needs room for one copy.
    */
   private static final long GROWTH = 4;
 

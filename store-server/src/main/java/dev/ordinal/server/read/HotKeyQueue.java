@@ -3,7 +3,7 @@ package dev.ordinal.server.read;
 import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.server.replica.Progress;
+import dev.ordinal.server.replica.AppliedPosition;
 import dev.ordinal.server.replica.StoreReplica;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -18,23 +18,24 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers those who read a key in order to change it one at a time, in the order in which they
- * came: of all who read the same version only one can commit. A turn ends when the key has changed,
- * or when it has lasted for too long. It locks nothing.
+ * A FIFO queue per contended key, which stops retry storms. Of all clients that read the same
+ * version of a key, only one can commit a change. So clients may ask to have their reads answered
+ * one at a time. Each gets a turn, which ends when the key changes or after a timeout.
+ *
+ * <p>This is not a lock. A client that does not queue can write the key at any time, and validation
+ * alone guarantees correctness. docs/internals/commit-path.md describes the whole protocol.
  */
 public final class HotKeyQueue {
-  private static final long MILLIS_MAX = 1_000;
+  private static final long TURN_MILLIS_MAX = 1_000;
 
   private final SnapshotReader reader;
-  private final Progress progress;
+  private final AppliedPosition progress;
   private final ScheduledExecutorService timer;
 
-  /** Who waits, for each key that somebody has the turn for. */
+  /** The waiting clients of each key that has a running turn. */
   private final Map<Key, Queue<Waiting>> queues = new HashMap<>();
 
-  /**
-   * @param timer for short tasks
-   */
+  /** {@code timer} ends turns and waits; it runs only short tasks. */
   public HotKeyQueue(StoreReplica replica, ScheduledExecutorService timer) {
     this.reader = replica.journal().reader();
     this.progress = replica.progress();
@@ -42,13 +43,13 @@ public final class HotKeyQueue {
   }
 
   /**
-   * Who asks for a turn.
+   * A client that asks for a turn.
    *
-   * @param millis how long the turn may last
-   * @param waitMax how long the asker can wait for it
-   * @param isCancelled whether nobody is there any more
-   * @param answer run once, when the turn has come or patience has ended; may read the key, but
-   *     must not wait for anything else
+   * @param millis how long its turn may last
+   * @param waitMax how long it can wait for its turn
+   * @param isCancelled whether it has cancelled the read
+   * @param answer runs once, when the turn begins or the wait times out; it may read the key, but
+   *     must not block
    */
   public record Contender(
       long millis, Duration waitMax, BooleanSupplier isCancelled, Runnable answer) {}
@@ -104,7 +105,7 @@ public final class HotKeyQueue {
     return null;
   }
 
-  /** Somebody may change a key. */
+  /** The time in which one client reads the key and commits its change. */
   private final class Turn {
     private final Key key;
     private final Contender contender;
@@ -125,7 +126,7 @@ public final class HotKeyQueue {
     void begin() {
       long order = progress.order();
       version = version(order);
-      long millis = Math.clamp(contender.millis(), 1, MILLIS_MAX);
+      long millis = Math.clamp(contender.millis(), 1, TURN_MILLIS_MAX);
       end = timer.schedule(this::end, millis, TimeUnit.MILLISECONDS);
       contender.answer().run();
       awaitChange(order);

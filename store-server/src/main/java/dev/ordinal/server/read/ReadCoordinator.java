@@ -6,7 +6,7 @@ import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.proto.store.v1.LeaderHint;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
-import dev.ordinal.server.replica.Progress;
+import dev.ordinal.server.replica.AppliedPosition;
 import dev.ordinal.server.replica.ReadIndexCallback;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.replica.Watermark;
@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the order ID that a read is to see, and waits until it can be seen here. */
+/** Finds the order ID that a read must see, and waits until this replica has applied it. */
 public final class ReadCoordinator {
 
-  /** Who bears more is served as if it were this. */
+  /** The upper limit for the requested staleness. */
   private static final Duration AGE_MAX = Duration.ofDays(1);
 
   private final StoreReplica replica;
-  private final Progress progress;
+  private final AppliedPosition progress;
   private final LeaderHints leaders;
   private final ScheduledExecutorService timer;
   private final long history;
@@ -84,19 +84,17 @@ public final class ReadCoordinator {
     return order <= progress.order() ? OptionalLong.of(order) : OptionalLong.empty();
   }
 
-  /** Throws the error for the caller unless {@code wanted} is 0 or the history that is kept. */
+  /** Throws unless {@code wanted} is 0 or the store's history. */
   private void requireHistory(long wanted) {
     if (wanted != 0 && wanted != history) {
       throw Errors.notRetained(
-          "history %016x is another one than %016x, which is kept here".formatted(wanted, history),
+          "the request is for history %016x, but this store has history %016x"
+              .formatted(wanted, history),
           Errors.retained(0, progress.order(), history));
     }
   }
 
-  /**
-   * Sees all that had been acknowledged so long before the read as its bound says, but for some
-   * order IDs: what a leader said since will do, even if this replica has yet to come so far.
-   */
+  /** Serves a read with bounded staleness from a recent read index, or else requests a new one. */
   private void bounded(
       ReadConsistency.Bounded bound, ReadDeadline deadline, ReadCallback callback) {
     RequestAnswer.@Nullable ReadableAt readIndex = freshReadIndex(bound);
@@ -115,9 +113,9 @@ public final class ReadCoordinator {
   }
 
   /**
-   * A leader's word that is young enough, one that was seen if there is any; null: there is none.
-   * It is renewed in time, so that reads which come one after another neither wait nor notice a
-   * short election.
+   * A read index that is recent enough, preferably one that is applied; null if there is none. It
+   * is renewed at half its age, so that a series of reads neither waits nor notices a short
+   * election.
    */
   private RequestAnswer.@Nullable ReadableAt freshReadIndex(ReadConsistency.Bounded bound) {
     Duration ageMax = Duration.ofMillis(atMost(bound.ageMillisMax(), AGE_MAX.toMillis()));
@@ -138,7 +136,10 @@ public final class ReadCoordinator {
     return unsigned < 0 ? most : Math.min(unsigned, most);
   }
 
-  /** On any replica: a leader says what must be seen, which this one then waits to have applied. */
+  /**
+   * The read index protocol: the leader confirms a slot, and this replica waits until it has
+   * applied that slot.
+   */
   private void requestReadIndex(long missingMax, ReadDeadline deadline, ReadCallback callback) {
 
     replica.read(
@@ -183,9 +184,8 @@ public final class ReadCoordinator {
   }
 
   /**
-   * An order ID beyond what is applied may be one that this replica has not heard of: it waits, and
-   * meanwhile makes a linearizable read. Who knows an order ID heard of it after it was committed,
-   * so that such a read, begun later, sees it, or shows that there is none.
+   * Waits for an order ID that is not applied here. Either this replica lags, or the order ID does
+   * not exist. A read index tells which: it includes every order ID that the client can know.
    */
   private void await(long order, ReadDeadline deadline, ReadCallback callback) {
 
@@ -210,7 +210,7 @@ public final class ReadCoordinator {
             }
           }
 
-          // Nobody can tell for now: this replica can only wait.
+          // Without a read index, this replica can only keep waiting.
           @Override
           public void refused(RequestAnswer verdict) {}
         },
@@ -222,8 +222,8 @@ public final class ReadCoordinator {
   }
 
   /**
-   * Ends once: when {@code wanted} is reached, when patience ends or the caller leaves, or when it
-   * is told to.
+   * Waits for a watermark. It ends once: on success, at the deadline, on cancellation, or by {@link
+   * #end}.
    */
   private final class Wait {
     private final Watermark reached;
@@ -245,7 +245,7 @@ public final class ReadCoordinator {
           };
     }
 
-    /** It may end at any point in here: what is left behind then goes at the end. */
+    /** Another thread may end the wait during this method, so it cleans up afterwards. */
     void begin(ReadDeadline deadline) {
       timeOut = timer.schedule(this::timeOut, deadline.left().toNanos(), TimeUnit.NANOSECONDS);
       reached.whenReached(wanted, onReached);
@@ -261,7 +261,7 @@ public final class ReadCoordinator {
       }
     }
 
-    /** Whether it ends now; false if it had before. */
+    /** Ends the wait. Returns false if it had ended already. */
     boolean end() {
       if (!ended.compareAndSet(false, true)) {
         return false;

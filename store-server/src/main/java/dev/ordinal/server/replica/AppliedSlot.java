@@ -3,13 +3,14 @@ package dev.ordinal.server.replica;
 import dev.ordinal.journal.state.Head;
 
 /**
- * What one slot took, for those who measure.
+ * Measurements of one applied slot, for metrics.
  *
- * @param tip where the state is now
- * @param commands in it
- * @param bytes of them, encoded
- * @param applyNanos from the decided entry to what readers see
- * @param waitedNanos since its first command came to this replica; {@link #NOT_OURS} if none did
+ * @param tip the state's position after it
+ * @param commands the number of its commands
+ * @param bytes their encoded size
+ * @param applyNanos the time to apply it
+ * @param waitedNanos the time since its first command was proposed here; {@link #NOT_OURS} if
+ *     another replica proposed it
  */
 public record AppliedSlot(
     Head.SlotTip tip, int commands, int bytes, long applyNanos, long waitedNanos) {

@@ -9,27 +9,24 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Whether the state of this replica is the one that most voters have, by what all say of their
- * digests at equal slots (I13). A majority of the voters judges, never one of them: each may be the
- * one that is wrong. Safe for use by several threads.
+ * Detects a diverged state by comparing the replicas' digests at the same slot (I13). The majority
+ * of the voters decides, because any single one may be wrong. Safe for use by several threads.
  */
 public final class DigestQuorum {
   /** Slots that are multiples of this are compared; digests are chained, so none goes unseen. */
   public static final int STRIDE = 64;
 
-  /** Of so many slots it is remembered who said what; who is further behind is judged later. */
+  /** How many slots' digests are kept. A replica that lags further is checked later. */
   private static final int SLOTS_MAX = 64;
 
-  /** What is known of one slot. */
+  /** The result of the comparison at one slot. */
   public enum Finding {
-    /** Too few have spoken. */
+    /** Too few voters have reported. */
     OPEN,
     AGREED,
     /** A majority of the voters has another state than this replica. */
     OUTVOTED,
-    /**
-     * All voters have spoken, and no majority has the same state: nobody can tell which is right.
-     */
+    /** All voters have reported, and no majority agrees, so the correct state is unknown. */
     NO_MAJORITY
   }
 
@@ -49,10 +46,10 @@ public final class DigestQuorum {
       said.pollFirstEntry();
     }
     Map<Integer, Digest> there = said.get(slot);
-    return there == null ? Finding.OPEN : judge(there, now);
+    return there == null ? Finding.OPEN : compare(there, now);
   }
 
-  private Finding judge(Map<Integer, Digest> there, Configuration now) {
+  private Finding compare(Map<Integer, Digest> there, Configuration now) {
     Digest own = there.get(self);
     if (own == null) {
       return Finding.OPEN;

@@ -22,22 +22,26 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes decided slots to the state machine, its changes to the store, outcomes to callers. */
+/**
+ * The apply step: runs each decided slot through the state machine, publishes the new order ID to
+ * readers, and then answers the clients that wait on this replica. A slot gets here only after a
+ * quorum, and this replica itself, have synced it to their logs.
+ */
 final class JournalApplier implements Applier {
   private static final Logger LOG = LoggerFactory.getLogger(JournalApplier.class);
 
   private final Journal journal;
   private final Tickets tickets;
-  private final Progress progress;
-  private final Counts counts;
+  private final AppliedPosition progress;
+  private final CommitCounters counts;
   private final Consumer<AppliedSlot> watch;
 
   /** {@code watch} is told of every slot, on the apply thread. */
   JournalApplier(
       Journal journal,
       Tickets tickets,
-      Progress progress,
-      Counts counts,
+      AppliedPosition progress,
+      CommitCounters counts,
       Consumer<AppliedSlot> watch) {
     this.journal = journal;
     this.tickets = tickets;
@@ -71,11 +75,11 @@ final class JournalApplier implements Applier {
     counts.applied(outcomes, order - progress.order());
     progress.applied(logged.slot(), order);
     long now = System.nanoTime();
-    counts.spent(Counts.Stage.APPLY, began);
+    counts.spent(CommitCounters.Stage.APPLY, began);
     long waited = own.isEmpty() ? AppliedSlot.NOT_OURS : now - own.getFirst().nanos();
     watch.accept(new AppliedSlot(head.slot(), commands.size(), bytes, now - began, waited));
     answer(own, outcomes);
-    counts.spent(Counts.Stage.ANSWER, now);
+    counts.spent(CommitCounters.Stage.ANSWER, now);
   }
 
   private List<Submitted> redeemed(List<Long> from) {
@@ -108,7 +112,7 @@ final class JournalApplier implements Applier {
     return commands;
   }
 
-  /** What was decoded at the door, from the same bytes; nothing if some of it was not kept. */
+  /** The commands as decoded before the proposal; empty if some were not kept. */
   private static List<Command> kept(List<Submitted> own) {
     List<Command> kept = new ArrayList<>();
     for (Submitted submitted : own) {
@@ -121,7 +125,7 @@ final class JournalApplier implements Applier {
     return kept;
   }
 
-  /** Answers leave after each slot, so that clients go on while the next one is applied. */
+  /** Replies are sent after each slot, so that clients continue while the next one is applied. */
   private static void answer(List<Submitted> own, List<Outcome> outcomes) {
     Set<ReplyBatch> bundles = new LinkedHashSet<>();
     int next = 0;
@@ -133,12 +137,12 @@ final class JournalApplier implements Applier {
     bundles.forEach(bundle -> toCaller(bundle::send));
   }
 
-  /** A caller who cannot be answered is that caller's loss, not the replica's. */
+  /** A failure to answer one client must not stop the replica. */
   private static void toCaller(Runnable answer) {
     try {
       answer.run();
     } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("could not answer a caller");
+      LOG.atError().setCause(e).log("failed to send a reply");
     }
   }
 }

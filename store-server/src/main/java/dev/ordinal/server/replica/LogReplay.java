@@ -5,16 +5,17 @@ import dev.ordinal.consensus.driver.Recovery;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
 
-/** Brings a journal up to its log where no replica runs. */
+/** Replays the log into a journal while no replica runs. */
 public final class LogReplay {
   private LogReplay() {}
 
-  /** Applies everything that {@code image}, that of {@code log}, knows to be decided. */
+  /** Applies all decided slots of {@code log}, whose opened state is {@code image}. */
   public static void run(Journal journal, LogStore log, Image image) {
-    Progress progress = new Progress(journal.head());
+    AppliedPosition progress = new AppliedPosition(journal.head());
     Image _ =
         new Recovery(
-                log, new JournalApplier(journal, new Tickets(), progress, new Counts(), _ -> {}))
+                log,
+                new JournalApplier(journal, new Tickets(), progress, new CommitCounters(), _ -> {}))
             .run(image);
   }
 }

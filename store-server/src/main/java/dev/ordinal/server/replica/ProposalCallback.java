@@ -5,16 +5,20 @@ import dev.ordinal.journal.outcome.Outcome;
 import java.util.List;
 
 /**
- * Who waits for what becomes of a proposal. Exactly one of the methods is called, once, unless the
- * process ends first; from a thread of the driver, so neither may block.
+ * Receives the result of a proposal. Exactly one method is called, once, unless the process stops
+ * first. It may run on the consensus thread or the apply thread, so it must not block.
  */
 public interface ProposalCallback {
   /**
-   * What became of each command, in their order. Returns the bundle that the outcomes joined; it is
-   * sent when all callers of the slot have theirs.
+   * The proposal was decided and applied; {@code outcomes} has one entry per command, in order.
+   * Returns the batch that holds the replies. That is sent after all callbacks of the slot have
+   * run.
    */
   ReplyBatch decided(List<Outcome> outcomes);
 
-  /** Consensus has the last word: never a {@link RequestAnswer.OnReads}. */
+  /**
+   * Consensus did not decide the proposal here. {@code verdict} is never a {@link
+   * RequestAnswer.OnReads}.
+   */
   void refused(RequestAnswer verdict);
 }

@@ -2,7 +2,9 @@ package dev.ordinal.server.replica;
 
 import dev.ordinal.consensus.core.RequestAnswer;
 
-/** Who waits to read linearizably; called as a {@link ProposalCallback} is. */
+/**
+ * Receives the read index for a linearizable read. It is called like a {@link ProposalCallback}.
+ */
 public interface ReadIndexCallback {
   /**
    * Once its slot is applied, the state holds every commit that was acknowledged before the read
@@ -10,6 +12,6 @@ public interface ReadIndexCallback {
    */
   void confirmed(RequestAnswer.ReadableAt readable);
 
-  /** Nobody could confirm what the read must see. */
+  /** No leader confirmed a read index in time. */
   void refused(RequestAnswer verdict);
 }

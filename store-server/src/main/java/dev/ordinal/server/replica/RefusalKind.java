@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Why a transaction took no effect, in a word: for those who count. */
+/** Why a transaction was refused, as a metric label. */
 public enum RefusalKind {
   WRITTEN,
   DELETED,
@@ -32,12 +32,12 @@ public enum RefusalKind {
   HOLD_REFUSED,
   SLOT_FULL;
 
-  /** As metrics and documents have it: {@code guard_failed}. */
+  /** The label in metrics and documents, such as {@code guard_failed}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Of several refused groups, the first one speaks. Null: {@code outcome} is no refusal. */
+  /** The kind of the first refused group; null if {@code outcome} is not a refusal. */
   static @Nullable RefusalKind of(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed _,

@@ -1,11 +1,11 @@
 package dev.ordinal.server.replica;
 
-/** Outcomes of one connection that leave together. */
+/** Buffers the replies to one client, so that those of one slot are sent in one message. */
 @FunctionalInterface
 public interface ReplyBatch {
-  /** Nothing to send: the outcome left by itself. */
+  /** For a callback that has sent its reply itself. */
   ReplyBatch NONE = () -> {};
 
-  /** Sends what was gathered; called once a slot. */
+  /** Sends the buffered replies; called once per slot. */
   void send();
 }

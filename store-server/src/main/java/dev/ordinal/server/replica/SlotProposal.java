@@ -7,9 +7,9 @@ import dev.ordinal.journal.transaction.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands that one caller wants in the log, all in one slot. */
+/** Commands that must enter the log together, in one slot. */
 public final class SlotProposal {
-  /** Of several commands; a larger one is a proposal of its own. */
+  /** The limit for several commands. A larger command gets a proposal of its own. */
   private static final Quota ROOM = Settings.DEFAULT.batch();
 
   private final List<Payload> encoded = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class SlotProposal {
     return encoded.isEmpty() || ROOM.admit(encoded.size() + 1, bytes + next.length());
   }
 
-  /** {@code decoded} is what {@code command} says. */
+  /** Adds {@code command}, and its decoded form. */
   public void add(Payload command, Command decoded) {
     encoded.add(command);
     commands.add(decoded);
@@ -43,7 +43,7 @@ public final class SlotProposal {
     return commands;
   }
 
-  /** Of the encoded commands. */
+  /** The encoded size of the commands. */
   public long bytes() {
     return bytes;
   }

@@ -15,29 +15,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** One replica: what the doors can ask of it. All methods are safe from any thread. */
+/** Connects consensus to the state machine of one replica. All methods are safe from any thread. */
 public final class StoreReplica implements AutoCloseable {
   private final Journal journal;
   private final Tickets tickets = new Tickets();
-  private final Counts counts = new Counts();
-  private final Progress progress;
+  private final CommitCounters counts = new CommitCounters();
+  private final AppliedPosition progress;
   private final Freshness freshness = new Freshness(Clocks.SYSTEM);
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private final ReplicaDriver driver;
 
   /**
-   * Starts consensus over {@code journal}, which is caught up with what the log knows to be
-   * decided.
+   * Starts consensus, after replaying the decided slots that {@code journal} lacks.
    *
-   * @param watch told of every slot that is applied, on the apply thread; must not block
-   * @param start makes a driver that applies and answers as told
+   * @param watch called for every applied slot, on the apply thread; must not block
+   * @param start creates the consensus driver with the given callbacks
    */
   public StoreReplica(
       Journal journal,
       Consumer<AppliedSlot> watch,
       BiFunction<Applier, Answers, ReplicaDriver> start) {
     this.journal = journal;
-    this.progress = new Progress(journal.head());
+    this.progress = new AppliedPosition(journal.head());
     this.driver =
         start.apply(new JournalApplier(journal, tickets, progress, counts, watch), this::answered);
   }
@@ -48,20 +47,19 @@ public final class StoreReplica implements AutoCloseable {
   }
 
   /**
-   * Tells {@code reader} which slot a linearizable read must see, or, after {@code patience}, that
-   * nobody could confirm one.
+   * Requests a read index: the slot that a linearizable read must see. Fails after {@code timeout}.
    */
-  public void read(ReadIndexCallback reader, Duration patience) {
-    driver.read(tickets.issue(new Tickets.Pending.Reading(reader, freshness.now())), patience);
+  public void read(ReadIndexCallback reader, Duration timeout) {
+    driver.read(tickets.issue(new Tickets.Pending.Reading(reader, freshness.now())), timeout);
   }
 
-  /** How old the state is at the most, by the reads that were confirmed so far. */
+  /** The recent read indexes, which bound how stale this replica is. */
   public Freshness freshness() {
     return freshness;
   }
 
-  /** Has a leader's word renewed, for {@link #freshness}, unless that is under way. */
-  public void refresh(Duration patience) {
+  /** Requests a new read index for {@link #freshness}, unless such a request is in flight. */
+  public void refresh(Duration timeout) {
     if (refreshing.compareAndSet(false, true)) {
       read(
           new ReadIndexCallback() {
@@ -75,19 +73,22 @@ public final class StoreReplica implements AutoCloseable {
               refreshing.set(false);
             }
           },
-          patience);
+          timeout);
     }
   }
 
   /**
-   * Asks for {@code next} to follow the present configuration, or, {@code dryRun}, whether it
-   * could. {@code caller} is told once, on a thread of the driver.
+   * Proposes {@code next} as the next configuration; with {@code dryRun}, only checks it. {@code
+   * caller} is called once, on a thread of the driver.
    */
   public void reconfigure(Configuration next, boolean dryRun, Consumer<RequestAnswer> caller) {
     driver.reconfigure(tickets.issue(new Tickets.Pending.Changing(caller)), next, dryRun);
   }
 
-  /** Asks for {@code target} to lead; {@code caller} is told as by {@link #reconfigure}. */
+  /**
+   * Transfers the leadership to {@code target}. {@code caller} is called as by {@link
+   * #reconfigure}.
+   */
   public void transfer(int target, Consumer<RequestAnswer> caller) {
     driver.transfer(tickets.issue(new Tickets.Pending.Changing(caller)), target);
   }
@@ -96,20 +97,20 @@ public final class StoreReplica implements AutoCloseable {
     return journal;
   }
 
-  public Progress progress() {
+  public AppliedPosition progress() {
     return progress;
   }
 
-  public Counts counts() {
+  public CommitCounters counts() {
     return counts;
   }
 
-  /** What consensus believes here; a few milliseconds old. */
+  /** The local view of consensus; it may be a few milliseconds old. */
   public ReplicaView consensus() {
     return driver.view();
   }
 
-  /** What the threads of consensus have done since they started. */
+  /** The counters of the consensus driver. */
   public DriverFigures driving() {
     return driver.figures();
   }
@@ -143,7 +144,7 @@ public final class StoreReplica implements AutoCloseable {
     }
   }
 
-  /** Finishes what was given to the log and the state; the journal stays open. */
+  /** Finishes the pending log writes and applies. The journal stays open. */
   @Override
   public void close() {
     driver.close();

@@ -10,11 +10,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for what, by the number under which consensus knows it. */
+/**
+ * The pending requests to consensus, by ticket: the request ID that consensus returns with the
+ * result.
+ */
 final class Tickets {
   /**
-   * While at most so many bytes of encoded commands wait, they are also kept decoded, so that apply
-   * need not decode them again. Decoded, they can take ten times as much.
+   * Up to this many bytes of pending commands are also kept decoded, so that apply need not decode
+   * them again. Decoded commands can be ten times as large.
    */
   static final long DECODED_BYTES_MAX = 1 << 20;
 
@@ -22,12 +25,12 @@ final class Tickets {
   private final ConcurrentMap<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicLong last = new AtomicLong();
 
-  /** What a ticket stands for. */
+  /** A pending request. */
   sealed interface Pending {
     /**
-     * A proposal of {@code count} commands and so many {@code bytes}, which came at {@code nanos}.
+     * A proposal of {@code count} commands and {@code bytes} bytes, made at {@code nanos}.
      *
-     * @param commands null: they have to be decoded again
+     * @param commands null if they have to be decoded again
      */
     record Submitted(
         int count,
@@ -37,7 +40,7 @@ final class Tickets {
         long nanos)
         implements Pending {}
 
-    /** Came at {@code asked}. */
+    /** A request for a read index, made at {@code asked}. */
     record Reading(ReadIndexCallback reader, Clocks.Moment asked) implements Pending {}
 
     /** A change of the members or of the leader. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A number that only grows, and who waits for it. */
+/** A monotonically increasing number, with callbacks that wait for it to reach a value. */
 public final class Watermark {
   private final NavigableMap<Long, List<Runnable>> waiting = new TreeMap<>();
   private volatile long value;
@@ -19,7 +19,10 @@ public final class Watermark {
     return value;
   }
 
-  /** Runs {@code then} once {@code wanted} is reached: here and now, or on the apply thread. */
+  /**
+   * Runs {@code then} once {@code wanted} is reached: at once on this thread, or later on the apply
+   * thread.
+   */
   public void whenReached(long wanted, Runnable then) {
     synchronized (waiting) {
       waiting.computeIfAbsent(wanted, _ -> new ArrayList<>()).add(then);
@@ -28,7 +31,7 @@ public final class Watermark {
     release();
   }
 
-  /** Takes back a {@link #whenReached}; nothing happens if it has run. */
+  /** Cancels a {@link #whenReached}; no effect if it has run. */
   public void forget(long wanted, Runnable then) {
     synchronized (waiting) {
       List<Runnable> those = waiting.get(wanted);
@@ -44,7 +47,10 @@ public final class Watermark {
     release();
   }
 
-  /** Who waits writes first and then looks; who grows it writes first and then looks, too. */
+  /**
+   * Both a waiter and {@link #grow} write their field before they read the other, so no wake-up is
+   * lost.
+   */
   private void release() {
     while (firstWaiting <= value) {
       List<Runnable> due;

@@ -1,7 +1,7 @@
 /**
- * One replica as the doors see it: commands go in with a caller, outcomes find their callers, reads
- * wait for what they need. Between consensus, which orders bytes, and the journal, which judges
- * them; it decides nothing itself.
+ * Connects consensus, which orders opaque bytes, to the journal, which is the state machine. {@code
+ * StoreReplica} hands proposals to consensus, and {@code JournalApplier} applies decided slots and
+ * returns their outcomes. The package {@code commit} describes the whole write path.
  */
 @NullMarked
 package dev.ordinal.server.replica;

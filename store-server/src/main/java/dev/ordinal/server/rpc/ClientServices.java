@@ -42,24 +42,24 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The services for clients: which method goes where. */
+/** Routes each gRPC method for clients to its handler. */
 public final class ClientServices {
   private final StoreReplica replica;
   private final ReplicaFacts facts;
   private final Authorizer access;
-  private final Means means;
+  private final Threads threads;
   private final LeaderHints leaders;
   private final StoreApi store;
   private final CommitPipeline commits;
   private final RpcCall.Backend backend;
 
   /**
-   * The threads that answer.
+   * The threads that the services use.
    *
-   * @param timer for reads that wait
-   * @param failStop ends the process: the first storage error is the last
+   * @param timer times out waiting reads
+   * @param failStop stops the process at the first storage error
    */
-  public record Means(
+  public record Threads(
       ReadPool pool,
       FeedThread feed,
       ScheduledExecutorService timer,
@@ -71,16 +71,16 @@ public final class ClientServices {
       StoreReplica replica,
       ReplicaFacts facts,
       Authorizer access,
-      Means means) {
+      Threads threads) {
     this.replica = replica;
     this.facts = facts;
     this.access = access;
-    this.means = means;
+    this.threads = threads;
     this.leaders = new LeaderHints(facts.peers()::address);
     this.store = store;
     this.commits = commits;
-    Replies replies = new Replies(means.failStop);
-    this.backend = new RpcCall.Backend(store, access, leaders, means.pool, replies);
+    Replies replies = new Replies(threads.failStop);
+    this.backend = new RpcCall.Backend(store, access, leaders, threads.pool, replies);
   }
 
   public List<ServerServiceDefinition> all() {
@@ -125,10 +125,10 @@ public final class ClientServices {
             new ConflictRows(pages),
             replica.counts(),
             facts.config().clientLimits().streamCredit());
-    ReadCalls reads = new ReadCalls(store, pages, new HotKeyQueue(replica, means.timer));
+    ReadCalls reads = new ReadCalls(store, pages, new HotKeyQueue(replica, threads.timer));
     SessionCalls sessions = new SessionCalls(replica.journal(), access);
     SubscribeCalls subscriptions =
-        new SubscribeCalls(store, means.pool, means.feed, backend.replies());
+        new SubscribeCalls(store, threads.pool, threads.feed, backend.replies());
     return service(
         StoreGrpc.getServiceDescriptor(),
         single(
@@ -153,7 +153,10 @@ public final class ClientServices {
     return connection;
   }
 
-  /** So that a transaction is never encoded again on its way into the log. */
+  /**
+   * Receives the request unparsed, so that a transaction enters the log without being encoded
+   * again.
+   */
   private static <R> MethodDescriptor<byte[], R> inBytes(MethodDescriptor<?, R> method) {
     return method.toBuilder(new BytesMarshaller(), method.getResponseMarshaller()).build();
   }

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** How much of a snapshot is here, and what is worth telling of it now and then. */
+/** Tracks the progress of a snapshot download, for periodic log lines. */
 final class FetchProgress {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -27,12 +27,12 @@ final class FetchProgress {
     this.toldNanos = nanoClock.getAsLong();
   }
 
-  /** So many bytes need not be fetched. */
+  /** Counts bytes that are on this disk already. */
   void found(long bytes) {
     bytesHere += bytes;
   }
 
-  /** So many bytes came. Null: the last report is not old yet. */
+  /** Counts downloaded bytes. Returns a report if one is due, else null. */
   @Nullable Report fetched(long bytes) {
     bytesHere += bytes;
     bytesFetched += bytes;

@@ -13,7 +13,10 @@ final class ManifestPages {
 
   private ManifestPages() {}
 
-  /** The page that {@code request} asks for; all of {@code whole} if it knows no pages. */
+  /**
+   * The page that {@code request} asks for, or all of {@code whole} for a receiver without
+   * pagination.
+   */
   static SnapshotManifest answer(SnapshotRequest request, SnapshotManifest whole) {
     if (!request.hasPage()) {
       return whole;
@@ -26,7 +29,7 @@ final class ManifestPages {
     return (until < count ? page.setMoreFiles(true) : page).build();
   }
 
-  /** Asks {@code sender} for all pages. One that knows no pages sends everything as the first. */
+  /** Fetches all pages. A sender without pagination returns everything in the first. */
   static SnapshotManifest collect(
       SnapshotRequest request, Function<SnapshotRequest, SnapshotManifest> sender)
       throws IOException {
@@ -41,7 +44,7 @@ final class ManifestPages {
       page = sender.apply(request.toBuilder().setPage(next).build());
       if (!page.getId().equals(whole.getId()) || page.getFilesCount() == 0) {
         throw new IOException(
-            "the list of snapshot %s breaks off after %d files"
+            "the file list of snapshot %s is incomplete after %d files"
                 .formatted(whole.getId(), whole.getFilesCount()));
       }
       whole.addAllFiles(page.getFilesList());

@@ -6,8 +6,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.ordinal.proto.peer.v1.SnapshotManifest;
 
 /**
- * A manifest as it lies on the disk: with a checksum over all of it, in a field that the message
- * does not have. Programs that know nothing of it read past it, and what they wrote has none.
+ * The on-disk form of a manifest: the message plus a checksum in an unknown field. Older versions
+ * skip that field, and their files lack it.
  */
 final class SealedManifest {
   private static final int CHECKSUM = 1_000;

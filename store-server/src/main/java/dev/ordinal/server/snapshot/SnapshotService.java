@@ -1,5 +1,6 @@
 package dev.ordinal.server.snapshot;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.journal.settings.FeatureLevel;
@@ -29,17 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending end. Each file has a thread of its own while it is sent, which waits for the receiver
- * and for the rate; so no more than a few chunks are in memory, whatever the size of the state.
+ * Sends snapshots. Each file is streamed by its own thread, which blocks on flow control and on the
+ * rate limit. So only a few chunks are in memory, whatever the size of the state.
  */
 public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotService.class);
 
-  /** Small enough that what shares the thread of the sockets does not wait for it. */
+  /** Small enough not to delay other work on the event loop. */
   private static final int CHUNK_BYTES = 128 << 10;
 
-  /** What a call may have under way to its receiver: a sender that wakes late does not stall it. */
+  /** The bytes that one call may have in flight, so that a late wake-up does not stall it. */
   private static final int UNDER_WAY_BYTES = 8 * CHUNK_BYTES;
 
   private static final String GONE = "that snapshot is gone: ask for another one";
@@ -47,8 +48,8 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
   private static final long SWEEP_SECONDS = 10;
 
   private final PeerIdentity self;
-  private final Outgoing outgoing;
-  private final ByteRate rate;
+  private final OfferedSnapshot outgoing;
+  private final RateLimiter rate;
   private final Consumer<String> damaged;
   private final Semaphore calls = new Semaphore(CALLS_MAX);
   private final ExecutorService senders =
@@ -59,16 +60,16 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
           Thread.ofPlatform().name("snapshot-sweep").daemon().factory());
 
   /**
-   * All receivers together get {@code bytesPerSecond}.
+   * {@code bytesPerSecond} limits all receivers together.
    *
-   * @param damaged told if the state that should be sent is not what was written
+   * @param damaged called if the state to be sent is corrupt
    */
   public SnapshotService(
-      PeerIdentity self, Outgoing outgoing, long bytesPerSecond, Consumer<String> damaged) {
+      PeerIdentity self, OfferedSnapshot outgoing, long bytesPerSecond, Consumer<String> damaged) {
     this.damaged = damaged;
     this.self = self;
     this.outgoing = outgoing;
-    this.rate = new ByteRate(bytesPerSecond, System::nanoTime);
+    this.rate = RateLimiter.create((double) bytesPerSecond);
     var _ =
         sweeper.scheduleWithFixedDelay(
             outgoing::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
@@ -98,7 +99,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
   private SnapshotManifest offered(long slot) throws IOException {
     SnapshotManifest manifest = outgoing.offer(slot);
     if (manifest == null) {
-      throw error(Status.UNAVAILABLE, "the state has not come to slot " + slot);
+      throw error(Status.UNAVAILABLE, "this replica has not yet applied slot " + slot);
     }
     return manifest;
   }
@@ -124,7 +125,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
       channel.position(request.getOffset());
       ByteBuffer piece = ByteBuffer.allocate(CHUNK_BYTES);
       while (channel.read(piece) >= 0 && awaitReady(call, news)) {
-        rate.take(piece.position());
+        rate.acquire(Math.max(1, piece.position()));
         ByteString content = UnsafeByteOperations.unsafeWrap(piece.flip());
         call.onNext(SnapshotChunk.newBuilder().setContent(content).build());
         outgoing.used();
@@ -136,7 +137,9 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
     }
   }
 
-  /** False if nobody receives any more; {@code news} is released when either may have changed. */
+  /**
+   * Blocks until the call can send; false if it was cancelled. {@code news} signals both events.
+   */
   private static boolean awaitReady(ServerCallStreamObserver<?> call, Semaphore news)
       throws InterruptedException {
     while (!call.isReady() && !call.isCancelled()) {
@@ -171,7 +174,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
       }
       answer.onError(error(Status.UNAVAILABLE, e.toString()));
     } catch (InterruptedException closed) {
-      answer.onError(error(Status.UNAVAILABLE, "this node ends"));
+      answer.onError(error(Status.UNAVAILABLE, "this node is shutting down"));
     } finally {
       calls.release();
     }

@@ -1,7 +1,7 @@
 /**
- * Whole states on their way between replicas: taken by hard links, pulled file by file, verified
- * beside the state, and installed before a replica starts. docs/internals/storage.md has the
- * folders.
+ * Snapshot transfer between replicas. A snapshot is taken with hard links, pulled file by file,
+ * verified in a staging folder, and installed at the next start. docs/internals/storage.md shows
+ * the folders.
  */
 @NullMarked
 package dev.ordinal.server.snapshot;

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What consensus and the transport know of the nodes, put together. */
+/** Combines what consensus and the peer transport know about the nodes. */
 public final class MemberReport {
   private final ReplicaFacts facts;
 
@@ -61,17 +61,17 @@ public final class MemberReport {
   }
 
   private Standing standing(ReplicaView view, long matched, long applied, long silentTicks) {
-    ServerConfig.Driving driving = facts.config().driving();
+    ServerConfig.Consensus consensus = facts.config().consensus();
     Health health;
-    if (silentTicks > driving.timing().electionTicksMax()) {
+    if (silentTicks > consensus.timing().electionTicksMax()) {
       health = Health.NOT_READY;
     } else if (matched < 0) {
       health = Health.UNHEARD;
     } else {
-      boolean near = view.decided() - matched <= driving.settings().window().countMax();
+      boolean near = view.decided() - matched <= consensus.settings().window().countMax();
       health = near ? Health.READY : Health.NOT_READY;
     }
-    return new Standing(matched, applied, silentTicks * driving.tick().toMillis(), health);
+    return new Standing(matched, applied, silentTicks * consensus.tick().toMillis(), health);
   }
 
   public ListMembersReply list(ReplicaView view, LeaderHint leader) {
@@ -89,7 +89,7 @@ public final class MemberReport {
     return reply.addAllGuests(guests(view)).build();
   }
 
-  /** Those that are let in, those that wait for it, and those that are admitted and away. */
+  /** The non-members: connected, waiting for admission, or admitted but offline. */
   private List<Guest> guests(ReplicaView view) {
     List<Guest> guests = new ArrayList<>();
     Map<Integer, Claim> away = new TreeMap<>(facts.peers().policy().roster().guests());

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** What this process takes from the machine. */
+/** The resource use of this process. */
 public final class ProcessFigures {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final String RESIDENT = "VmRSS:";
@@ -20,7 +20,7 @@ public final class ProcessFigures {
         : 0;
   }
 
-  /** 0 where the system does not say. */
+  /** 0 if the system does not report it. */
   public static long residentBytes() {
     try {
       for (String line : Files.readAllLines(STATUS)) {

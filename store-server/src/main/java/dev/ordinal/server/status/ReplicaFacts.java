@@ -7,7 +7,7 @@ import dev.ordinal.server.peer.PeerNetwork;
 import java.util.function.LongSupplier;
 
 /**
- * What status, members and metrics say that the replica itself does not know.
+ * The inputs of status, member lists and metrics that are outside the replica.
  *
  * @param leaderChanges how often this replica saw a new leader since it started
  * @param gate knows how full the store is

@@ -10,17 +10,17 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
- * Takes a message as the bytes it came in, in an array of its own: the one copy on the way in.
+ * Reads a gRPC message as a byte array, without parsing it.
  *
- * @param bytesMax of a message that was compressed: no more than one byte beyond is unpacked
+ * @param bytesMax limits decompression: at most one byte more is unpacked
  */
 public record BytesMarshaller(int bytesMax) implements MethodDescriptor.Marshaller<byte[]> {
-  /** For messages that were measured before. */
+  /** For messages whose size was already checked. */
   public BytesMarshaller() {
     this(Integer.MAX_VALUE - 1);
   }
 
-  /** An array that is read by somebody who takes streams, or taken back whole. */
+  /** A stream whose array {@link #parse} can take back without a copy. */
   private static final class Whole extends ByteArrayInputStream implements KnownLength {
     Whole(byte[] bytes) {
       super(bytes);

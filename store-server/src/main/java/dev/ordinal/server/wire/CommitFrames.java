@@ -17,8 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the transactions out of requests without decoding them, and makes each a command of the log:
- * on the wire an embedded message is its bytes behind a tag and a length.
+ * Turns the transactions of a request into log commands without decoding them. On the wire, an
+ * embedded message is a tag, a length and its bytes, so only the tag has to change.
+ *
+ * <p>This takes about an eighth of the time of parsing the frame with protobuf ({@code
+ * CommitFramesBenchmark}), which saves only 1 % of a commit. The main reason is memory: the limits
+ * on repeated fields must be checked before a transaction is parsed.
  */
 public final class CommitFrames {
   private static final int TRANSACTIONS = lengthDelimited(CommitFrame.TRANSACTIONS_FIELD_NUMBER);
@@ -33,16 +37,16 @@ public final class CommitFrames {
   private CommitFrames() {}
 
   /**
-   * One transaction of a frame, as a command of the log.
+   * One transaction of a frame, as a log command.
    *
-   * @param rowsWanted whether a refusal shall say what the keys hold that it read
+   * @param rowsWanted whether a conflict shall return the current rows of the keys that it read
    */
   public record Submission(long tag, Payload command, boolean rowsWanted) {}
 
   /**
    * A frame of transactions.
    *
-   * @param runsRead whether its sender reads runs of outcomes
+   * @param runsRead whether the client understands run-length encoded outcomes
    */
   public record Frame(List<Submission> submissions, boolean runsRead) {}
 
@@ -89,7 +93,7 @@ public final class CommitFrames {
     return new Submission(id, transaction.command(), rowsWanted);
   }
 
-  /** The command of a {@link CommitRequest}: the very same bytes, where nothing else is in it. */
+  /** The transaction of an encoded {@link CommitRequest}, as a log command. */
   public static Payload ofRequest(byte[] request) throws InvalidProtocolBufferException {
     CodedInputStream in = CodedInputStream.newInstance(request);
     Pieces transaction = new Pieces(request);
@@ -179,7 +183,7 @@ public final class CommitFrames {
     return Payload.wrap(command);
   }
 
-  /** The same command, whose author had the right to it by the rules as of {@code order}. */
+  /** Appends the field that says: the access rules as of {@code order} authorized this command. */
   public static Payload judgedAt(Payload command, long order) {
     byte[] more = Command.newBuilder().setJudgedAt(order).build().toByteArray();
     byte[] judged = Arrays.copyOf(command.bytes(), command.length() + more.length);

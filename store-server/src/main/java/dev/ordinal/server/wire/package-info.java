@@ -1,4 +1,4 @@
-/** Bytes on their way through the server: as few copies as can be had safely. */
+/** Passes encoded protobuf messages through the server with as few copies as is safe. */
 @NullMarked
 package dev.ordinal.server.wire;
 

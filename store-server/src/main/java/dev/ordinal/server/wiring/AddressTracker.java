@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where this node and the members are: as the configuration in the log says, and noted beside it
- * for a start at which that has been given up.
+ * Tracks the addresses of this node and the members. It caches them outside the log, for a start
+ * after the log was discarded.
  */
 final class AddressTracker {
   private final DataFolder folder;
@@ -30,12 +30,12 @@ final class AddressTracker {
     this.own = configured == null ? before.byNode().get(node) : configured;
   }
 
-  /** Where this node was last; null if nobody knows. */
+  /** The last known address of this node; null if there is none. */
   @Nullable NodeAddress own() {
     return own;
   }
 
-  /** This node is at {@code address} from now on. */
+  /** Records {@code address} as this node's address. */
   void settle(NodeAddress address) {
     own = address;
     Map<Integer, NodeAddress> known = new TreeMap<>(before.byNode());
@@ -44,14 +44,14 @@ final class AddressTracker {
     follow(folder.configuration());
   }
 
-  /** Whom to ask for the members, for a node that its configuration does not name. */
+  /** Seed addresses, for a node that is not in its own configuration. */
   List<HostPort> seeds() {
     return isMember(folder.configuration())
         ? List.of()
         : before.without(node).byNode().values().stream().map(NodeAddress::peers).toList();
   }
 
-  /** {@code now} is in force. */
+  /** Called when {@code now} takes effect. */
   void follow(Configuration now) {
     Map<Integer, NodeAddress> known = new TreeMap<>();
     for (Configuration.Member member : now.members()) {

@@ -2,11 +2,11 @@ package dev.ordinal.server.wiring;
 
 import dev.ordinal.server.data.Part;
 
-/** What a running server asks of whoever can start it again. Never blocks; safe from any thread. */
+/** Lets a running server request its own restart. Never blocks; safe from any thread. */
 public interface Restarter {
-  /** A start would install a snapshot. */
+  /** Restarts to install a downloaded snapshot. */
   void restartForSnapshot();
 
-  /** {@code part} of the data directory is not to be trusted: a start would mend it. */
-  void restartToMend(Part part, String why);
+  /** Marks {@code part} of the data directory as damaged, and restarts to repair it. */
+  void restartToRepair(Part part, String why);
 }

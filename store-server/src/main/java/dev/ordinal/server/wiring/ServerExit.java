@@ -12,17 +12,17 @@ import dev.ordinal.server.data.Part;
 import dev.ordinal.server.net.ListenFailure;
 import java.io.UncheckedIOException;
 
-/** How a server ends: what its supervisor learns (docs/operate/operations.md). */
+/** The exit codes of a server. */
 public enum ServerExit {
   /** Stopped as asked. */
   OK(0),
   /** An argument or a configuration is wrong. */
   USAGE(2),
-  /** The heap is full; the JVM itself exits so. */
+  /** The heap is full. The JVM itself exits with this code. */
   OUT_OF_MEMORY(3),
   /** The data directory was never formatted. */
   UNFORMATTED(10),
-  /** There is something in the directory already. */
+  /** The directory to format is not empty. */
   NOT_EMPTY(11),
   /** The data directory belongs to another cluster or node. */
   OTHER_OWNER(12),
@@ -30,19 +30,19 @@ public enum ServerExit {
   OTHER_FORMAT(13),
   /** Another process has the data directory open. */
   IN_USE(14),
-  /** Votes were lost or changed on the disk, and no other member is known to learn from. */
+  /** The log is corrupt or lost, and no other member is known to recover from. */
   DAMAGED(15),
   /** An address cannot be listened on, or dialled from. */
   CANNOT_LISTEN(16),
-  /** The state is lost, the log does not tell it all, and no other member is known to have it. */
+  /** The state is lost, the log is truncated, and no other member is known to have a snapshot. */
   STATE_DAMAGED(17),
-  /** Something nobody expected. */
+  /** An unexpected failure. */
   UNEXPECTED(70),
-  /** Something happened that the protocol rules out. */
+  /** An invariant of the protocol was violated. */
   INVARIANT(71),
-  /** The disk refused: no space, an I/O error, a failed sync. */
+  /** A disk operation failed: no space, an I/O error, a failed sync. */
   STORAGE(74),
-  /** The disk answered with what was never written. */
+  /** The disk returned corrupt data. */
   CORRUPT(75);
 
   private final int code;

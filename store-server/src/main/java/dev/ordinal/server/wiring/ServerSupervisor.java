@@ -14,10 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server that starts again, in this process and on the same addresses, when a snapshot waits to
- * be installed or a part of its disk has to be mended. Log, ballots and state change together,
- * which a running replica could not do: so one path serves an installation and what a crash left of
- * it.
+ * Restarts the server inside this process, to install a snapshot or to repair its data. Both
+ * replace log, ballots and state together, which a running replica cannot do. So the same startup
+ * code handles a normal installation and one that a crash interrupted.
  */
 public final class ServerSupervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ServerSupervisor.class);
@@ -30,7 +29,7 @@ public final class ServerSupervisor implements AutoCloseable {
   private StoreServer server;
   private volatile boolean closed;
 
-  /** Starts a {@link StoreServer}, after mending what has to be. */
+  /** Repairs the data directory if needed, and starts a {@link StoreServer}. */
   public static ServerSupervisor start(ServerConfig config, Halt halt) {
     return start(config, Stores.DIRECT, halt);
   }
@@ -53,16 +52,16 @@ public final class ServerSupervisor implements AutoCloseable {
     }
   }
 
-  /** Each part is mended once: what is damaged again at once is beyond that. */
+  /** Repairs each part at most once. If it is damaged again at once, the start fails. */
   private StoreServer open() {
-    Set<Part> mended = EnumSet.noneOf(Part.class);
+    Set<Part> repaired = EnumSet.noneOf(Part.class);
     while (true) {
       repair.run();
       try {
         return new StoreServer(config, stores, this::halt, new Restarts());
       } catch (RuntimeException e) {
         Part damaged = Part.damagedBy(e);
-        if (damaged == null || !mended.add(damaged)) {
+        if (damaged == null || !repaired.add(damaged)) {
           throw e;
         }
         markers.note(damaged, String.valueOf(e.getMessage()));
@@ -70,12 +69,12 @@ public final class ServerSupervisor implements AutoCloseable {
     }
   }
 
-  /** The one that runs now. */
+  /** The current server. */
   public synchronized StoreServer server() {
     return server;
   }
 
-  /** The next start mends what has to be. */
+  /** Records the damage for the next start, then stops the process. */
   private void halt(Halt.Reason reason, Throwable failure) {
     try {
       Part damaged = Part.damagedBy(failure);
@@ -83,13 +82,13 @@ public final class ServerSupervisor implements AutoCloseable {
         markers.note(damaged, String.valueOf(failure.getMessage()));
       }
     } catch (UncheckedIOException e) {
-      LOG.atWarn().setCause(e).log("could not note what has to be mended");
+      LOG.atWarn().setCause(e).log("cannot write the damage marker");
     } finally {
       halt.halt(reason, failure);
     }
   }
 
-  /** What one server asks for. The first wish ends it: what it asks for later means nothing. */
+  /** The restart requests of one server. Only the first counts. */
   private final class Restarts implements Restarter {
     private final AtomicBoolean granted = new AtomicBoolean();
 
@@ -101,15 +100,15 @@ public final class ServerSupervisor implements AutoCloseable {
     }
 
     @Override
-    public void restartToMend(Part part, String why) {
+    public void restartToRepair(Part part, String why) {
       if (granted.compareAndSet(false, true)) {
         markers.note(part, why);
-        restartSoon("to mend its disk: " + why);
+        restartSoon("to repair its data: " + why);
       }
     }
   }
 
-  /** Closing waits for the thread that asks for it. */
+  /** Uses a new thread, because closing the server joins the requesting one. */
   private void restartSoon(String why) {
     Thread.ofPlatform().name("restart").start(() -> restart(why));
   }
@@ -118,19 +117,19 @@ public final class ServerSupervisor implements AutoCloseable {
     if (closed) {
       return;
     }
-    LOG.info("starts again {}", why);
+    LOG.info("restarting {}", why);
     server.close();
     try {
       server = open();
     } catch (RuntimeException e) {
       if (!closed) {
-        LOG.atError().setCause(e).log("could not start again");
+        LOG.atError().setCause(e).log("restart failed");
         halt.halt(Halt.Reason.UNEXPECTED, e);
       }
     }
   }
 
-  /** Also ends a start that waits for others. */
+  /** Also aborts a start that is waiting for a snapshot. */
   @Override
   public void close() {
     closed = true;

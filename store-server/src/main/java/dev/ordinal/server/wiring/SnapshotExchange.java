@@ -10,27 +10,27 @@ import dev.ordinal.server.data.Part;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.peer.PeerIdentity;
-import dev.ordinal.server.snapshot.Fetcher;
-import dev.ordinal.server.snapshot.Outgoing;
+import dev.ordinal.server.snapshot.OfferedSnapshot;
+import dev.ordinal.server.snapshot.SnapshotFetcher;
 import dev.ordinal.server.snapshot.SnapshotService;
 import io.grpc.BindableService;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Snapshots of one running replica, both ways. */
+/** Sends and receives the snapshots of one running replica. */
 final class SnapshotExchange implements Snapshots, AutoCloseable {
 
   private final Journal journal;
-  private final Outgoing outgoing;
+  private final OfferedSnapshot outgoing;
   private final SnapshotService service;
   private final Restarter restarter;
-  private final Fetcher fetcher;
+  private final SnapshotFetcher fetcher;
 
   /**
-   * Opened before there are peers.
+   * Created before the peer network.
    *
-   * @param addresses where nodes are found, null if that is not known
-   * @param restarter told, on another thread, that a restart would install a snapshot
+   * @param addresses the address of a node; null if it is unknown
+   * @param restarter called, on another thread, when a snapshot is ready to be installed
    */
   SnapshotExchange(
       DataFolder folder,
@@ -41,13 +41,15 @@ final class SnapshotExchange implements Snapshots, AutoCloseable {
     this.journal = folder.journal();
     this.restarter = restarter;
     StateOwner owner = Formatting.owner(folder.identity());
-    outgoing = new Outgoing(folder.dir().resolve("outgoing"), folder.state(), owner, folder.log());
-    long rate = config.driving().rates().snapshotMib() << 20;
+    outgoing =
+        new OfferedSnapshot(folder.dir().resolve("outgoing"), folder.state(), owner, folder.log());
+    long rate = config.consensus().rates().snapshotMib() << 20;
     service =
         new SnapshotService(
-            identity, outgoing, rate, why -> restarter.restartToMend(Part.STATE, why));
+            identity, outgoing, rate, why -> restarter.restartToRepair(Part.STATE, why));
     EventLoops loops = config.loops("snapshots", 1);
-    fetcher = new Fetcher(folder.dir(), folder.statePath(), owner, identity, loops, addresses);
+    fetcher =
+        new SnapshotFetcher(folder.dir(), folder.statePath(), owner, identity, loops, addresses);
   }
 
   /** Whether this replica is replacing its state by a snapshot. */
@@ -55,7 +57,7 @@ final class SnapshotExchange implements Snapshots, AutoCloseable {
     return fetcher.isBusy();
   }
 
-  /** What others ask here. */
+  /** The gRPC service that sends snapshots. */
   BindableService service() {
     return service;
   }

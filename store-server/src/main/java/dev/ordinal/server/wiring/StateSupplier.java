@@ -6,9 +6,9 @@ import dev.ordinal.server.config.Members;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.Repair;
 import dev.ordinal.server.net.EventLoops;
+import dev.ordinal.server.peer.Boot;
 import dev.ordinal.server.peer.PeerIdentity;
-import dev.ordinal.server.peer.Start;
-import dev.ordinal.server.snapshot.Fetcher;
+import dev.ordinal.server.snapshot.SnapshotFetcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches a snapshot for a node that cannot run before it has one; from whoever has it first. */
+/** Fetches a snapshot from any member that has one, for a node that cannot start without it. */
 final class StateSupplier {
   private static final Logger LOG = LoggerFactory.getLogger(StateSupplier.class);
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,8 +30,8 @@ final class StateSupplier {
   /**
    * For the data directory {@code dir}.
    *
-   * @param sockets opens what connects to peers
-   * @param closed whether nobody waits for the state any more
+   * @param sockets creates the event loops that dial peers
+   * @param closed whether the server is shutting down
    */
   StateSupplier(Path dir, Supplier<EventLoops> sockets, BooleanSupplier closed) {
     this.dir = dir;
@@ -42,20 +42,20 @@ final class StateSupplier {
   void fetch(Repair.Need wanted) {
     Members others = wanted.members().without(wanted.identity().nodeId());
     StateOwner owner = Formatting.owner(wanted.identity());
-    try (Fetcher fetcher =
-        new Fetcher(dir, wanted.former(), owner, hello(wanted), sockets.get(), others::member)) {
+    try (SnapshotFetcher fetcher =
+        new SnapshotFetcher(
+            dir, wanted.former(), owner, hello(wanted), sockets.get(), others::member)) {
       while (others.nodes().stream().noneMatch(node -> fetcher.fetchNow(node, wanted.slot()))) {
         if (closed.getAsBoolean()) {
-          throw new IllegalStateException("closed before a state came");
+          throw new IllegalStateException("closed before a snapshot arrived");
         }
-        LOG.warn(
-            "none of {} has a state through slot {} to give: asks again", others, wanted.slot());
+        LOG.warn("none of {} has a snapshot through slot {}; retrying", others, wanted.slot());
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }
 
-  /** It does not run, so neither start nor process are of interest. */
+  /** The node is not running consensus, so it sends no real boot history. */
   private static PeerIdentity hello(Repair.Need wanted) {
     Identity identity = wanted.identity();
     String profile = wanted.profile().label();
@@ -63,7 +63,7 @@ final class StateSupplier {
         identity.clusterId(),
         identity.historyId(),
         identity.nodeId(),
-        new PeerIdentity.Disk(identity.incarnation(), List.of(new Start(0, 0)), profile),
+        new PeerIdentity.Disk(identity.incarnation(), List.of(new Boot(0, 0)), profile),
         wanted.members().member(identity.nodeId()));
   }
 }

@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells peers what the state here is, and acts on what they say of their states and of this disk.
+ * Exchanges state digests with the peers to detect divergence, and handles their reports about
+ * disks.
  */
 final class StateWatch implements PeerNetwork.Watch {
   private static final Logger LOG = LoggerFactory.getLogger(StateWatch.class);
@@ -39,7 +40,7 @@ final class StateWatch implements PeerNetwork.Watch {
     return disks;
   }
 
-  /** {@code next} is in force. */
+  /** Called when {@code next} takes effect. */
   void follow(Configuration next) {
     now = next;
   }
@@ -48,7 +49,7 @@ final class StateWatch implements PeerNetwork.Watch {
   void applied(Head.SlotTip tip, PeerNetwork peers) {
     if (tip.slot() % DigestQuorum.STRIDE == 0) {
       stateOf(node, tip.slot(), tip.digest());
-      peers.tellState(tip.slot(), tip.digest());
+      peers.broadcastDigest(tip.slot(), tip.digest());
     }
   }
 
@@ -58,8 +59,8 @@ final class StateWatch implements PeerNetwork.Watch {
   }
 
   @Override
-  public void doubted(String why) {
-    restarter.restartToMend(Part.LOG, why);
+  public void reportedStale(String why) {
+    restarter.restartToRepair(Part.LOG, why);
   }
 
   @Override
@@ -67,8 +68,9 @@ final class StateWatch implements PeerNetwork.Watch {
     switch (quorum.hear(from, slot, digest, now)) {
       case OPEN, AGREED -> {}
       case OUTVOTED ->
-          restarter.restartToMend(
-              Part.STATE, "the state at slot %d is not what most members have".formatted(slot));
+          restarter.restartToRepair(
+              Part.STATE,
+              "the state digest at slot %d differs from that of the majority".formatted(slot));
       case NO_MAJORITY -> {
         var violation = new InvariantViolation("I13: a majority has the same state", slot);
         LOG.atError()
@@ -76,7 +78,7 @@ final class StateWatch implements PeerNetwork.Watch {
             .addKeyValue("from", from)
             .addKeyValue("digest", digest)
             .setCause(violation)
-            .log("no majority agrees on the state: all replicas end");
+            .log("no majority agrees on the state digest: all replicas stop");
         halt.halt(Halt.Reason.INVARIANT, violation);
       }
     }

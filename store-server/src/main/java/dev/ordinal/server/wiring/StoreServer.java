@@ -40,7 +40,7 @@ import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.outbound.Outbound;
-import dev.ordinal.server.peer.OwnStarts;
+import dev.ordinal.server.peer.BootHistory;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.read.ReadCoordinator;
@@ -73,13 +73,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One replica process, top to bottom: state, log, peers, consensus, the door. */
+/**
+ * Wires up one replica: state, log, peers, consensus and the client port. It closes them in reverse
+ * order.
+ */
 public final class StoreServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  /** Serving from the first call on, leader or not; ends before the door does. */
+  /** Reports SERVING from the first call, leader or not, until the server starts to close. */
   private final HealthStatusManager health = new HealthStatusManager();
 
   private final AtomicLong leaderChanges = new AtomicLong();
@@ -90,7 +93,7 @@ public final class StoreServer implements AutoCloseable {
   private final ServerMetrics metrics;
   private final @Nullable MetricsEndpoint endpoint;
   private final AddressTracker addresses;
-  private final Addressing.Doors doors;
+  private final Addressing.Endpoints endpoints;
   private final EventLoops loops;
   private final Outbound outbound;
   private final SnapshotExchange snapshots;
@@ -107,10 +110,10 @@ public final class StoreServer implements AutoCloseable {
   /**
    * Starts a server on a formatted directory.
    *
-   * @param stores how log and state are reached
-   * @param halt ends the process when it cannot go on safely
-   * @param restarter told when this server should start again
-   * @throws RuntimeException if it cannot start; {@link ServerExit#of} knows what to say of it
+   * @param stores wraps the log and the state
+   * @param halt stops the process when it cannot continue safely
+   * @param restarter receives this server's restart requests
+   * @throws RuntimeException if it cannot start; {@link ServerExit#of} gives the exit code
    */
   StoreServer(ServerConfig config, Stores stores, Halt halt, Restarter restarter) {
     this.config = config;
@@ -121,15 +124,15 @@ public final class StoreServer implements AutoCloseable {
           opened(new DataFolder(config.node(), config.profile().memory(), stores, this::failed));
       TlsRequirements.checkPeers(config.tls(), folder.configuration().nodes().size() != 1);
       addresses = new AddressTracker(folder, config.node().number());
-      doors = config.place().doors(addresses.own());
-      addresses.settle(doors.address());
+      endpoints = config.addressing().endpoints(addresses.own());
+      addresses.settle(endpoints.address());
       metrics = opened(new ServerMetrics());
       metrics.certificate("clients", config.tls().clients());
       metrics.certificate("peers", config.tls().peers());
-      endpoint = endpoint(doors.metrics());
+      endpoint = endpoint(endpoints.metrics());
       loops = opened(config.loops("clients", clientThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.profile().clients()));
-      ClientServices.Means means = means();
+      ClientServices.Threads threads = threads();
       access = new Authorizer(folder.journal(), this::nodesLacking);
       PeerIdentity identity = identity();
       snapshots =
@@ -152,7 +155,7 @@ public final class StoreServer implements AutoCloseable {
       open.push(metrics::stop);
       startUpkeep(facts);
       clientPort =
-          opened(clientPort(new ClientServices(api, commits, replica, facts, access, means)));
+          opened(clientPort(new ClientServices(api, commits, replica, facts, access, threads)));
     } catch (RuntimeException e) {
       closeAll();
       throw e;
@@ -164,7 +167,7 @@ public final class StoreServer implements AutoCloseable {
         .log("serving");
   }
 
-  /** Open before the log is replayed, which takes its time: this process is alive meanwhile. */
+  /** Opened before the log is replayed, so that liveness probes pass during a long replay. */
   private @Nullable MetricsEndpoint endpoint(@Nullable HostPort address) {
     return address == null
         ? null
@@ -180,39 +183,39 @@ public final class StoreServer implements AutoCloseable {
     every(
         DiskMonitor.PERIOD,
         opened(Executors.newSingleThreadScheduledExecutor(thread)),
-        monitor::look);
+        monitor::poll);
     return monitor.gate();
   }
 
   /** A snapshot takes its room only for a while, and must not make the store look full. */
   private void reportDisk(DiskReport report) {
     if (!snapshots.isFetching()) {
-      peers.tellDisk(report);
+      peers.broadcastDisk(report);
     }
   }
 
-  /** What may block has a thread of its own; the rest runs beside the sockets. */
+  /** Tasks that may block share one thread. The others run on the event loops. */
   private void startUpkeep(ReplicaFacts facts) {
     ThreadFactory thread = Thread.ofPlatform().name("upkeep").daemon().factory();
     ScheduledExecutorService blocking = opened(Executors.newSingleThreadScheduledExecutor(thread));
     Duration second = Duration.ofSeconds(1);
-    every(Pace.DEFAULT.look(), loops.timer(), new TickProposer(replica, commits)::look);
-    every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::look);
-    every(Duration.ofMillis(100), loops.timer(), features::look);
-    every(second, blocking, new FloorProposer(replica, commits)::look);
+    every(Pace.DEFAULT.poll(), loops.timer(), new TickProposer(replica, commits)::poll);
+    every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
+    every(Duration.ofMillis(100), loops.timer(), features::poll);
+    every(second, blocking, new FloorProposer(replica, commits)::poll);
     every(
-        second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::look);
+        second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::poll);
     every(second, blocking, access::review);
-    every(Duration.ofMillis(200), blocking, () -> admission.look(replica, commits));
+    every(Duration.ofMillis(200), blocking, () -> admission.poll(replica, commits));
     every(second, blocking, this::watchCertificates);
-    long scrubMib = config.driving().rates().scrubMib();
+    long scrubMib = config.consensus().rates().scrubMib();
     if (scrubMib > 0) {
       Scrubber.Pace pace = new Scrubber.Pace(scrubMib << 20, TimeUnit.HOURS.toMillis(1));
-      open.push(new Scrubber(folder.tables(), pace, restarter::restartToMend));
+      open.push(new Scrubber(folder.tables(), pace, restarter::restartToRepair));
     }
   }
 
-  /** From now until the server closes. If {@code task} fails, the process ends. */
+  /** Runs {@code task} periodically until the server closes. If it throws, the process stops. */
   private void every(Duration pause, ScheduledExecutorService timer, Runnable task) {
     Runnable watched =
         () -> {
@@ -239,14 +242,14 @@ public final class StoreServer implements AutoCloseable {
     PeerIdentity.Disk disk =
         new PeerIdentity.Disk(
             owner.incarnation(),
-            OwnStarts.note(folder.ownStarts(), folder.log().boot()),
+            BootHistory.note(folder.bootHistory(), folder.log().boot()),
             folder.profile().label());
     return new PeerIdentity(
         owner.clusterId(),
         owner.historyId(),
         config.node().number(),
         disk,
-        doors.address(),
+        endpoints.address(),
         this::requiredLevel);
   }
 
@@ -256,11 +259,11 @@ public final class StoreServer implements AutoCloseable {
     return level == FeatureLevel.V0_1 && access.hasRules() ? FeatureLevel.V0_2 : level;
   }
 
-  private PeerNetwork.Start networkStart() {
-    List<HostPort> seeds = new ArrayList<>(config.place().join());
+  private PeerNetwork.Setup networkStart() {
+    List<HostPort> seeds = new ArrayList<>(config.addressing().join());
     seeds.addAll(addresses.seeds());
-    return new PeerNetwork.Start(
-        doors.peers(), peerLoops(), folder.configuration(), folder.otherDisks(), seeds, states);
+    return new PeerNetwork.Setup(
+        endpoints.peers(), peerLoops(), folder.configuration(), folder.otherDisks(), seeds, states);
   }
 
   private void applied(AppliedSlot slot) {
@@ -285,11 +288,14 @@ public final class StoreServer implements AutoCloseable {
         this::applied,
         (applier, answers) ->
             ReplicaDriver.start(
-                member, folder.image(), surroundings(applier, answers), config.driving().driver()));
+                member,
+                folder.image(),
+                surroundings(applier, answers),
+                config.consensus().driver()));
   }
 
   private Settings consensusSettings() {
-    Settings wanted = config.driving().settings();
+    Settings wanted = config.consensus().settings();
     long logBytesMax = folder.volume().logBytesMax();
     if (wanted.logBytesMax() <= logBytesMax) {
       return wanted;
@@ -303,12 +309,12 @@ public final class StoreServer implements AutoCloseable {
         metrics.timed(folder.log()), peers, applier, snapshots, answers, this::observed, halt);
   }
 
-  /** Opened before the replica, which answers through them until it is closed. */
-  private ClientServices.Means means() {
+  /** Opened before the replica, which sends replies through them until it is closed. */
+  private ClientServices.Threads threads() {
     ServerConfig.ClientLimits limits = config.clientLimits();
     ReadPool pool = opened(new ReadPool(limits.readThreads(), limits.readQueueMax(), outbound));
     FeedThread feed = opened(new FeedThread(limits.subscribersMax(), outbound, this::failed));
-    return new ClientServices.Means(pool, feed, loops.timer(), this::failed);
+    return new ClientServices.Threads(pool, feed, loops.timer(), this::failed);
   }
 
   private Listener clientPort(ClientServices own) {
@@ -321,7 +327,7 @@ public final class StoreServer implements AutoCloseable {
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.CLIENTS,
-            doors.clients(),
+            endpoints.clients(),
             config.tls().clients(),
             services,
             builder -> {
@@ -344,12 +350,12 @@ public final class StoreServer implements AutoCloseable {
         : opened(config.loops("peers", 1));
   }
 
-  /** Where clients reach it. */
+  /** The address of the client port. */
   public HostPort address() {
     return clientPort.address();
   }
 
-  /** Where metrics are; null: nowhere. */
+  /** The address of the metrics port; null if metrics are off. */
   public @Nullable HostPort metricsAddress() {
     return endpoint == null ? null : endpoint.address();
   }
@@ -359,12 +365,12 @@ public final class StoreServer implements AutoCloseable {
     return api;
   }
 
-  /** What is under way to clients: for tests that look inside. */
+  /** The replies in flight to clients, for tests. */
   public Outbound outbound() {
     return outbound;
   }
 
-  /** What consensus and the journal do here: for tests that look inside. */
+  /** The replica, for tests. */
   public StoreReplica replica() {
     return replica;
   }
@@ -382,7 +388,7 @@ public final class StoreServer implements AutoCloseable {
   }
 
   private void failed(Throwable failure) {
-    LOG.atError().setCause(failure).log("this replica cannot go on");
+    LOG.atError().setCause(failure).log("fatal error: this replica stops");
     halt.halt(Halt.Reason.STORAGE, failure);
   }
 
@@ -391,7 +397,7 @@ public final class StoreServer implements AutoCloseable {
     return resource;
   }
 
-  /** Takes no new calls, answers what is under way, flushes, and closes. */
+  /** Graceful shutdown: refuses new calls, drains running ones, flushes, and closes. */
   @Override
   public void close() {
     health.enterTerminalState();
@@ -405,7 +411,7 @@ public final class StoreServer implements AutoCloseable {
       try {
         open.pop().close();
       } catch (Exception e) {
-        LOG.atWarn().setCause(e).log("could not close everything");
+        LOG.atWarn().setCause(e).log("a component failed to close");
       }
     }
   }

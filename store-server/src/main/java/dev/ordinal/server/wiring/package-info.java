@@ -1,4 +1,4 @@
-/** Puts a server together, from the disk up to the listeners, and takes it apart again. */
+/** Starts, restarts and stops a server. {@code StoreServer} shows how its parts connect. */
 @NullMarked
 package dev.ordinal.server.wiring;
 

@@ -25,7 +25,7 @@ class CertificateFolderTest {
 
   @BeforeEach
   void issue() throws IOException {
-    Holder node = new Holder.Node(List.of("a.example"));
+    CertificateSubject node = new CertificateSubject.Node(List.of("a.example"));
     var _ = CertificateFolder.open(folder).issue(node, Duration.ofDays(1));
     file = CertificateFolder.file(folder, node);
     text = Files.readString(file);

@@ -115,7 +115,7 @@ class ForeignFilesTest {
     var middle = ForeignCertificate.of("CN=middle").authority().key(algorithm).signedBy(root);
     Files.writeString(dir.resolve("ca.pem"), root.pem() + middle.pem());
     Files.writeString(dir.resolve("ca.key"), middle.keyPem());
-    Holder alice = new Holder.Client("alice");
+    CertificateSubject alice = new CertificateSubject.Client("alice");
     var _ = CertificateFolder.open(dir).issue(alice, DAY);
 
     var issued = new TlsCredentials(TlsSettings.of(CertificateFolder.file(dir, alice)));

@@ -33,7 +33,7 @@ final class BusyStoreTest {
   private final Stopwatch stopwatch = new Stopwatch(Pace.DEFAULT, 0);
   private final List<Command> queue = new ArrayList<>();
   private long now;
-  private long nextLook = Pace.DEFAULT.look().toMillis();
+  private long nextLook = Pace.DEFAULT.poll().toMillis();
 
   /** One tick of so many finds room in the queue. */
   private int ticksForOne = 1;
@@ -86,15 +86,15 @@ final class BusyStoreTest {
   private void pass() {
     for (long end = now + SLOT_MILLIS; now < end; now++) {
       if (now >= nextLook) {
-        nextLook += Pace.DEFAULT.look().toMillis();
-        CompletableFuture.runAsync(this::look).join();
+        nextLook += Pace.DEFAULT.poll().toMillis();
+        CompletableFuture.runAsync(this::poll).join();
       }
     }
   }
 
-  private void look() {
+  private void poll() {
     long nanos = Duration.ofMillis(now).toNanos();
-    Command.Tick tick = stopwatch.look(nanos, true, ClockState.of(journal));
+    Command.Tick tick = stopwatch.poll(nanos, true, ClockState.of(journal));
     if (tick == null) {
       return;
     }

@@ -32,17 +32,17 @@ final class StopwatchTest {
   @Test
   void whatIsCommittedIsFollowedByATickWithinASecond() {
     lookFor(1000);
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   @Test
   void aStoreWithoutCommitsGoesQuiet() {
     lookFor(1000);
-    count(look());
+    count(poll());
     lookFor(60_000);
 
     order++;
-    assertThat(look()).isEqualTo(new Command.Tick(8, 60_100, 0));
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 60_100, 0));
   }
 
   /** A restart loses what was measured and not proposed. */
@@ -51,9 +51,9 @@ final class StopwatchTest {
     order = 0;
     dues = new Dues(clock + 3_600_000, 0);
     lookFor(1000);
-    count(look());
+    count(poll());
     lookFor(900);
-    assertThat(look()).isEqualTo(new Command.Tick(8, 1000, 0));
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 1000, 0));
   }
 
   @Test
@@ -61,7 +61,7 @@ final class StopwatchTest {
     order = 0;
     retention = retention.holding(new Hold("backup", 0, clock + 1000));
     lookFor(1000);
-    count(look());
+    count(poll());
     lookFor(60_000);
   }
 
@@ -69,9 +69,9 @@ final class StopwatchTest {
   void thePastOfAnIdleStoreAgesUntilTheFloorHasPassedIt() {
     retention = Retention.initial(RetentionPolicy.STANDARD);
     lookFor(1000);
-    count(look());
+    count(poll());
     lookFor(59_900);
-    count(look());
+    count(poll());
     retention = retention.movedTo(order, order);
     lookFor(120_000);
   }
@@ -82,7 +82,7 @@ final class StopwatchTest {
     dues = new Dues(clock + 300, 0);
     lookFor(300);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 300, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 300, 5000));
   }
 
   @Test
@@ -91,7 +91,7 @@ final class StopwatchTest {
     dues = new Dues(Long.MAX_VALUE, 1);
     lookFor(1000);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   @Test
@@ -99,17 +99,17 @@ final class StopwatchTest {
     dues = new Dues(Long.MAX_VALUE, 256);
     lookFor(100);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 100, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 100, 5000));
   }
 
   @Test
   void onlyTheFirstTickOfALeadershipGrantsGrace() {
     lookFor(1000);
-    count(look());
+    count(poll());
     order++;
     lookFor(900);
 
-    assertThat(look()).isEqualTo(new Command.Tick(8, 1000, 0));
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 1000, 0));
   }
 
   /** Nobody could be heard meanwhile. */
@@ -117,21 +117,21 @@ final class StopwatchTest {
   void aPauseOfTheProcessHardlyCounts() {
     lookFor(500);
     now += 60_000;
-    assertThat(look()).isNull();
+    assertThat(poll()).isNull();
     lookFor(200);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   @Test
   void oneTickWaitsForTheOtherAndMeasuringGoesOn() {
     lookFor(1000);
-    Command.Tick tick = look();
+    Command.Tick tick = poll();
     lookFor(2000);
     count(tick);
 
     order++;
-    assertThat(look()).isEqualTo(new Command.Tick(8, 2100, 0));
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 2100, 0));
   }
 
   @Test
@@ -140,69 +140,69 @@ final class StopwatchTest {
     mark = 9;
     lookFor(1000);
 
-    assertThat(look()).isEqualTo(new Command.Tick(9, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(9, 1000, 5000));
   }
 
   /** What is read may be older than what was counted. */
   @Test
   void anOlderMarkIsNoNews() {
     lookFor(1000);
-    count(look());
+    count(poll());
     mark = 7;
     order++;
     lookFor(900);
 
-    assertThat(look()).isEqualTo(new Command.Tick(8, 1000, 0));
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 1000, 0));
   }
 
   @Test
   void whoDoesNotLeadMeasuresNothing() {
     lookFor(900);
     now += LOOK_MILLIS;
-    assertThat(stopwatch.look(nanos(), false, situation())).isNull();
+    assertThat(stopwatch.poll(nanos(), false, situation())).isNull();
     lookFor(1000);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   @Test
   void afterATickOfUnknownFateMeasuringStartsAnew() {
     lookFor(1000);
-    assertThat(look()).isNotNull();
+    assertThat(poll()).isNotNull();
     stopwatch.stop();
     lookFor(1000);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   @Test
   void aTickThatFoundNoRoomIsProposedAgainWithAllThatWasMeasured() {
     lookFor(1000);
-    assertThat(look()).isNotNull();
+    assertThat(poll()).isNotNull();
     stopwatch.refused(new RequestAnswer.Overloaded(1));
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1100, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1100, 5000));
   }
 
   @Test
   void whoIsToldThatItDoesNotLeadMeasuresAnew() {
     lookFor(1000);
-    assertThat(look()).isNotNull();
+    assertThat(poll()).isNotNull();
     stopwatch.refused(new RequestAnswer.NotLeader(2));
     lookFor(1000);
 
-    assertThat(look()).isEqualTo(new Command.Tick(7, 1000, 5000));
+    assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
   }
 
   private void lookFor(long millis) {
     for (long i = 0; i < millis; i += LOOK_MILLIS) {
-      assertThat(look()).isNull();
+      assertThat(poll()).isNull();
     }
   }
 
-  private Command.@Nullable Tick look() {
+  private Command.@Nullable Tick poll() {
     now += LOOK_MILLIS;
-    return stopwatch.look(nanos(), true, situation());
+    return stopwatch.poll(nanos(), true, situation());
   }
 
   private ClockState situation() {

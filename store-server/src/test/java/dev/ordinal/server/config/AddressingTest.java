@@ -15,15 +15,15 @@ class AddressingTest {
 
   @Test
   void whoIsWhereNobodyCanDialItStaysThere() {
-    assertThat(place.doors(UNDIALLABLE).address()).isEqualTo(UNDIALLABLE);
+    assertThat(place.endpoints(UNDIALLABLE).address()).isEqualTo(UNDIALLABLE);
   }
 
   @Test
   void nobodyMovesToWhereNobodyCanDialIt() {
     NodeAddress before = NodeAddress.parse("10.0.0.1:7101/10.0.0.1:7001");
-    assertThatThrownBy(() -> place.doors(before))
+    assertThatThrownBy(() -> place.endpoints(before))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageStartingWith("address: others cannot dial 'replica_1:7101'");
-    assertThatThrownBy(() -> place.doors(null)).isInstanceOf(ConfigRefused.class);
+    assertThatThrownBy(() -> place.endpoints(null)).isInstanceOf(ConfigRefused.class);
   }
 }

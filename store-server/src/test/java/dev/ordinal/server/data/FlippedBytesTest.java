@@ -22,7 +22,7 @@ import dev.ordinal.proto.store.v1.Transaction;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.files.Folders;
-import dev.ordinal.server.peer.OwnStarts;
+import dev.ordinal.server.peer.BootHistory;
 import dev.ordinal.server.replica.LogReplay;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.wiring.ServerExit;
@@ -165,7 +165,7 @@ class FlippedBytesTest {
       new Repair(dir, _ -> {}).run();
       try (DataFolder data = new DataFolder(node, Profile.SMALL.memory(), Stores.DIRECT, _ -> {})) {
         assertThat(data.profile()).isEqualTo(Profile.SMALL);
-        assertThat(OwnStarts.note(data.ownStarts(), data.log().boot())).isNotEmpty();
+        assertThat(BootHistory.note(data.bootHistory(), data.log().boot())).isNotEmpty();
         readAll(data.log(), data.image());
         LogReplay.run(data.journal(), data.log(), data.image());
         check(data.journal());

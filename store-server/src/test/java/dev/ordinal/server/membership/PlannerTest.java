@@ -51,9 +51,9 @@ class PlannerTest {
         .isEqualTo(
             new MemberPlan.Refused(
                 MemberPlan.Reason.NODE_NOT_CONNECTED,
-                "node 4 is not connected to the leader, node 1; those that wait are [5]: format it"
-                    + " with --join and start it with 'ordinal server --join HOST:PORT', then ask"
-                    + " again"));
+                "node 4 is not connected to the leader, node 1; the nodes waiting to join are"
+                    + " [5]: format it with --join and start it with 'ordinal server --join"
+                    + " HOST:PORT', then ask again"));
     assertThat(refusal(planner().replace(3, 4))).isEqualTo(MemberPlan.Reason.NODE_NOT_CONNECTED);
     assertThat(refusal(planner().promote(4))).isEqualTo(MemberPlan.Reason.NOT_A_MEMBER);
   }
@@ -98,19 +98,19 @@ class PlannerTest {
     members.add(learner);
     now = Configuration.ofMajorities(1, 0, members);
     standings.put(3, standing(50, false));
-    assertThat(planner().hindranceToLead(1)).isNull();
-    assertThat(planner().hindranceToLead(2)).isNull();
-    assertThat(planner().hindranceToLead(3))
+    assertThat(planner().refusalToLead(1)).isNull();
+    assertThat(planner().refusalToLead(2)).isNull();
+    assertThat(planner().refusalToLead(3))
         .isEqualTo(
             new MemberPlan.Refused(
                 MemberPlan.Reason.NODE_NOT_READY,
                 "node 3 is not ready: it is at slot 50 of 100, and was last heard 0 ms ago; wait"
                     + " until 'member list' shows it ready, then hand over"));
-    assertThat(planner().hindranceToLead(4))
+    assertThat(planner().refusalToLead(4))
         .isInstanceOfSatisfying(
             MemberPlan.Refused.class,
             refused -> assertThat(refused.reason()).isEqualTo(MemberPlan.Reason.WRONG_ROLE));
-    assertThat(planner().hindranceToLead(5))
+    assertThat(planner().refusalToLead(5))
         .isInstanceOfSatisfying(
             MemberPlan.Refused.class,
             refused -> assertThat(refused.reason()).isEqualTo(MemberPlan.Reason.NOT_A_MEMBER));

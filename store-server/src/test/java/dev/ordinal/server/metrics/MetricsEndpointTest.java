@@ -142,7 +142,7 @@ class MetricsEndpointTest {
   void anUnknownPathSaysWhatThereIs() {
     HttpResponse<String> answer = get(1, "/metrics/else");
     assertThat(answer.statusCode()).isEqualTo(404);
-    assertThat(answer.body()).contains("/metrics, /health, /ready");
+    assertThat(answer.body()).contains("/metrics, /health or /ready");
   }
 
   /** By name: type and labels. */

@@ -13,16 +13,16 @@ class ReadinessTest {
 
   @Test
   void aReplicaThatKnowsNoLeaderIsNotReady() {
-    assertThat(Readiness.of(view(0, 10, 10), 10))
+    assertThat(Readiness.of(view(0, 10, 10), 10, null))
         .isEqualTo(new Readiness(false, "no leader is known"));
   }
 
   @Test
   void aReplicaIsReadyWhileItIsNoFurtherBehindThanLoadMakesIt() {
     long heard = 5 + Readiness.LAG_SLOTS_MAX;
-    assertThat(Readiness.of(view(2, 5, heard), 5))
+    assertThat(Readiness.of(view(2, 5, heard), 5, null))
         .isEqualTo(new Readiness(true, "ready; node 2 leads"));
-    assertThat(Readiness.of(view(2, 5, heard), 4))
+    assertThat(Readiness.of(view(2, 5, heard), 4, null))
         .isEqualTo(
             new Readiness(
                 false, "1001 slots behind node 2, which leads; at most 1000 are allowed"));
@@ -31,7 +31,14 @@ class ReadinessTest {
   /** Decided here, but the state machine has not come that far. */
   @Test
   void whatIsNotAppliedCountsAsMissing() {
-    assertThat(Readiness.of(view(2, 2_000, 2_000), 500).ready()).isFalse();
+    assertThat(Readiness.of(view(2, 2_000, 2_000), 500, null).ready()).isFalse();
+  }
+
+  @Test
+  void aRefusalExplainsAMissingLeaderAndNothingElse() {
+    assertThat(Readiness.of(view(0, 10, 10), 10, "refused"))
+        .isEqualTo(new Readiness(false, "refused"));
+    assertThat(Readiness.of(view(2, 10, 10), 10, "refused").ready()).isTrue();
   }
 
   private static ReplicaView view(int leader, long decided, long heard) {

@@ -36,7 +36,7 @@ class HostPortTest {
     assertThatThrownBy(address::requireDiallable)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("others cannot dial '" + text + "': a host name has letters")
-        .hasMessageEndingWith("choose such a name, or say the IP address");
+        .hasMessageEndingWith("choose such a name, or use the IP address");
   }
 
   @Test

@@ -111,11 +111,11 @@ class OutboundTest {
     Asked unread = new Asked();
     await().until(() -> outbound.bytes() > MIB);
     assertThat(new Asked().read().isOk()).isTrue();
-    assertThat(outbound.givenUp()).isZero();
+    assertThat(outbound.cancelledCalls()).isZero();
 
     // Together they are more than a connection may leave lying.
     List<Asked> many = Stream.generate(Asked::new).limit(12).toList();
-    await().until(() -> outbound.givenUp() > 0);
+    await().until(() -> outbound.cancelledCalls() > 0);
     assertThat(unread.read().isOk()).isFalse();
     assertThat(many.getLast().read().isOk()).isTrue();
   }

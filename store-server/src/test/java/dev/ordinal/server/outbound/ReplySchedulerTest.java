@@ -18,7 +18,7 @@ class ReplySchedulerTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final Outbound outbound = new Outbound(timer, Duration.ofDays(1));
-  private final ReplyScheduler turns = outbound.turns();
+  private final ReplyScheduler turns = outbound.scheduler();
   private final List<String> sent = new ArrayList<>();
 
   @AfterEach
@@ -36,9 +36,9 @@ class ReplySchedulerTest {
   }
 
   /** A call that asks for something long. */
-  private CallFlow ask(String name, TrafficClass cargo, long bytes, ClientConnection connection) {
+  private CallFlow ask(String name, TrafficClass traffic, long bytes, ClientConnection connection) {
     CallFlow call = callOn(connection);
-    turns.add(cargo, call, () -> call.send(bytes, () -> sent.add(name)));
+    turns.add(traffic, call, () -> call.send(bytes, () -> sent.add(name)));
     return call;
   }
 
@@ -79,7 +79,7 @@ class ReplySchedulerTest {
     }
     assertThat(proceed()).hasSize(8).containsOnly("page");
     assertThat(outbound.bytes()).isBetween(16 * MIB, 17 * MIB);
-    ask("news", TrafficClass.NEWS, 100, new ClientConnection(Account.CLOSED));
+    ask("news", TrafficClass.INTERACTIVE, 100, new ClientConnection(Account.CLOSED));
     assertThat(proceed()).containsExactly("news");
   }
 
@@ -143,18 +143,18 @@ class ReplySchedulerTest {
   void whoLeavesMuchLyingHasToGoWhenOthersWaitAndNotBefore() {
     ClientConnection connection = new ClientConnection(Account.CLOSED);
     long later = System.nanoTime() + Duration.ofDays(2).toNanos();
-    ask("slow", TrafficClass.NEWS, 1, connection);
+    ask("slow", TrafficClass.INTERACTIVE, 1, connection);
     for (int i = 0; i < 4; i++) {
       ask("unread", TrafficClass.PAGE, MIB, connection);
     }
     assertThat(proceed()).hasSize(5);
-    outbound.look(later);
-    assertThat(outbound.givenUp()).isZero();
+    outbound.poll(later);
+    assertThat(outbound.cancelledCalls()).isZero();
 
     ask("waiting", TrafficClass.PAGE, MIB, connection);
     assertThat(proceed()).isEmpty();
-    outbound.look(later);
-    assertThat(outbound.givenUp()).isEqualTo(4);
+    outbound.poll(later);
+    assertThat(outbound.cancelledCalls()).isEqualTo(4);
   }
 
   @Test

@@ -41,9 +41,8 @@ class KnownDisksTest {
 
     assertThat(disks.refusalOf(start(MEMBER, 6, 60)))
         .isEqualTo(
-            Refusal.forgetful(
-                "comes with an older copy of its disk: this is start 6 of it, and start 7 was"
-                    + " seen"));
+            Refusal.staleDisk(
+                "runs on an older copy of its disk: its boot count is 6, but 7 was already seen"));
   }
 
   @Test
@@ -52,18 +51,20 @@ class KnownDisksTest {
 
     assertThat(disks.refusalOf(start(MEMBER, 7, 71)))
         .isEqualTo(
-            Refusal.forgetful("comes with a copy of its disk: another process was start 7 of it"));
+            Refusal.staleDisk(
+                "runs on a copy of its disk: another process already used boot count 7"));
   }
 
   @Test
   void anOlderCopyIsToldSoHoweverOftenItWasStarted() {
     disks.refusalOf(start(MEMBER, 7, 70));
-    Hello copy = start(MEMBER, 9, 91, new Start(6, 60), new Start(7, 71), new Start(8, 81));
-    Hello healthy = start(MEMBER, 9, 90, new Start(6, 60), new Start(7, 70), new Start(8, 80));
+    Hello copy = start(MEMBER, 9, 91, new Boot(6, 60), new Boot(7, 71), new Boot(8, 81));
+    Hello healthy = start(MEMBER, 9, 90, new Boot(6, 60), new Boot(7, 70), new Boot(8, 80));
 
     assertThat(disks.refusalOf(copy))
         .isEqualTo(
-            Refusal.forgetful("comes with a copy of its disk: another process was start 7 of it"));
+            Refusal.staleDisk(
+                "runs on a copy of its disk: another process already used boot count 7"));
     assertThat(disks.refusalOf(healthy)).isNull();
   }
 
@@ -71,7 +72,7 @@ class KnownDisksTest {
   void whoDoesNotRememberSoFarIsBelievedByTheNumber() {
     disks.refusalOf(start(MEMBER, 7, 70));
 
-    assertThat(disks.refusalOf(start(MEMBER, 9, 90, new Start(8, 80)))).isNull();
+    assertThat(disks.refusalOf(start(MEMBER, 9, 90, new Boot(8, 80)))).isNull();
   }
 
   @Test
@@ -102,8 +103,8 @@ class KnownDisksTest {
     Files.createDirectories(dir.resolve("disks.new"));
 
     assertThat(String.valueOf(disks.refusalOf(start(MEMBER, 7, 70))))
-        .contains("forgetful=false")
-        .contains("cannot be noted");
+        .contains("staleDisk=false")
+        .contains("cannot be saved");
     Files.delete(dir.resolve("disks.new"));
     assertThat(disks.refusalOf(start(MEMBER, 7, 70))).isNull();
   }
@@ -118,9 +119,9 @@ class KnownDisksTest {
     assertThat(disks.refusalOf(start(MEMBER, 7, 70))).isNull();
   }
 
-  private static Hello start(int disk, long boot, long process, Start... earlier) {
-    List<Start> starts = new ArrayList<>(List.of(earlier));
-    starts.add(new Start(boot, process));
+  private static Hello start(int disk, long boot, long process, Boot... earlier) {
+    List<Boot> starts = new ArrayList<>(List.of(earlier));
+    starts.add(new Boot(boot, process));
     PeerIdentity.Disk with = new PeerIdentity.Disk(new UUID(0, disk), starts, "small");
     HostPort nowhere = new HostPort("127.0.0.1", 1);
     NodeAddress address = new NodeAddress(nowhere, nowhere);

@@ -36,6 +36,6 @@ class PeerCodecTest {
         .hasMessage("a second hello");
     assertThatThrownBy(() -> PeerCodec.decode(PeerFrame.getDefaultInstance()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("a kind that this version lacks");
+        .hasMessageContaining("type that this version does not know");
   }
 }

@@ -25,76 +25,76 @@ class PeerDirectoryTest {
 
   @Test
   void aNodeThatIsNoMemberSendsNoSnapshot() {
-    PeerDirectory book = new PeerDirectory(identity(4), "four", members(3));
-    assertThat(book.objectionToSnapshot(claim(9, "nine"))).contains("only members");
-    book.enter(members(4));
-    assertThat(book.objectionToSnapshot(claim(9, "nine"))).isNull();
+    PeerDirectory directory = new PeerDirectory(identity(4), "four", members(3));
+    assertThat(directory.objectionToSnapshot(claim(9, "nine"))).contains("only members");
+    directory.enter(members(4));
+    assertThat(directory.objectionToSnapshot(claim(9, "nine"))).isNull();
   }
 
   @Test
   void nobodyGetsASnapshotUnderTheNumberOfTheOnlyMember() {
-    PeerDirectory book = withRules(1, members(1), Map.of());
-    assertThat(book.objectionToSnapshot(claim(1, "web"))).contains("calls itself node 1");
+    PeerDirectory directory = withRules(1, members(1), Map.of());
+    assertThat(directory.objectionToSnapshot(claim(1, "web"))).contains("calls itself node 1");
   }
 
   @Test
   void aNewNodeTrustsWhatItWasToldOnlyUntilTheLogSaysMore() {
-    PeerDirectory book = withRules(4, members(3), Map.of(2, "two"));
+    PeerDirectory directory = withRules(4, members(3), Map.of(2, "two"));
     Hello.Builder answer = Hello.newBuilder();
     List.of(2, 3, 5).forEach(node -> answer.addKnownBuilder().setNode(node));
-    book.vouch(answer.build());
-    assertThat(book.objection(claim(2, "two"))).isNull();
-    assertThat(book.objection(claim(2, "web"))).contains("is bound to 'two'");
+    directory.vouch(answer.build());
+    assertThat(directory.objection(claim(2, "two"))).isNull();
+    assertThat(directory.objection(claim(2, "web"))).contains("is bound to 'two'");
 
-    book.enter(members(2));
-    assertThat(book.objection(claim(3, "three"))).contains("is no member");
-    assertThat(book.objection(claim(5, "five"))).isNull();
+    directory.enter(members(2));
+    assertThat(directory.objection(claim(3, "three"))).contains("is no member");
+    assertThat(directory.objection(claim(5, "five"))).isNull();
   }
 
   @Test
   void whatOtherNodesSayIsKeptAndQuotedWithinBounds() {
-    PeerDirectory book = new PeerDirectory(identity(1), "", Configuration.NONE);
-    IntStream.range(2, 1_000).forEach(node -> book.learn(identity(node).answer(1, List.of())));
-    assertThat(book.wanted()).hasSize(Configuration.MEMBERS_MAX + PeerDirectory.GUESTS_MAX);
-    assertThat(book.supports(2, FeatureLevel.V0_3)).isTrue();
-    assertThat(book.supports(999, FeatureLevel.V0_3)).isFalse();
+    PeerDirectory directory = new PeerDirectory(identity(1), "", Configuration.NONE);
+    IntStream.range(2, 1_000).forEach(node -> directory.learn(identity(node).answer(1, List.of())));
+    assertThat(directory.wanted()).hasSize(Configuration.MEMBERS_MAX + PeerDirectory.GUESTS_MAX);
+    assertThat(directory.supports(2, FeatureLevel.V0_3)).isTrue();
+    assertThat(directory.supports(999, FeatureLevel.V0_3)).isFalse();
 
     String huge = "x".repeat(100_000);
     Hello hello = identity(2).hello(1, Lane.CONTROL);
     assertThat(identity(1).refusalOf(hello.toBuilder().setCluster(huge).build()))
         .hasSizeLessThan(300);
-    assertThat(String.valueOf(book.flawOf(hello.toBuilder().setAddress(huge).build())))
+    assertThat(String.valueOf(directory.flawOf(hello.toBuilder().setAddress(huge).build())))
         .hasSizeBetween(100, 300);
   }
 
   @Test
   void aCallerWithoutACertificateGetsASnapshotOnlyForAMemberThatUsesPlaintext() {
-    PeerDirectory book = withRules(1, members(3), Map.of());
+    PeerDirectory directory = withRules(1, members(3), Map.of());
     Claim nameless = claim(3, "");
     Hello hello = identity(3).hello(1, Lane.CONTROL);
-    assertThat(book.objectionToSnapshot(nameless)).contains("--tls-cert");
-    assertThat(book.objectionToSnapshot(claim(3, "three"))).isNull();
+    assertThat(directory.objectionToSnapshot(nameless)).contains("--tls-cert");
+    assertThat(directory.objectionToSnapshot(claim(3, "three"))).isNull();
 
-    assertThat(book.arrive(hello, "")).isNull();
-    assertThat(book.objectionToSnapshot(nameless)).isNull();
-    book.leave(3, nameless.disk());
-    assertThat(book.objectionToSnapshot(nameless)).as("while it repairs its state").isNull();
+    assertThat(directory.arrive(hello, "")).isNull();
+    assertThat(directory.objectionToSnapshot(nameless)).isNull();
+    directory.leave(3, nameless.disk());
+    assertThat(directory.objectionToSnapshot(nameless)).as("while it repairs its state").isNull();
 
-    assertThat(book.arrive(hello, "three")).isNull();
-    assertThat(book.objectionToSnapshot(nameless)).isNotNull();
-    book.leave(3, nameless.disk());
-    assertThat(book.objectionToSnapshot(nameless)).isNotNull();
+    assertThat(directory.arrive(hello, "three")).isNull();
+    assertThat(directory.objectionToSnapshot(nameless)).isNotNull();
+    directory.leave(3, nameless.disk());
+    assertThat(directory.objectionToSnapshot(nameless)).isNotNull();
   }
 
   private static PeerIdentity identity(int node) {
-    var disk = new PeerIdentity.Disk(new UUID(0, node), List.of(new Start(1, 1)), "small");
+    var disk = new PeerIdentity.Disk(new UUID(0, node), List.of(new Boot(1, 1)), "small");
     return new PeerIdentity(new UUID(1, 1), new UUID(2, 2), node, disk, NOWHERE);
   }
 
   private static PeerDirectory withRules(int self, Configuration now, Map<Integer, String> names) {
-    PeerDirectory book = new PeerDirectory(identity(self), "self", now);
-    book.enforce(new NodePolicy(true, true, new Roster(names, Map.of()), Set.of()));
-    return book;
+    PeerDirectory directory = new PeerDirectory(identity(self), "self", now);
+    directory.enforce(new NodePolicy(true, true, new Roster(names, Map.of()), Set.of()));
+    return directory;
   }
 
   private static Claim claim(int node, String name) {

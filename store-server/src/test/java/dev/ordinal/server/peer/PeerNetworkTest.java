@@ -70,7 +70,7 @@ class PeerNetworkTest {
         public void diskOf(int node, DiskReport report) {}
 
         @Override
-        public void doubted(String why) {
+        public void reportedStale(String why) {
           doubts.add(why);
         }
 
@@ -108,7 +108,7 @@ class PeerNetworkTest {
     PeerNetwork two = network(identity(2), ANY, Map.of(1, NOWHERE), inboxOfTwo);
     PeerNetwork one = network(identity(1), ANY, Map.of(2, two.listening()), inboxOfOne);
     awaitConnected(one, inboxOfTwo);
-    one.tellState(64, Digest.START);
+    one.broadcastDigest(64, Digest.START);
     await().until(() -> states.contains(64L));
   }
 
@@ -167,7 +167,7 @@ class PeerNetworkTest {
     PeerDirectory strangers = new PeerDirectory(identity(2), "", Configuration.NONE);
     assertThat(Objects.requireNonNull(strangers.flawOf(there.hello(2, Lane.CONTROL))).why())
         .isEqualTo(
-            "says that it is at 'node_4:7101', which others cannot dial: start it with another"
+            "advertises 'node_4:7101', which others cannot dial: start it with another"
                 + " --address");
 
     PeerDirectory members =
@@ -190,6 +190,9 @@ class PeerNetworkTest {
     one.send(2, new Message.Want(666, false, 1));
     awaitConnected(friend, inboxOfTwo);
     assertThat(inboxOfTwo.has(new Message.Want(666, false, 1))).isFalse();
+    await().until(() -> one.refusal() != null);
+    assertThat(one.refusal()).startsWith("refused by node 2: this node belongs to cluster");
+    assertThat(friend.refusal()).isNull();
   }
 
   @Test
@@ -201,7 +204,7 @@ class PeerNetworkTest {
     PeerIdentity restored = new PeerIdentity(CLUSTER, new UUID(3, 3), 1, DISK, at(NOWHERE));
     assertThat(two.refusalOf(restored.hello(2, Lane.CONTROL))).contains("is in history");
     PeerIdentity.Disk large =
-        new PeerIdentity.Disk(new UUID(8, 8), List.of(new Start(5, 5)), "large");
+        new PeerIdentity.Disk(new UUID(8, 8), List.of(new Boot(5, 5)), "large");
     assertThat(two.refusalOf(identity(1, large).hello(2, Lane.CONTROL)))
         .isEqualTo(
             "was formatted with profile large, node 2 with profile small: format it like the"
@@ -234,7 +237,7 @@ class PeerNetworkTest {
     PeerIdentity copy = identity(1, disk(DISK.incarnation(), 4));
     PeerNetwork older = network(copy, ANY, Map.of(2, two.listening()), inboxOfOne);
     await().until(() -> !doubts.isEmpty());
-    assertThat(doubts.peek()).startsWith("this disk comes with an older copy");
+    assertThat(doubts.peek()).startsWith("this node runs on an older copy");
     PeerIdentity restarted = identity(1, disk(DISK.incarnation(), 6));
     PeerNetwork again = network(restarted, ANY, Map.of(2, two.listening()), inboxOfOne);
     inboxOfTwo.messages.clear();
@@ -261,27 +264,27 @@ class PeerNetworkTest {
           first.send(2, late);
           return !doubts.isEmpty();
         });
-    assertThat(doubts.peek()).startsWith("this disk comes with an older copy");
+    assertThat(doubts.peek()).startsWith("this node runs on an older copy");
     assertThat(inboxOfTwo.has(late)).isFalse();
   }
 
   @Test
   void aNumberBelongsToOneNodeAtATime() {
-    PeerDirectory book = new PeerDirectory(identity(2), "", configuration(Map.of(1, NOWHERE)));
+    PeerDirectory directory = new PeerDirectory(identity(2), "", configuration(Map.of(1, NOWHERE)));
     UUID wiped = new UUID(9, 9);
-    assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
-    assertThat(book.arrive(hello(DISK.incarnation(), 5), "")).isNull();
-    assertThat(book.guests()).isEmpty();
-    assertThat(String.valueOf(book.arrive(hello(wiped, 1), "")))
-        .contains("forgetful=false")
+    assertThat(directory.arrive(hello(DISK.incarnation(), 5), "")).isNull();
+    assertThat(directory.arrive(hello(DISK.incarnation(), 5), "")).isNull();
+    assertThat(directory.guests()).isEmpty();
+    assertThat(String.valueOf(directory.arrive(hello(wiped, 1), "")))
+        .contains("staleDisk=false")
         .contains("another node 1");
     for (int lane = 0; lane < 2; lane++) {
-      book.leave(1, DISK.asConfigured());
+      directory.leave(1, DISK.asConfigured());
     }
-    assertThat(book.arrive(hello(wiped, 1), "")).isNull();
-    assertThat(book.guests()).extracting(Guest::node).containsExactly(1);
-    assertThat(book.arrive(hello(DISK.incarnation(), 8), "")).isNull();
-    assertThat(book.guests()).isEmpty();
+    assertThat(directory.arrive(hello(wiped, 1), "")).isNull();
+    assertThat(directory.guests()).extracting(Guest::node).containsExactly(1);
+    assertThat(directory.arrive(hello(DISK.incarnation(), 8), "")).isNull();
+    assertThat(directory.guests()).isEmpty();
   }
 
   @Test
@@ -297,7 +300,7 @@ class PeerNetworkTest {
         started(
             PeerNetwork.open(
                 newcomer,
-                new PeerNetwork.Start(
+                new PeerNetwork.Setup(
                     free,
                     loops,
                     Configuration.NONE,
@@ -330,13 +333,13 @@ class PeerNetworkTest {
     one.close();
 
     PeerIdentity copy = identity(1, disk(DISK.incarnation(), 4));
-    PeerNetwork.Start asking =
-        new PeerNetwork.Start(
+    PeerNetwork.Setup asking =
+        new PeerNetwork.Setup(
             ANY, loops, Configuration.NONE, disks(1), List.of(two.listening()), watch);
     PeerNetwork _ = started(PeerNetwork.open(copy, asking), inboxOfOne);
 
     await().until(() -> !doubts.isEmpty());
-    assertThat(doubts.peek()).startsWith("this disk comes with an older copy");
+    assertThat(doubts.peek()).startsWith("this node runs on an older copy");
   }
 
   @Test
@@ -398,8 +401,8 @@ class PeerNetworkTest {
     return network;
   }
 
-  private PeerNetwork.Start start(int node, HostPort address, Map<Integer, HostPort> peers) {
-    return new PeerNetwork.Start(
+  private PeerNetwork.Setup start(int node, HostPort address, Map<Integer, HostPort> peers) {
+    return new PeerNetwork.Setup(
         address, loops, configuration(peers), disks(node), List.of(), watch);
   }
 
@@ -443,7 +446,7 @@ class PeerNetworkTest {
   }
 
   private static PeerIdentity.Disk disk(UUID incarnation, long boot) {
-    return new PeerIdentity.Disk(incarnation, List.of(new Start(boot, boot)), "small");
+    return new PeerIdentity.Disk(incarnation, List.of(new Boot(boot, boot)), "small");
   }
 
   private static NodeAddress at(HostPort peers) {

@@ -380,10 +380,10 @@ class AccessTest {
 
   @Test
   void aLeaseFromBeforeRightsIsForWhoMayWriteWhatEndsWithIt() {
-    LeaseTimeToLiveRequest.Builder look = LeaseTimeToLiveRequest.newBuilder().setKeys(true);
+    LeaseTimeToLiveRequest.Builder poll = LeaseTimeToLiveRequest.newBuilder().setKeys(true);
     var lookAt = LeaseGrpc.getTimeToLiveMethod();
-    assertThat(refusal(lookAt, as("ann"), look.setLease(OLD_SECRET).build())).isEqualTo("DENIED");
-    assertThat(refusal(lookAt, as("ann"), look.setLease(OLD_OWN).build())).contains("own/old");
+    assertThat(refusal(lookAt, as("ann"), poll.setLease(OLD_SECRET).build())).isEqualTo("DENIED");
+    assertThat(refusal(lookAt, as("ann"), poll.setLease(OLD_OWN).build())).contains("own/old");
     LeaseRevokeRequest.Builder revoke = LeaseRevokeRequest.newBuilder();
     var end = LeaseGrpc.getRevokeMethod();
     assertThat(refusal(end, as("ann"), revoke.setLease(OLD_SECRET).build())).isEqualTo("DENIED");

@@ -20,7 +20,7 @@ import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Stores;
-import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.StatusRuntimeException;
@@ -121,7 +121,9 @@ class LateStateTest {
         StoreGrpc.newFutureStub(cluster.channel(late))
             .withDeadlineAfter(1, TimeUnit.MINUTES)
             .commit(commit(transaction(put("key", "by nobody"))));
-    await().until(() -> cluster.server(late).replica().counts().nanos(Counts.Stage.RECEIVE) > 0);
+    await()
+        .until(
+            () -> cluster.server(late).replica().counts().nanos(CommitCounters.Stage.RECEIVE) > 0);
 
     disk.complete(null);
     assertThat(List.of(ended, committed))
@@ -150,11 +152,11 @@ class LateStateTest {
 
   /** Who decides must not wait for who applies. */
   private static ServerConfig applyingApart(ServerConfig config) {
-    ServerConfig.Driving usual = config.driving();
+    ServerConfig.Consensus usual = config.consensus();
     return new ServerConfig(
         config.node(),
-        config.place(),
-        new ServerConfig.Driving(
+        config.addressing(),
+        new ServerConfig.Consensus(
             usual.tick(),
             usual.timing(),
             usual.queue(),

@@ -56,9 +56,9 @@ class LeasedReadsTest {
   }
 
   private static ServerConfig withLeases(ServerConfig config) {
-    ServerConfig.Driving usual = config.driving();
-    ServerConfig.Driving leased =
-        new ServerConfig.Driving(
+    ServerConfig.Consensus usual = config.consensus();
+    ServerConfig.Consensus leased =
+        new ServerConfig.Consensus(
             usual.tick(),
             usual.timing().withLeases(TimeUnit.NANOSECONDS.toMicros(usual.tick().toNanos())),
             usual.queue(),
@@ -67,7 +67,7 @@ class LeasedReadsTest {
             usual.threading());
     return new ServerConfig(
         config.node(),
-        config.place(),
+        config.addressing(),
         leased,
         config.profile(),
         config.clientLimits(),

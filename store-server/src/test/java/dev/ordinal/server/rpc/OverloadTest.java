@@ -63,9 +63,9 @@ class OverloadTest {
   }
 
   private static ServerConfig narrow(ServerConfig config) {
-    ServerConfig.Driving usual = config.driving();
-    ServerConfig.Driving narrow =
-        new ServerConfig.Driving(
+    ServerConfig.Consensus usual = config.consensus();
+    ServerConfig.Consensus narrow =
+        new ServerConfig.Consensus(
             usual.tick(),
             usual.timing(),
             new Quota(QUEUE_MAX, 1 << 20),
@@ -75,7 +75,7 @@ class OverloadTest {
     ServerConfig.ClientLimits door =
         new ServerConfig.ClientLimits(config.clientLimits().streamCredit(), 1, 1, 1);
     return new ServerConfig(
-        config.node(), config.place(), narrow, config.profile(), door, config.tls());
+        config.node(), config.addressing(), narrow, config.profile(), door, config.tls());
   }
 
   @Test

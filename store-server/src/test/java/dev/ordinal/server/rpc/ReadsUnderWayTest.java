@@ -50,7 +50,12 @@ class ReadsUnderWayTest {
     ServerConfig.ClientLimits narrow =
         new ServerConfig.ClientLimits(usual.streamCredit(), 1, READS_MAX, usual.subscribersMax());
     return new ServerConfig(
-        config.node(), config.place(), config.driving(), config.profile(), narrow, config.tls());
+        config.node(),
+        config.addressing(),
+        config.consensus(),
+        config.profile(),
+        narrow,
+        config.tls());
   }
 
   @Test

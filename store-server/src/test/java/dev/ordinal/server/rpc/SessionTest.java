@@ -21,7 +21,7 @@ import dev.ordinal.proto.store.v1.QueryOutcomeReply;
 import dev.ordinal.proto.store.v1.QueryOutcomeRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
-import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -60,18 +60,18 @@ class SessionTest {
   void aRetryOfABlindTransactionIsAnsweredAtTheDoor(@TempDir Path folder) {
     try (TestCluster cluster = TestCluster.start(folder, 1)) {
       StoreGrpc.StoreBlockingStub leader = cluster.stub(cluster.awaitLeader());
-      Counts counts = cluster.server(1).replica().counts();
+      CommitCounters counts = cluster.server(1).replica().counts();
       long session = open(leader, 1);
       var _ = leader.commit(counter());
       CommitReply added = leader.commit(addOne(session, 1));
-      assertThat(counts.repeatsAtDoor()).isZero();
+      assertThat(counts.retriesAnswered()).isZero();
       await() // while a slot is applied, the door does not wait and lets it pass
           .until(() -> {
             CommitReply again = leader.commit(addOne(session, 1));
             assertThat(again.getCommitted()).isEqualTo(added.getCommitted());
-            return counts.repeatsAtDoor() == 1;
+            return counts.retriesAnswered() == 1;
           });
-      assertThat(counts.refusedAtDoor()).isZero();
+      assertThat(counts.refusedByPrecheck()).isZero();
       assertThat(value(leader)).isEqualTo(1);
     }
   }

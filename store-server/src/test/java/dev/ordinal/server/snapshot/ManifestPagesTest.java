@@ -54,7 +54,7 @@ class ManifestPagesTest {
                   return ManifestPages.answer(request, manifest(id, 5_000));
                 }))
         .isInstanceOf(IOException.class)
-        .hasMessage("the list of snapshot first breaks off after 2048 files");
+        .hasMessage("the file list of snapshot first is incomplete after 2048 files");
   }
 
   private static SnapshotManifest manifest(String id, int files) {

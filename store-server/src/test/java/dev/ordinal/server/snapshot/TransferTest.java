@@ -19,23 +19,12 @@ class TransferTest {
 
   @Test
   void aSnapshotThatWouldFillTheDiskIsNotFetched(@TempDir Path dir) throws IOException {
-    Incoming incoming = Incoming.of(dir);
+    StagedSnapshot incoming = StagedSnapshot.of(dir);
     SnapshotManifest huge =
         manifest(file("000001.sst", "x").toBuilder().setBytes(1L << 60).build());
     incoming.begin(huge);
     assertThatThrownBy(() -> incoming.requireRoom(huge, dir.resolve("state")))
         .hasMessageContainingAll("the snapshot needs", "ordinal format --join");
-  }
-
-  @Test
-  void aRateSpreadsBytesOverTimeAndSavesUpAMoment() {
-    long[] now = {0};
-    ByteRate rate = new ByteRate(1_000, () -> now[0]);
-    assertThat(rate.nanosUntil(500)).isZero();
-    assertThat(rate.nanosUntil(500)).isEqualTo(500_000_000);
-    now[0] = 10_000_000_000L;
-    assertThat(rate.nanosUntil(2_000)).isZero();
-    assertThat(rate.nanosUntil(1)).isEqualTo(1_950_000_000);
   }
 
   @Test
@@ -54,7 +43,7 @@ class TransferTest {
 
   @Test
   void aNewerSnapshotKeepsOnlyTheFilesThatAreStillPartOfIt() throws IOException {
-    Incoming incoming = new Incoming(folder.resolve("incoming"));
+    StagedSnapshot incoming = new StagedSnapshot(folder.resolve("incoming"));
     SnapshotFile same = file("1.sst", "same");
     incoming.begin(manifest(same, file("MANIFEST-1", "old")));
     Files.writeString(incoming.file(same), "sam");
@@ -71,7 +60,7 @@ class TransferTest {
   void aFileOfTheOwnStateIsLinkedOnlyIfItIsTheSame() throws IOException {
     Path state = Files.createDirectories(folder.resolve("state"));
     Files.writeString(state.resolve("1.sst"), "here");
-    Incoming incoming = new Incoming(folder.resolve("incoming"));
+    StagedSnapshot incoming = new StagedSnapshot(folder.resolve("incoming"));
     SnapshotFile other = file("1.sst", "else");
     incoming.begin(manifest(other));
     assertThat(incoming.link(other, state)).isFalse();
@@ -89,7 +78,7 @@ class TransferTest {
 
   @Test
   void aNameThatLeadsElsewhereIsRefused() {
-    Incoming incoming = new Incoming(folder.resolve("incoming"));
+    StagedSnapshot incoming = new StagedSnapshot(folder.resolve("incoming"));
     assertThatThrownBy(() -> incoming.begin(manifest(file("../identity", "x"))))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("../identity");
@@ -97,7 +86,7 @@ class TransferTest {
 
   @Test
   void nothingIsFetchedOverASnapshotThatWaits() throws IOException {
-    Incoming incoming = new Incoming(folder.resolve("incoming"));
+    StagedSnapshot incoming = new StagedSnapshot(folder.resolve("incoming"));
     SnapshotManifest manifest = manifest(file("1.sst", "x"));
     incoming.begin(manifest);
     incoming.finish(manifest);
@@ -106,7 +95,7 @@ class TransferTest {
 
   @Test
   void aWrongByteInTheNoteOfASnapshotThatWaitsMakesItForgotten() throws IOException {
-    Incoming incoming = new Incoming(folder.resolve("incoming"));
+    StagedSnapshot incoming = new StagedSnapshot(folder.resolve("incoming"));
     SnapshotManifest manifest = manifest(file("1.sst", "x")).toBuilder().setSlot(4711).build();
     incoming.begin(manifest);
     incoming.finish(manifest);
@@ -133,7 +122,7 @@ class TransferTest {
     SnapshotManifest manifest = manifest(file("1.sst", "x"));
     Path incoming = Files.createDirectories(folder.resolve("incoming"));
     Files.write(incoming.resolve("complete"), manifest.toByteArray());
-    assertThat(new Incoming(incoming).complete()).isEqualTo(manifest);
+    assertThat(new StagedSnapshot(incoming).complete()).isEqualTo(manifest);
   }
 
   private SnapshotFile file(String name, String content) {

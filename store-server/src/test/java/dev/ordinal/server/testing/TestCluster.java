@@ -47,14 +47,14 @@ public final class TestCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** A pause of this process must not cost a leader its place. */
-  private static final ServerConfig.Driving CALM =
-      new ServerConfig.Driving(
-          ServerConfig.Driving.DEFAULT.tick(),
+  private static final ServerConfig.Consensus CALM =
+      new ServerConfig.Consensus(
+          ServerConfig.Consensus.DEFAULT.tick(),
           new Timing(5, 80, 120, 10, 0),
-          ServerConfig.Driving.DEFAULT.queue(),
-          ServerConfig.Driving.DEFAULT.logBytesMax(),
-          ServerConfig.Driving.DEFAULT.rates(),
-          ServerConfig.Driving.DEFAULT.threading());
+          ServerConfig.Consensus.DEFAULT.queue(),
+          ServerConfig.Consensus.DEFAULT.logBytesMax(),
+          ServerConfig.Consensus.DEFAULT.rates(),
+          ServerConfig.Consensus.DEFAULT.threading());
 
   private final Path folder;
   private final UUID id = UUID.randomUUID();
@@ -95,11 +95,11 @@ public final class TestCluster implements AutoCloseable {
   /** Replicas that keep so many bytes of the log for members that are behind. */
   public static UnaryOperator<ServerConfig> keepingLogOf(long bytes) {
     return config -> {
-      ServerConfig.Driving usual = config.driving();
+      ServerConfig.Consensus usual = config.consensus();
       return new ServerConfig(
           config.node(),
-          config.place(),
-          new ServerConfig.Driving(
+          config.addressing(),
+          new ServerConfig.Consensus(
               usual.tick(), usual.timing(), usual.queue(), bytes, usual.rates(), usual.threading()),
           config.profile(),
           config.clientLimits(),
@@ -168,14 +168,14 @@ public final class TestCluster implements AutoCloseable {
             members.member(node),
             null,
             null,
-            usual.place().metrics(),
+            usual.addressing().metrics(),
             List.of(members.member(asked).peers()),
             null);
     ServerConfig joining =
         new ServerConfig(
             usual.node(),
             place,
-            usual.driving(),
+            usual.consensus(),
             usual.profile(),
             usual.clientLimits(),
             usual.tls());

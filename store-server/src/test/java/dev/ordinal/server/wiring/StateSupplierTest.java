@@ -25,6 +25,6 @@ class StateSupplierTest {
     StateSupplier supplier = new StateSupplier(folder, () -> new EventLoops("test", 1), () -> true);
     assertThatThrownBy(() -> supplier.fetch(wanted))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("closed before a state came");
+        .hasMessageContaining("closed before a snapshot arrived");
   }
 }

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The service {@code ordinal.admin.v1.Admin}: translates, plans, asks consensus, answers. */
+/** The service {@code ordinal.admin.v1.Admin}: membership changes and leadership transfer. */
 public final class AdminService {
   private final StoreReplica replica;
   private final CommitPipeline commits;
@@ -68,17 +68,17 @@ public final class AdminService {
     } else if (leaving != null && !isMember && request.hasRemove()) {
       dismiss(leaving, members, request, call);
     } else {
-      carryOut(members, request, call);
+      execute(members, request, call);
     }
   }
 
-  /** The number that {@code request} takes out of the store; 0 if there is none. */
+  /** The node that {@code request} removes; 0 if there is none. */
   private static int leaver(ChangeMembersRequest request) {
     int replaced = request.getReplace().getNode();
     return replaced == request.getReplace().getWith() ? request.getRemove().getNode() : replaced;
   }
 
-  /** Admits {@code applicant} if the change lacks nothing else, and goes on with the change. */
+  /** Admits {@code applicant} if nothing else prevents the change, and then makes the change. */
   private void admit(
       Guest applicant,
       MembershipView without,
@@ -88,7 +88,7 @@ public final class AdminService {
     MemberPlan plan = plan(new MemberPlanner(members), request);
     boolean isPossible = plan instanceof MemberPlan.Next || waitsForNode(plan);
     if (request.getDryRun() || !isPossible) {
-      carryOut(members, request, call);
+      execute(members, request, call);
       return;
     }
     Roster next = peers.policy().roster().admitting(applicant.claim());
@@ -99,7 +99,7 @@ public final class AdminService {
               .formatted(Roster.GUESTS_MAX));
     }
     AuditLog.askedToAdmit(call.caller(), applicant.claim());
-    record(next, members, call, () -> carryOut(members, request, call));
+    record(next, members, call, () -> execute(members, request, call));
   }
 
   private void dismiss(
@@ -129,11 +129,11 @@ public final class AdminService {
     if (members.now().member(guest.node()) == null) {
       call.answer(described(members.now(), members).build());
     } else {
-      carryOut(members, request, call);
+      execute(members, request, call);
     }
   }
 
-  /** Runs {@code then} once {@code next} is in force. */
+  /** Commits the roster {@code next}, and then runs {@code then}. */
   private void record(
       Roster next, MembershipView members, RpcCall<ChangeMembersReply> call, Runnable then) {
     Roster now = peers.policy().roster();
@@ -159,7 +159,7 @@ public final class AdminService {
             || reason == MemberPlan.Reason.NODE_NOT_CONNECTED);
   }
 
-  private void carryOut(
+  private void execute(
       MembershipView members, ChangeMembersRequest request, RpcCall<ChangeMembersReply> call) {
     MemberPlan plan = plan(new MemberPlanner(members), request);
     int newcomer = JoiningNode.of(request).node();
@@ -214,7 +214,7 @@ public final class AdminService {
   public void transferLeadership(
       TransferLeadershipRequest request, RpcCall<TransferLeadershipReply> call) {
     MembershipView members = topology.of(leading());
-    MemberPlan.Refused refused = new MemberPlanner(members).hindranceToLead(request.getNode());
+    MemberPlan.Refused refused = new MemberPlanner(members).refusalToLead(request.getNode());
     if (refused != null) {
       throw error(refused);
     }
@@ -227,7 +227,7 @@ public final class AdminService {
         }));
   }
 
-  /** Throws why it was not done, unless it was. */
+  /** Throws the error for {@code verdict}, unless that is a success. */
   private void requireDone(RequestAnswer verdict, MembershipView members, Configuration next) {
     switch (verdict) {
       case RequestAnswer.Reconfigured _,
@@ -236,7 +236,7 @@ public final class AdminService {
       case RequestAnswer.NotReady(List<Integer> lacking) when members.isEarly(next, lacking) ->
           throw Errors.changeLater(
               MemberPlan.Reason.LEADER_IS_NEW.name(),
-              "nodes %s have not told the leader, node %d, how far they are; ask again"
+              "nodes %s have not reported their progress to the leader, node %d; try again"
                   .formatted(lacking, members.leader()));
       case RequestAnswer.NotReady(List<Integer> lacking) ->
           throw Errors.changeRefused(
@@ -253,14 +253,15 @@ public final class AdminService {
       case RequestAnswer.NotTransferred(int target) ->
           throw Errors.changeRefused(
               "NOT_TRANSFERRED",
-              "node %d did not take over in time; node %d leads on: see whether 'member list' shows"
+              ("node %d did not take over in time; node %d is still the leader: see whether"
+                          + " 'member list' shows")
                       .formatted(target, members.leader())
                   + " it ready");
       case RequestAnswer.Undetermined() ->
           throw Errors.changeLater(
               "CHANGE_UNDETERMINED",
-              "leadership was lost while the change was under way: it may be decided or not; ask"
-                  + " again, what is so already is not done twice");
+              "leadership was lost while the change was in flight: it may or may not take"
+                  + " effect; try again, a repeated change is harmless");
       case RequestAnswer.NotLeader _,
           RequestAnswer.Overloaded _,
           RequestAnswer.TooLarge _,

@@ -24,8 +24,8 @@ import dev.ordinal.server.status.ReplicaFacts;
 import java.util.Objects;
 
 /**
- * Status: where this replica stands. Always answered, leader or not, unless it asks for the digest
- * of an order ID, for which it may have to wait as reads do.
+ * The method {@code Status}. Every replica answers it at once. Only a request for the digest at an
+ * order ID may wait, as a read does.
  */
 public final class StatusCalls {
   private final StoreApi store;
@@ -116,7 +116,7 @@ public final class StatusCalls {
     return Figures.newBuilder()
         .setCommitted(replica.counts().committed())
         .setRefused(replica.counts().refused())
-        .setRefusedAtDoor(replica.counts().refusedAtDoor())
+        .setRefusedAtDoor(replica.counts().refusedByPrecheck())
         .setBatches(replica.counts().batches())
         .setLogSyncs(log.groups())
         .setLogBytes(log.bytes())

@@ -13,9 +13,10 @@ import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rule;
 import dev.ordinal.server.auth.TrustedKey;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.rpc.read.ReadQuery;
 
-/** Rules on the wire. */
+/** Converts access rules to protobuf and back. */
 final class AccessCodec {
   private AccessCodec() {}
 
@@ -46,7 +47,7 @@ final class AccessCodec {
     return message.build();
   }
 
-  /** Throws the error for the caller if it makes no sense. A key's name may be empty. */
+  /** Throws {@link RequestFailure} if the rule is invalid. A key's name may be empty. */
   static Rule fromMessage(AccessRule message) {
     return switch (message.getKindCase()) {
       case ENFORCED -> new Rule.Enforced();
@@ -64,7 +65,8 @@ final class AccessCodec {
           new Rule.Signer(
               keyName(message.getIssuerKey().getName()),
               issuer(message.getIssuerKey().getIssuer()));
-      case KIND_NOT_SET -> throw Errors.malformed("a rule needs a kind that is known here");
+      case KIND_NOT_SET ->
+          throw Errors.malformed("the rule has no kind, or one that this version does not know");
     };
   }
 

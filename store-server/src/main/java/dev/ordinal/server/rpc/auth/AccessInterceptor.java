@@ -20,10 +20,10 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Stands before every method: no request gets past it that {@link Authorizer} refuses. */
+/** Authenticates every call, and passes a request on only if {@link Authorizer} allows it. */
 public final class AccessInterceptor implements ServerInterceptor {
 
-  /** Shows why a new store has no leader yet. */
+  /** Allowed before the first rules exist, because it shows why a new store has no leader yet. */
   private static final String STATUS = StoreGrpc.getStatusMethod().getFullMethodName();
 
   private final Authorizer access;
@@ -42,7 +42,7 @@ public final class AccessInterceptor implements ServerInterceptor {
       new RefusableCall<>(call).refuse(Errors.rulesAwaited());
       return new ServerCall.Listener<>() {};
     }
-    // A stream has to outlast the first rule; other calls are then refused, and made again.
+    // A stream must survive the first rule. A unary call is then refused, and retried.
     if (!access.hasRules()
         && call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
       return next.startCall(call, headers);
@@ -65,7 +65,7 @@ public final class AccessInterceptor implements ServerInterceptor {
         Contexts.interceptCall(CurrentCall.contextWith(authorized), refusable, headers, next));
   }
 
-  /** Lets the requests of one call through. */
+  /** Authorizes each request of one call. */
   private final class Listener<Q> extends SimpleForwardingServerCallListener<Q> {
     private final AuthorizedCall authorized;
 
@@ -110,7 +110,7 @@ public final class AccessInterceptor implements ServerInterceptor {
       super.onCancel();
     }
 
-    /** To the service, a call that was refused is one that its client gave up. */
+    /** The service sees a refused call as cancelled. */
     @Override
     public void onComplete() {
       access.leave(authorized);

@@ -28,14 +28,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The service {@code ordinal.admin.v1.Access}: rules as rows, and changed by transactions. */
+/** The service {@code ordinal.admin.v1.Access}. Rules are rows, and transactions change them. */
 public final class AccessService {
-  /** Up to where those who administer only a prefix can add rules: each replica keeps them all. */
+  /** The limit for administrators of a prefix. Every replica keeps all rules in memory. */
   private static final int DELEGATED_RULES_MAX = 10_000;
 
   private static final long DELEGATED_RULE_BYTES_MAX = 2 << 20;
 
-  /** Of the remaining rights that an error names. More would not fit into its trailers. */
+  /** The most remaining rights that an error names. More would not fit into its trailers. */
   private static final int REMAINING_MAX = 3;
 
   private static final int REMAINING_BYTES_MAX = 1_000;

@@ -6,6 +6,7 @@ import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.auth.TokenVerifier;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.net.CallerCertificate;
 import dev.ordinal.server.net.CertificateNames;
 import io.grpc.Attributes;
@@ -16,12 +17,12 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLSession;
 
-/** Finds out who calls: by the token of the call, or else the certificate of its connection. */
+/** Identifies the caller by the token of the call, or else by the certificate of its connection. */
 final class Authenticator {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Under which a connection remembers whose it is. */
+  /** The key under which a TLS session caches its principal. */
   private static final String SUBJECT = "ordinal.subject";
 
   private final TokenVerifier tokens;
@@ -30,7 +31,7 @@ final class Authenticator {
     this.tokens = new TokenVerifier(access);
   }
 
-  /** Throws what the caller is told if its token does not count. */
+  /** Throws {@link RequestFailure} if the call has an invalid token. */
   Principal of(ServerCall<?, ?> call, Metadata headers) {
     String authorization = headers.get(AUTHORIZATION);
     if (authorization != null) {
@@ -41,7 +42,7 @@ final class Authenticator {
     return connection == null ? Principal.NOBODY : subject(connection);
   }
 
-  /** Throws what the caller is told if others could have read its token on the way. */
+  /** Throws if the token came over the network in plaintext. */
   static void requireSecrecy(Attributes connection) {
     boolean isFromHere =
         connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress caller
@@ -52,7 +53,7 @@ final class Authenticator {
     }
   }
 
-  /** Whose certificate a connection has shown; nobody without one that counts. */
+  /** The principal of the connection's certificate; anonymous without a valid one. */
   static Principal subject(SSLSession connection) {
     CallerCertificate shown = CallerCertificate.of(connection);
     if (shown == null) {

@@ -10,6 +10,7 @@ import dev.ordinal.server.auth.JwkFile;
 import dev.ordinal.server.auth.SigningKey;
 import dev.ordinal.server.auth.TrustedKey;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,7 +26,7 @@ final class ChangeRequest {
   private final List<String> skippedKeys = new ArrayList<>();
   private FeatureLevel levelOfKeys = FeatureLevel.V0_2;
 
-  /** Throws the error for the caller if {@code request} makes no sense. */
+  /** Throws {@link RequestFailure} if {@code request} is invalid. */
   ChangeRequest(ChangeAccessRequest request, AccessPolicy policy) {
     if (request.getAddCount() + request.getRemoveCount() == 0) {
       throw Errors.malformed("the request names no rule to add or to remove");

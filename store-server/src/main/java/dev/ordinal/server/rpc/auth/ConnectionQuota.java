@@ -11,8 +11,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts each connection for the identity of its certificate, or else of its first token. One too
- * many is not cut, or its client would come again at once: its calls are told why they are refused.
+ * Counts each connection against the identity of its certificate, or else of its first token. A
+ * connection over the quota stays open, because its client would reconnect at once. Its calls get
+ * an error that says why.
  */
 public final class ConnectionQuota extends ServerTransportFilter {
   private static final Attributes.Key<Place> PLACE = Attributes.Key.create("place in a share");
@@ -23,7 +24,7 @@ public final class ConnectionQuota extends ServerTransportFilter {
     this.access = access;
   }
 
-  /** Throws what {@code caller} is told if its connection is one too many. */
+  /** Throws if this connection exceeds the quota of {@code caller}. */
   static void requireRoom(Attributes connection, Principal caller) {
     Place place = connection.get(PLACE);
     if (place != null) {
@@ -39,7 +40,7 @@ public final class ConnectionQuota extends ServerTransportFilter {
     try {
       place.takeFor(certified);
     } catch (RequestFailure _) {
-      // Each call asks for the place again, and is told why there is none.
+      // Each call tries again, and gets the error.
     }
     return attributes.toBuilder().set(PLACE, place).build();
   }
@@ -53,7 +54,7 @@ public final class ConnectionQuota extends ServerTransportFilter {
     }
   }
 
-  /** The place of one connection in a share. It is anonymous until an identity is known. */
+  /** The quota reservation of one connection. It is anonymous until an identity is known. */
   private final class Place {
     private final Principal certified;
     private IdentityQuotas.@Nullable Reservation held;

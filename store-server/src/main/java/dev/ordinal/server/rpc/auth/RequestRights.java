@@ -6,14 +6,15 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.access.Right;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.rpc.read.ReadQuery;
 import java.util.List;
 
-/** Which rights a request takes. Those of transactions are found when they are decoded. */
+/** The rights that a request needs. Transactions are authorized later, in the commit pipeline. */
 final class RequestRights {
   private RequestRights() {}
 
-  /** Throws the error for the caller if the request makes no sense. */
+  /** Throws {@link RequestFailure} if the request is invalid. */
   static List<RequiredRight> of(Demand demand, Object request) {
     return switch (demand) {
       case READ -> read((ReadRequest) request);
@@ -24,7 +25,7 @@ final class RequestRights {
   }
 
   private static List<RequiredRight> read(ReadRequest request) {
-    // A turn makes others wait, so it takes the right to every key.
+    // Queueing for a hot key makes others wait, so even the probe key needs the right.
     ReadQuery query =
         request.hasTurn() ? ReadQuery.of(request) : ReadQuery.of(request).withoutProbe();
     KeyRange range = query.range();

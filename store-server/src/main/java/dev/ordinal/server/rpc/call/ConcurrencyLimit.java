@@ -3,16 +3,17 @@ package dev.ordinal.server.rpc.call;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.ClientConnection;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * How many calls of a kind may be under way: whoever is let in is not refused for want of room.
- * Each connection has a little room of its own, so that no other can take the last.
+ * Admission control: limits the concurrent calls of one kind. An admitted call is never refused for
+ * lack of room later. Each connection also has a small reserve, so that others cannot starve it.
  */
 public final class ConcurrencyLimit {
-  /** Of the room for all, what a connection has for itself beside it. */
+  /** The reserve of a connection is the limit divided by this. */
   private static final int OWN_PART = 64;
 
   private final String what;
@@ -20,9 +21,7 @@ public final class ConcurrencyLimit {
   private final int ownMax;
   private final Multiset<ClientConnection> admitted = HashMultiset.create();
 
-  /**
-   * @param what the kind, in the plural
-   */
+  /** {@code what} names the kind of call in errors, in the plural. */
   public ConcurrencyLimit(String what, int countMax) {
     this.what = what;
     this.countMax = countMax;
@@ -30,9 +29,8 @@ public final class ConcurrencyLimit {
   }
 
   /**
-   * Counts {@code call} until it has ended, by an answer, an error or its caller. Only while the
-   * call comes in: later, gRPC tells nobody else of its end. Throws the error for the caller if too
-   * many are under way.
+   * Counts {@code call} until it ends. It must run while the call starts, because gRPC accepts
+   * close handlers only then. Throws {@link RequestFailure} at the limit.
    */
   public void admit(ServerCallStreamObserver<?> call) {
     ClientConnection connection = CallFlow.current().connection();

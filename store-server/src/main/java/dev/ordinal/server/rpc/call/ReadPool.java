@@ -11,48 +11,44 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Room and threads for reads that may take long, or have to wait. What a client does not take yet
- * is not read yet. Platform threads: RocksDB is native code, which would pin the carrier of a
- * virtual one.
+ * The thread pool for reads that are slow or had to wait. A page is read only when its client has
+ * received the previous one. It uses platform threads, because RocksDB's native code would pin a
+ * virtual thread.
  */
 public final class ReadPool implements AutoCloseable {
   private final ConcurrencyLimit admission;
 
-  /** Holds one task at the most of each call that was admitted, here or as a subscriber. */
-  private final ReplyScheduler turns;
+  /** Holds at most one task per admitted read or subscriber. */
+  private final ReplyScheduler scheduler;
 
   private final List<Thread> threads;
 
-  /**
-   * @param readsMax under way at a time, whatever they wait for
-   */
+  /** {@code readsMax} limits the concurrent reads, whatever they wait for. */
   public ReadPool(int threads, int readsMax, Outbound outbound) {
     this.admission = new ConcurrencyLimit("reads", readsMax);
-    this.turns = outbound.turns();
+    this.scheduler = outbound.scheduler();
     this.threads =
         IntStream.range(0, threads)
-            .mapToObj(i -> Thread.ofPlatform().name("read-" + i).daemon().start(turns::work))
+            .mapToObj(i -> Thread.ofPlatform().name("read-" + i).daemon().start(scheduler::work))
             .toList();
   }
 
-  /**
-   * As {@link ConcurrencyLimit#admit}; comes before everything that the read may have to wait for.
-   */
+  /** As {@link ConcurrencyLimit#admit}. Call it before the read waits for anything. */
   public void admit(ServerCallStreamObserver<?> call) {
     admission.admit(call);
   }
 
   /**
-   * Runs {@code read}, which makes and sends one message of the call of {@code flow}, when there is
-   * room for it; not at all if its caller has left by then.
+   * Runs {@code read}, which builds and sends one message, when {@code flow} has room. It is
+   * dropped if the call ends first.
    */
   public void run(TrafficClass traffic, CallFlow flow, Runnable read) {
-    turns.add(traffic, flow, read);
+    scheduler.add(traffic, flow, read);
   }
 
   @Override
   public void close() {
-    turns.close();
+    scheduler.close();
     threads.forEach(thread -> Uninterruptibles.joinUninterruptibly(thread, 1, TimeUnit.SECONDS));
   }
 }

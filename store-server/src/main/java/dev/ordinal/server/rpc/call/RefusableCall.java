@@ -9,8 +9,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * A call that the door may end on any thread, whatever its service does meanwhile: what that sends
- * afterwards goes nowhere.
+ * A call that any thread can end with an error. Whatever its service sends afterwards is dropped.
  */
 public final class RefusableCall<Q, R> extends SimpleForwardingServerCall<Q, R>
     implements AuthorizedCall.Transport {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers to callers, who may have left, from code that may fail. */
+/** Sends replies safely: it tolerates cancelled calls, and turns exceptions into gRPC errors. */
 public final class Replies {
   private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
@@ -23,21 +23,19 @@ public final class Replies {
 
   private final Consumer<RuntimeException> failStop;
 
-  /**
-   * @param failStop ends the process: the first storage error is the last
-   */
+  /** {@code failStop} stops the process at the first storage error. */
   public Replies(Consumer<RuntimeException> failStop) {
     this.failStop = failStop;
   }
 
   /** The same observer; from now on it ignores what is sent after the caller cancelled. */
-  public static <T> ServerCallStreamObserver<T> forgiving(StreamObserver<T> reply) {
+  public static <T> ServerCallStreamObserver<T> ignoringCancellation(StreamObserver<T> reply) {
     ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) reply;
     call.setOnCancelHandler(() -> {});
     return call;
   }
 
-  /** Runs {@code action}; what it throws for the caller goes to the caller. */
+  /** Runs {@code action}, and sends any exception to the client as an error. */
   public void guarded(StreamObserver<?> reply, Runnable action) {
     try {
       action.run();

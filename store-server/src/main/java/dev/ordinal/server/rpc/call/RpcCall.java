@@ -29,8 +29,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call with one request, as its service sees it. Whatever a step of it throws, on whichever
- * thread, is what the caller is told.
+ * A call with one request, as its service sees it. An exception from any of its steps, on any
+ * thread, is sent to the client as an error.
  */
 public final class RpcCall<R> {
   /** What all calls of a replica share. */
@@ -43,15 +43,15 @@ public final class RpcCall<R> {
   private final CallFlow flow = CallFlow.current();
 
   /**
-   * Read before the service looks at any right: what the call proposes takes no effect if a rule
-   * has changed after this order ID.
+   * The last order ID before the service checks any right. The call's commands take no effect if a
+   * rule changes after it.
    */
   private final long authorizedAt;
 
-  /** Made on the thread on which the request comes in. */
+  /** Must be created on the thread that receives the request. */
   public RpcCall(Backend backend, StreamObserver<R> reply) {
     this.backend = backend;
-    this.reply = Replies.forgiving(reply);
+    this.reply = Replies.ignoringCancellation(reply);
     this.authorizedAt = backend.store.lastOrder();
   }
 
@@ -77,7 +77,7 @@ public final class RpcCall<R> {
     backend.replies.guarded(
         reply,
         () -> {
-          if (backend.access.mayGoOn(caller)) {
+          if (backend.access.isStillAllowed(caller)) {
             step.run();
           }
         });
@@ -117,7 +117,7 @@ public final class RpcCall<R> {
         new ReadCallback(order -> run(() -> step.accept(order)), this::fail));
   }
 
-  /** Answers at an order ID that holds whatever was decided when the call came. */
+  /** Answers after this replica has applied everything that was decided before the call. */
   public void answerLinearizably(TrafficClass traffic, LongFunction<R> answer) {
     admit();
     read(
@@ -126,12 +126,15 @@ public final class RpcCall<R> {
         order -> inPool(traffic, () -> answer(answer.apply(order))));
   }
 
-  /** A callback that answers with the result of a change, whatever the rules say by then. */
+  /**
+   * A callback that answers with the result of a change, even if the caller has lost its right by
+   * then.
+   */
   public <T> Consumer<T> answering(Function<T, R> answer) {
     return result -> backend.replies.guarded(reply, () -> answer(answer.apply(result)));
   }
 
-  /** Puts {@code commands} into one slot, and answers what became of the first. */
+  /** Submits {@code commands} for one slot, and answers with the outcome of the first. */
   public void propose(List<Command.Builder> commands, Function<Outcome, R> answer) {
     propose(commands, new IdentityQuotas.Amounts(), answer);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What the author of a refused transaction would read next. */
+/** Returns the current rows with a conflict, so that the client can retry without another read. */
 public final class ConflictRows {
   private static final int KEYS_MAX = 16;
   private static final int BYTES_MAX = 64 << 10;
@@ -26,8 +26,8 @@ public final class ConflictRows {
   }
 
   /**
-   * What the keys hold now that {@code transaction} has read. Empty if it was not refused because
-   * something has changed, or if that is more than an answer should carry.
+   * The current rows of the keys that {@code transaction} read. Empty if {@code outcome} is no
+   * conflict, or the rows are too many or too large.
    */
   Optional<ReadReply> after(Outcome outcome, Transaction transaction) {
     if (!(outcome instanceof Outcome.Refused(List<GroupOutcome> groups, _))
@@ -46,7 +46,7 @@ public final class ConflictRows {
           .filter(reply -> reply.getContinuation().isEmpty())
           .filter(reply -> reply.getSerializedSize() <= BYTES_MAX);
     } catch (StorageFailure e) {
-      return Optional.empty(); // who applies meets it too, and ends the process
+      return Optional.empty(); // the apply thread hits the same failure, and stops the process
     }
   }
 

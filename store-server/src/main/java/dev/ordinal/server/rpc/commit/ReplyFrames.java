@@ -7,15 +7,18 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The outcomes that one client has yet to be sent, as frames of a bounded size. For one thread. */
+/**
+ * Buffers the unsent outcomes of one client as frames of bounded size. Consecutive commits are
+ * run-length encoded. For one thread.
+ */
 final class ReplyFrames {
-  /** Of a frame before the next begins: clients of gRPC take 4 MiB at a time. */
+  /** The size at which a new frame begins. gRPC clients accept messages of 4 MiB by default. */
   private static final int FRAME_BYTES_MAX = 1 << 20;
 
-  /** Of three numbers with their tags, and of the message around them. */
+  /** The encoded size of a run: three numbers, their tags, and the message header. */
   private static final int RUN_BYTES_MAX = 32;
 
-  /** Full frames, of which each has to wait for the one before. */
+  /** The full frames, in the order of sending. */
   private final Queue<Full> waiting = new ArrayDeque<>(0);
 
   private long waitingBytes;
@@ -23,12 +26,12 @@ final class ReplyFrames {
   private CommitReplyFrame.Builder gathered = CommitReplyFrame.newBuilder();
   private int gatheredBytes;
 
-  /** The last run of {@code gathered}, while it may grow; without a count there is none. */
+  /** The last run of {@code gathered}, which may still grow. A count of 0 means none. */
   private Run.Builder run = Run.newBuilder();
 
   private record Full(CommitReplyFrame.Builder frame, int bytes) {}
 
-  /** About what all that waits takes. */
+  /** The approximate size of all buffered outcomes. */
   long bytes() {
     return waitingBytes + gatheredBytes;
   }
@@ -37,7 +40,7 @@ final class ReplyFrames {
     return gatheredBytes == 0;
   }
 
-  /** Whether little waits: a client that leaves answers lying gets none with rows. */
+  /** Whether little is buffered. A slow client gets no rows with its conflicts. */
   boolean hasRoomForRows() {
     return waiting.isEmpty() && gatheredBytes < FRAME_BYTES_MAX / 2;
   }
@@ -47,7 +50,7 @@ final class ReplyFrames {
     gathered.addOutcomes(outcome).setCredit(gathered.getCredit() + 1);
   }
 
-  /** For a client that reads runs: {@code tag} committed with its first choice. */
+  /** Adds to a run that {@code tag} committed with its first alternative. */
   void addCommitted(long tag, long order) {
     int count = run.getCount();
     if (count == 0 || tag != run.getFirstTag() + count || order != run.getFirstOrder() + count) {

@@ -19,7 +19,7 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.outbound.CallFlow;
-import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.replica.ReplyBatch;
 import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.rpc.call.Replies;
@@ -30,15 +30,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream of transactions. The outcomes of a slot leave as one frame, with the credit
- * that they free. Credit returns only with outcomes that were sent, so what gathers for a client
- * that does not read is bounded by its credit; and one that ignores its credit is not read from.
+ * The method {@code CommitStream}: one client's stream of transactions, with credit-based flow
+ * control. The outcomes of a slot are sent as one frame, which also returns their credit. So the
+ * buffer of a client that does not read is bounded by its credit. The server stops reading from a
+ * client that exceeds its credit.
  *
- * <p>Invariant: {@code unanswered} counts what came in and was not sent back, gathered outcomes
- * included.
+ * <p>Invariant: {@code unanswered} counts the received transactions whose outcome was not sent yet.
  */
 public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch {
-  /** Of outcomes that wait: a client that leaves more lying is not read from. */
+  /** The server stops reading from a client with more buffered outcomes than this. */
   private static final long UNREAD_BYTES_MAX = 4 << 20;
 
   private final Shared shared;
@@ -50,7 +50,7 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
 
   private final ReplyFrames frames = new ReplyFrames();
 
-  /** The client reads runs of outcomes. */
+  /** Whether the client understands run-length encoded outcomes. */
   private volatile boolean runsRead;
 
   private long countedBytes;
@@ -60,23 +60,23 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
   private boolean ended;
 
   /**
-   * What all connections share.
+   * What all streams share.
    *
-   * @param creditMax transactions that may be unanswered on one
+   * @param creditMax the transactions that may be in flight on one stream
    */
   public record Shared(
       StoreApi store,
       LeaderHints leaders,
       Authorizer access,
       ConflictRows rows,
-      Counts counts,
+      CommitCounters counts,
       int creditMax) {}
 
-  /** Made on the thread on which the call comes in. */
+  /** Must be created on the thread that receives the call. */
   public StreamedCommits(Shared shared, StreamObserver<CommitReplyFrame> replies) {
     this.shared = shared;
     this.history = shared.store().status().head().history();
-    this.replies = Replies.forgiving(replies);
+    this.replies = Replies.ignoringCancellation(replies);
     this.replies.disableAutoRequest();
     this.replies.setOnReadyHandler(this::send);
   }
@@ -108,7 +108,7 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
       batch.add(submission.command(), new Tagged(submission.tag(), submission.rowsWanted()));
     }
     batch.submit();
-    shared.counts().spent(Counts.Stage.RECEIVE, began);
+    shared.counts().spent(CommitCounters.Stage.RECEIVE, began);
     requestNextFrame();
   }
 
@@ -168,13 +168,13 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
     countGathered();
   }
 
-  /** Outcomes that wait for their client count towards the memory of its connection. */
+  /** Buffered outcomes count against the memory of the client's connection. */
   private void countGathered() {
     flow.hold(frames.bytes() - countedBytes);
     countedBytes = frames.bytes();
   }
 
-  /** Sends what has gathered, if the client reads. */
+  /** Sends the next buffered frame, if the client is reading. */
   @Override
   public synchronized void send() {
     CommitReplyFrame.Builder frame = ended || !replies.isReady() ? null : frames.take();
@@ -206,7 +206,9 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
     }
   }
 
-  /** The client is gone; what it sent goes its way, and nobody hears of it. */
+  /**
+   * The client is gone. Its proposed transactions may still commit, and their outcomes are dropped.
+   */
   @Override
   public synchronized void onError(Throwable cause) {
     ended = true;
@@ -224,7 +226,7 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
         .setNotAccepted(notAccepted(NotAccepted.Reason.INVALID).setMessage(why));
   }
 
-  /** Nothing of it entered the log; it can be sent again. */
+  /** The transaction had no effect, and can be sent again. */
   private static TaggedOutcome.Builder later(long tag, String why) {
     return TaggedOutcome.newBuilder()
         .setTag(tag)

@@ -12,7 +12,7 @@ import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.error.RequestFailure;
-import dev.ordinal.server.replica.Counts;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.wire.CommitFrames;
@@ -23,10 +23,10 @@ import io.grpc.stub.StreamObserver;
 public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], CommitReply> {
   private final StoreApi store;
   private final LeaderHints leaders;
-  private final Counts counts;
+  private final CommitCounters counts;
   private final long history;
 
-  public UnaryCommit(StoreApi store, LeaderHints leaders, Counts counts) {
+  public UnaryCommit(StoreApi store, LeaderHints leaders, CommitCounters counts) {
     this.store = store;
     this.leaders = leaders;
     this.counts = counts;
@@ -42,7 +42,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     } catch (InvalidProtocolBufferException e) {
       call.fail(Errors.malformed("not an encoded CommitRequest"));
     }
-    counts.spent(Counts.Stage.RECEIVE, began);
+    counts.spent(CommitCounters.Stage.RECEIVE, began);
   }
 
   private final class Call extends PendingCommit {
@@ -50,7 +50,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     private Origin origin = Origin.NONE;
 
     Call(StreamObserver<CommitReply> reply) {
-      this.reply = Replies.forgiving(reply);
+      this.reply = Replies.ignoringCancellation(reply);
     }
 
     @Override

@@ -27,18 +27,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs of life of all streams, gathered into commands: while one is decided, the next one gathers,
- * so a command carries few under little load and thousands under much. A stream has one request
- * unanswered at a time, so what gathers is bounded by the number of streams.
+ * Batches the keep-alives of all streams into log commands. While one command is in flight, the
+ * next one collects requests, so batches grow with the load. A stream has one request in flight, so
+ * the queue is bounded by the number of streams.
  */
 public final class KeepAliveBatcher {
   private final StoreApi store;
   private final LeaderHints leaders;
   private final Authorizer access;
-  private final Queue<Asked> waiting = new ArrayDeque<>();
+  private final Queue<Request> waiting = new ArrayDeque<>();
   private boolean proposed;
 
-  private record Asked(KeepAliveRequest request, Connection from) {
+  private record Request(KeepAliveRequest request, Connection from) {
     private int count() {
       return request.getLeasesCount() + request.getSessionsCount();
     }
@@ -51,18 +51,18 @@ public final class KeepAliveBatcher {
   }
 
   public StreamObserver<KeepAliveRequest> open(StreamObserver<KeepAliveReply> replies) {
-    return new Connection(Replies.forgiving(replies));
+    return new Connection(Replies.ignoringCancellation(replies));
   }
 
-  private void ask(Asked asked) {
+  private void enqueue(Request pending) {
     synchronized (waiting) {
-      waiting.add(asked);
+      waiting.add(pending);
     }
     proposeNext();
   }
 
   private void proposeNext() {
-    List<Asked> batch;
+    List<Request> batch;
     synchronized (waiting) {
       if (proposed || waiting.isEmpty()) {
         return;
@@ -72,16 +72,16 @@ public final class KeepAliveBatcher {
     }
     List<Long> leases = new ArrayList<>();
     List<Long> sessions = new ArrayList<>();
-    for (Asked asked : batch) {
-      leases.addAll(asked.request().getLeasesList());
-      sessions.addAll(asked.request().getSessionsList());
+    for (Request pending : batch) {
+      leases.addAll(pending.request().getLeasesList());
+      sessions.addAll(pending.request().getSessionsList());
     }
     Command.KeepAlive command = new Command.KeepAlive(leases, sessions);
     store.submitInternal(command, outcome -> decided(batch, outcome), why -> refused(batch, why));
   }
 
-  private List<Asked> cut() {
-    List<Asked> batch = new ArrayList<>();
+  private List<Request> cut() {
+    List<Request> batch = new ArrayList<>();
     int count = 0;
     while (!waiting.isEmpty() && count + waiting.element().count() <= Limits.KEPT_ALIVE_MAX) {
       count += waiting.element().count();
@@ -97,16 +97,16 @@ public final class KeepAliveBatcher {
     proposeNext();
   }
 
-  /** Each is told which of its own have ended. */
-  private void decided(List<Asked> batch, Outcome outcome) {
+  /** Tells each client which of its leases and sessions have ended. */
+  private void decided(List<Request> batch, Outcome outcome) {
     if (!(outcome instanceof Outcome.KeptAlive(List<Long> leases, List<Long> sessions))) {
-      throw new IllegalStateException("not an answer to signs of life: " + outcome);
+      throw new IllegalStateException("not the outcome of a keep-alive: " + outcome);
     }
     Set<Long> endedLeases = new HashSet<>(leases);
     Set<Long> endedSessions = new HashSet<>(sessions);
-    for (Asked asked : batch) {
-      KeepAliveRequest request = asked.request();
-      asked.from.reply(
+    for (Request pending : batch) {
+      KeepAliveRequest request = pending.request();
+      pending.from.reply(
           KeepAliveReply.newBuilder()
               .addAllEndedLeases(Iterables.filter(request.getLeasesList(), endedLeases::contains))
               .addAllEndedSessions(
@@ -116,8 +116,8 @@ public final class KeepAliveBatcher {
     answered();
   }
 
-  private void refused(List<Asked> batch, RequestAnswer verdict) {
-    batch.forEach(asked -> asked.from.end(Errors.of(verdict, Origin.NONE, leaders)));
+  private void refused(List<Request> batch, RequestAnswer verdict) {
+    batch.forEach(pending -> pending.from.end(Errors.of(verdict, Origin.NONE, leaders)));
     answered();
   }
 
@@ -149,7 +149,7 @@ public final class KeepAliveBatcher {
       synchronized (this) {
         unanswered = true;
       }
-      ask(new Asked(request, this));
+      enqueue(new Request(request, this));
     }
 
     private synchronized void reply(KeepAliveReply reply) {

@@ -40,7 +40,7 @@ public final class SessionCalls {
         });
   }
 
-  /** A session that is not open is as good as closed. */
+  /** Closing a session that is not open succeeds. */
   public void close(CloseSessionRequest request, RpcCall<CloseSessionReply> call) {
     access.requireSession(call.caller(), request.getSession());
     CloseSession close = CloseSession.newBuilder().setSession(request.getSession()).build();
@@ -55,12 +55,12 @@ public final class SessionCalls {
   }
 
   /**
-   * Answered after a linearizable read began: whatever was decided by then is known. What is still
-   * under way, in a queue or on the network, is not.
+   * A linearizable lookup: it sees every outcome decided before the call. It does not see a
+   * transaction that is still in flight.
    */
   public void query(QueryOutcomeRequest request, RpcCall<QueryOutcomeReply> call) {
     call.answerLinearizably(
-        TrafficClass.NEWS,
+        TrafficClass.INTERACTIVE,
         order -> {
           access.requireSession(call.caller(), request.getSession());
           QueryOutcomeReply.Builder answer = QueryOutcomeReply.newBuilder().setCurrentOrder(order);

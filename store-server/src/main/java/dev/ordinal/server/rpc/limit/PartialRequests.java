@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has come in of requests that are not whole yet, all clients together. Whoever has sent most
- * gives way when there is no room: nobody keeps others out by sending half of something.
+ * Bounds the bytes of partly received requests of all clients. At the limit the largest request is
+ * refused, so that a client cannot block others with unfinished requests.
  *
  * <p>Invariant: {@code total} is the sum of {@code held}, and at most {@code bytesMax}.
  */
@@ -25,8 +25,8 @@ final class PartialRequests<T> {
   }
 
   /**
-   * {@code request} has come to {@code bytes}, more than before. Answers who has to give way, which
-   * may be the same, and counts it no more; null: there is room.
+   * Records that {@code request} has grown to {@code bytes}. At the limit, drops and returns the
+   * largest request, which may be this one. Otherwise returns null.
    */
   synchronized @Nullable T grow(T request, long bytes) {
     total += bytes - held.getOrDefault(request, 0L);
@@ -39,7 +39,7 @@ final class PartialRequests<T> {
     return largest;
   }
 
-  /** {@code request} is whole, or given up. */
+  /** Stops counting {@code request}, which is complete or cancelled. */
   synchronized void end(T request) {
     Long bytes = held.remove(request);
     total -= bytes == null ? 0 : bytes;

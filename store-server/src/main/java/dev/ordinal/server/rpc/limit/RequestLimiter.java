@@ -36,27 +36,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients send, until it is known to be no more than they may: every request is measured while
- * it comes in, and its elements are counted before it is decoded (docs/reference/errors.md,
- * Limits).
+ * Enforces the request limits in docs/reference/errors.md. It measures each request while it
+ * arrives, and counts its elements before it is decoded.
  */
 public final class RequestLimiter extends ServerStreamTracer.Factory {
-  /** A frame of transactions, or a read with as many keys as one may have, of the longest. */
+  /** Fits a frame of transactions, or a read with the most keys of the greatest length. */
   private static final int BYTES_MAX = 16 << 20;
 
-  /** A subscription with as many prefixes as one may have, of the longest. */
+  /** Fits a subscription with the most prefixes of the greatest length. */
   private static final int SUBSCRIBE_BYTES_MAX = 2 << 20;
 
-  /** The largest of the others has the numbers of 4096 leases. */
+  /** For all other requests. The largest is a keep-alive with 4096 lease IDs. */
   private static final int SMALL_BYTES_MAX = 64 << 10;
 
   /** Room for the largest request and some smaller ones. */
   private static final long UNFINISHED_BYTES_MAX = 2L * BYTES_MAX;
 
-  /** What is smaller mostly comes in at once, and is not worth a look. */
+  /** Smaller requests usually arrive in one piece, and are not counted. */
   private static final int UNCOUNTED_BYTES = 4 << 10;
 
-  /** The Java client sends so many before it hears of its credit. */
+  /** The Java client sends this many before it receives its credit. */
   private static final int TRANSACTIONS_AT_START = 256;
 
   /** The header of an array, and a reference to it. */
@@ -110,7 +109,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     return message.findFieldByNumber(number);
   }
 
-  /** The same service, which gets no request that is too much. */
+  /** Wraps {@code service}, so that it gets no request over a limit. */
   public ServerServiceDefinition before(ServerServiceDefinition service) {
     ServiceDescriptor was = service.getServiceDescriptor();
     List<ServerMethodDefinition<byte[], ?>> methods =
@@ -162,7 +161,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     return bytes;
   }
 
-  /** At most, once it is decoded: the services copy its keys, each into objects of its own. */
+  /** An upper bound for the decoded request: the services copy each key into its own objects. */
   private static long heapBytes(byte[] request) {
     long keysMax = Math.min(request.length / KEY_WIRE_BYTES_MIN, ReadQuery.KEYS_MAX);
     return 2L * request.length + keysMax * KEY_OBJECT_BYTES;
@@ -173,7 +172,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     return new SizeTracer(bytesMax(method));
   }
 
-  /** What has come in of the present request of a call. Used by the thread of its connection. */
+  /** Counts the received bytes of a call's current request. Used by the connection's event loop. */
   private final class SizeTracer extends ServerStreamTracer {
     private final int bytesMax;
     private volatile @Nullable RefusableCall<?, ?> call;
@@ -228,14 +227,14 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     }
   }
 
-  /** Stands before one method. */
+  /** Applies the limits to one method. */
   private record LimitingHandler<Q, R>(
       ServerMethodDefinition<Q, R> method, String request, int bytesMax, ElementLimits elements)
       implements ServerCallHandler<byte[], R> {
 
     @Override
     public ServerCall.Listener<byte[]> startCall(ServerCall<byte[], R> call, Metadata headers) {
-      // Nobody is given a request by a call, so it does not matter of which kind they are.
+      // The cast is safe: no method of ServerCall returns a request.
       @SuppressWarnings("unchecked")
       RefusableCall<Q, R> refusable = new RefusableCall<>((ServerCall<Q, R>) call);
       SizeTracer tracer = TRACER.get();
@@ -253,8 +252,8 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     }
 
     /**
-     * Counts a call's only request until the call ends: it may wait for long. Throws what the
-     * caller is told if there is no room for it.
+     * Counts a call's single request until the call ends, since it may wait long. Throws if memory
+     * is short.
      */
     private void hold(byte[] request, CallFlow flow) {
       if (!method.getMethodDescriptor().getType().clientSendsOneMessage()) {
@@ -267,7 +266,9 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
       flow.hold(bytes);
     }
 
-    /** Throws what the caller is told if {@code bytes} are no request that it may make. */
+    /**
+     * Parses {@code bytes}. Throws {@link RequestFailure} if they are malformed or over a limit.
+     */
     Q request(byte[] bytes, CallFlow flow) {
       if (bytes.length > bytesMax) {
         throw tooLarge(bytes.length, bytesMax);
@@ -289,7 +290,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     }
   }
 
-  /** Lets the requests of one call through. */
+  /** Checks each request of one call. */
   private static final class LimitingListener<Q, R> extends ServerCall.Listener<byte[]> {
     private final LimitingHandler<Q, R> handler;
     private final RefusableCall<Q, R> call;
@@ -339,7 +340,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
       service.onCancel();
     }
 
-    /** To the service, a call that was refused is one that its client gave up. */
+    /** The service sees a refused call as cancelled. */
     @Override
     public void onComplete() {
       if (call.isRefused()) {

@@ -12,7 +12,7 @@ import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.rpc.call.RpcCall;
 import java.util.OptionalLong;
 
-/** Read and ReadStream. */
+/** The methods {@code Read} and {@code ReadStream}. */
 public final class ReadCalls {
   private final StoreApi store;
   private final PageReader pages;
@@ -25,9 +25,8 @@ public final class ReadCalls {
   }
 
   /**
-   * A small read that need not wait is answered here, where it came in: a hop costs more than it,
-   * and it is served however many others wait. The next page of a large one is read when its client
-   * has taken what it asked for before.
+   * A small read that need not wait is answered on the event loop: it costs less than a thread hop,
+   * and never queues behind other reads. All others run in the read pool.
    */
   public void read(ReadRequest request, RpcCall<ReadReply> call) {
     ReadQuery query = ReadQuery.of(request);
@@ -36,7 +35,7 @@ public final class ReadCalls {
       return;
     }
     OptionalLong known = store.tryRead(consistency(request), request.getHistory());
-    TrafficClass traffic = query.isSmall() ? TrafficClass.NEWS : TrafficClass.PAGE;
+    TrafficClass traffic = query.isSmall() ? TrafficClass.INTERACTIVE : TrafficClass.PAGE;
     if (query.isSmall() && known.isPresent() && call.isOpen(traffic)) {
       answer(query, known.getAsLong(), call);
       return;
@@ -48,13 +47,15 @@ public final class ReadCalls {
         order -> call.inPool(traffic, () -> answer(query, order, call)));
   }
 
-  /** First what it must see is there, then it waits for its turn: by then there may be more. */
+  /** Waits for the requested consistency first, then for its turn, and reads the latest state. */
   private void readInTurn(ReadRequest request, ReadQuery query, RpcCall<ReadReply> call) {
     Key key = ReadQuery.key(request.getTurn().getKey());
     if (request.hasAt() || !query.isSmall() || !query.keys().contains(key)) {
       throw Errors.invalid(
           "TURN_WITHOUT_KEY",
-          "a turn is for one of at most 16 keys that are read as they are now, was for " + key);
+          "a read that queues for a contended key must include that key, name at most"
+              + " 16 keys, and not set 'at'; the key was "
+              + key);
     }
     call.admit();
     HotKeyQueue.Contender contender =
@@ -67,19 +68,21 @@ public final class ReadCalls {
   }
 
   /**
-   * Everybody in the line waits for this answer, so it is made on the thread that begins the turn,
-   * which may be the one that applies. Turns keep their own key in memory. Other keys may need the
-   * disk, and are read in the pool.
+   * The whole queue waits for this reply, so a single key is read on the thread that begins the
+   * turn, which may be the apply thread. That key is in memory. Further keys may need the disk, and
+   * are read in the pool.
    */
   private void answerInTurn(ReadQuery query, RpcCall<ReadReply> call) {
-    if (query.keys().size() == 1 && call.isOpen(TrafficClass.NEWS)) {
+    if (query.keys().size() == 1 && call.isOpen(TrafficClass.INTERACTIVE)) {
       answer(query, store.lastOrder(), call);
     } else {
-      call.inPool(TrafficClass.NEWS, () -> answer(query, store.lastOrder(), call));
+      call.inPool(TrafficClass.INTERACTIVE, () -> answer(query, store.lastOrder(), call));
     }
   }
 
-  /** A step of its own: the rules as of {@code order} have to allow it. */
+  /**
+   * Checks again that the call is allowed, since the rules may have changed up to {@code order}.
+   */
   private void answer(ReadQuery query, long order, RpcCall<ReadReply> call) {
     call.run(() -> call.answer(page(query, order, call)));
   }

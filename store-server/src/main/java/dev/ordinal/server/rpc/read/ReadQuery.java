@@ -7,17 +7,18 @@ import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.store.v1.Range;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ReadRequest} asks for, checked.
+ * A validated {@link ReadRequest}.
  *
- * @param keys ascending, each once; empty if there is a {@code range}
- * @param resumeAt where to go on after an earlier page; null: at the start
- * @param rowsMax of a page
+ * @param keys ascending and distinct; empty if there is a {@code range}
+ * @param resumeAt where the next page starts; null for the first page
+ * @param rowsMax the most rows in a page
  */
 public record ReadQuery(
     List<Key> keys,
@@ -27,7 +28,7 @@ public record ReadQuery(
     boolean keysOnly) {
   public static final int KEYS_MAX = 4096;
 
-  /** Not more than this in one page, whatever the caller asks for. */
+  /** The most rows in one page, whatever the client asks for. */
   static final int ROWS_MAX = 65_536;
 
   /**
@@ -40,7 +41,7 @@ public record ReadQuery(
     keys = List.copyOf(keys);
   }
 
-  /** Throws the error for the caller if the request makes no sense. */
+  /** Throws {@link RequestFailure} if the request is invalid. */
   public static ReadQuery of(ReadRequest request) {
     if (request.hasRange() == (request.getKeysCount() > 0)) {
       throw Errors.invalid(
@@ -65,7 +66,7 @@ public record ReadQuery(
         request.getKeysOnly());
   }
 
-  /** Whether it can be answered where it came in. */
+  /** Whether it is cheap enough to run on an event loop. */
   boolean isSmall() {
     return range == null && keys.size() <= 16;
   }

@@ -10,17 +10,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The thread that tells subscribers what the journal has for them, a message each in turn. */
+/** The thread that sends journal records to subscribers, round-robin, one message each. */
 public final class FeedThread implements AutoCloseable {
   private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * What a message costs a processor, most of it in the network, however few records are in it.
-   * News gather at least for as long as it takes to tell the last ones to everybody.
+   * The CPU cost of one message, however few records it has. After a round, the thread pauses at
+   * least as long as the round cost, so that records are batched.
    */
   private static final long MESSAGE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
-  /** Up to this long they gather more, so that messages take a sixteenth of all processors. */
+  /** The pause grows up to this limit, so that messages take a sixteenth of all processors. */
   private static final long SPARING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(15);
 
   private static final long SPARING = 16 / Runtime.getRuntime().availableProcessors();
@@ -34,9 +34,7 @@ public final class FeedThread implements AutoCloseable {
   private volatile boolean closed;
   private volatile boolean woken;
 
-  /**
-   * @param failStop ends the process: the first storage error is the last
-   */
+  /** {@code failStop} stops the process at the first storage error. */
   public FeedThread(int subscribersMax, Outbound outbound, Consumer<RuntimeException> failStop) {
     this.replies = new Replies(failStop);
     this.admission = new ConcurrencyLimit("subscribers", subscribersMax);
@@ -44,7 +42,9 @@ public final class FeedThread implements AutoCloseable {
     outbound.whenRoom(this::wake);
   }
 
-  /** As {@link ConcurrencyLimit#admit}; comes before a subscriber waits for where it begins. */
+  /**
+   * As {@link ConcurrencyLimit#admit}. Call it before the subscriber waits for its start position.
+   */
   void admit(ServerCallStreamObserver<?> call) {
     admission.admit(call);
   }
@@ -86,7 +86,7 @@ public final class FeedThread implements AutoCloseable {
     }
   }
 
-  /** Whoever wakes the thread meanwhile is heard afterwards. */
+  /** Pauses to batch records. A wake-up during the pause is handled afterwards. */
   private void gather(long nanos) {
     long until = System.nanoTime() + nanos;
     for (long left = nanos; left > 0 && !closed; left = until - System.nanoTime()) {

@@ -11,10 +11,10 @@ import dev.ordinal.proto.store.v1.SubscribeReply;
 import java.util.List;
 
 /**
- * Messages with records. A record is encoded once for all subscribers that are told all of it soon
- * after each other, and so is a message. For one thread.
+ * Caches encoded records and the last message, so that each is encoded once for all subscribers
+ * that get it. For one thread.
  */
-@SuppressWarnings("ReferenceEquality") // to know a record again costs less than to compare it
+@SuppressWarnings("ReferenceEquality") // comparing identity is cheaper than comparing content
 final class RecordReplies {
   /** A power of two. */
   private static final int KEPT = 256;
@@ -23,7 +23,7 @@ final class RecordReplies {
 
   private final boolean keysOnly;
 
-  /** The last records, each at the place of its order ID, and next to them how they are encoded. */
+  /** A ring of recent records, indexed by order ID, and their encodings. */
   private final JournalRecord[] records = new JournalRecord[KEPT];
 
   private final ByteString[] encoded = new ByteString[KEPT];
@@ -31,33 +31,31 @@ final class RecordReplies {
   private List<JournalRecord> last = List.of();
   private SubscribeReply reply = SubscribeReply.getDefaultInstance();
 
-  /**
-   * @param keysOnly whether values are left out
-   */
+  /** {@code keysOnly} omits the values. */
   RecordReplies(boolean keysOnly) {
     this.keysOnly = keysOnly;
   }
 
-  SubscribeReply of(long history, List<JournalRecord> told) {
-    if (history != reply.getHistory() || !isLast(told)) {
+  SubscribeReply of(long history, List<JournalRecord> batch) {
+    if (history != reply.getHistory() || !isLast(batch)) {
       reply =
-          SubscribeReply.newBuilder().setHistory(history).setUnknownFields(fields(told)).build();
-      last = told;
+          SubscribeReply.newBuilder().setHistory(history).setUnknownFields(fields(batch)).build();
+      last = batch;
     }
     return reply;
   }
 
-  private boolean isLast(List<JournalRecord> told) {
-    boolean same = told.size() == last.size();
-    for (int i = 0; same && i < told.size(); i++) {
-      same = told.get(i) == last.get(i);
+  private boolean isLast(List<JournalRecord> batch) {
+    boolean same = batch.size() == last.size();
+    for (int i = 0; same && i < batch.size(); i++) {
+      same = batch.get(i) == last.get(i);
     }
     return same;
   }
 
-  /** An encoded message is a field whose bytes are written as they are. */
-  private UnknownFieldSet fields(List<JournalRecord> told) {
-    ByteString bytes = ByteString.copyFrom(told.stream().map(this::encode).toList());
+  /** Adds the encoded records as an unknown field, which protobuf writes unchanged. */
+  private UnknownFieldSet fields(List<JournalRecord> batch) {
+    ByteString bytes = ByteString.copyFrom(batch.stream().map(this::encode).toList());
     return UnknownFieldSet.newBuilder()
         .addField(
             SubscribeReply.RECORDS_FIELD_NUMBER,
@@ -65,7 +63,9 @@ final class RecordReplies {
         .build();
   }
 
-  /** As the only one of {@link Records}: one after the other, these are all of them. */
+  /**
+   * Encodes a {@link Records} message with one record. Concatenated, such messages parse as one.
+   */
   private ByteString encode(JournalRecord one) {
     int place = (int) one.order() & (KEPT - 1);
     if (records[place] == one) {
@@ -84,7 +84,7 @@ final class RecordReplies {
     return bytes;
   }
 
-  /** That a key was deleted still shows. */
+  /** Keeps tombstones, so that a deletion still shows. */
   private static Record withoutValues(Record whole) {
     Record.Builder bare = whole.toBuilder();
     for (Effect.Builder effect : bare.getEffectsBuilderList()) {

@@ -17,7 +17,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.OptionalLong;
 
-/** Subscribe. */
+/** The method {@code Subscribe}. */
 public final class SubscribeCalls {
   public static final int PREFIXES_MAX = 256;
 
@@ -34,12 +34,12 @@ public final class SubscribeCalls {
   }
 
   /**
-   * Begins where the subscriber left off, once this replica has got there itself. Of those who load
-   * a state, some do so while others wait; each gets that of the moment when its turn comes.
+   * Resumes after the client's order ID, once this replica has applied it. Loads of an initial
+   * state may queue; each reads the state at the time that it starts.
    */
   public void subscribe(SubscribeRequest request, StreamObserver<SubscribeReply> observer) {
-    ServerCallStreamObserver<SubscribeReply> reply = Replies.forgiving(observer);
-    CallFlow passage = CallFlow.current();
+    ServerCallStreamObserver<SubscribeReply> reply = Replies.ignoringCancellation(observer);
+    CallFlow flow = CallFlow.current();
     replies.guarded(
         reply,
         () -> {
@@ -52,7 +52,7 @@ public final class SubscribeCalls {
               request.getHistory(),
               CurrentCall.readDeadline(),
               new ReadCallback(
-                  _ -> replies.guarded(reply, () -> begin(request, selection, passage, reply)),
+                  _ -> replies.guarded(reply, () -> begin(request, selection, flow, reply)),
                   failure -> reply.onError(Replies.toGrpc(failure))));
         });
   }
@@ -60,7 +60,7 @@ public final class SubscribeCalls {
   private void begin(
       SubscribeRequest request,
       Selection selection,
-      CallFlow passage,
+      CallFlow flow,
       ServerCallStreamObserver<SubscribeReply> reply) {
     OptionalLong after =
         request.getInitialState() ? OptionalLong.empty() : OptionalLong.of(request.getAfterOrder());
@@ -71,22 +71,22 @@ public final class SubscribeCalls {
             request,
             feed.replies(request.getKeysOnly()),
             store.status().head().history(),
-            passage,
+            flow,
             reply);
     feed.add(subscriber);
     if (request.getInitialState()) {
-      load(subscriber, TrafficClass.STATE, passage);
+      load(subscriber, TrafficClass.STATE, flow);
     }
   }
 
-  private void load(Subscriber subscriber, TrafficClass cargo, CallFlow passage) {
+  private void load(Subscriber subscriber, TrafficClass traffic, CallFlow flow) {
     pool.run(
-        cargo,
-        passage,
+        traffic,
+        flow,
         () -> {
           try {
             if (subscriber.load()) {
-              load(subscriber, TrafficClass.STATE_REST, passage);
+              load(subscriber, TrafficClass.STATE_REST, flow);
             }
           } catch (RuntimeException e) {
             subscriber.fail(replies.explained(e));

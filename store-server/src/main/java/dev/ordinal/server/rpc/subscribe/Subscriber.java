@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One subscriber: takes the next event of its place in the journal whenever it reads, and tells it.
- * Nothing is queued for it; one that does not read only falls behind. Used by one thread at a time:
- * by those for reads while it loads a state, then by the feed's.
+ * One subscriber. It pulls the next event from the journal whenever its client can receive one.
+ * Nothing is buffered, so a slow client only falls behind. One thread uses it at a time: a read
+ * thread while it loads the initial state, then the feed thread.
  */
 final class Subscriber implements AutoCloseable {
-  /** Where little of what commits concerns a subscriber, it hears of the rest so often. */
+  /** The interval of progress notifications while no commit matches the subscription. */
   private static final long PROGRESS_MILLIS = 20;
 
   private static final int GATHER_MILLIS_MAX = 1_000;
@@ -32,21 +32,19 @@ final class Subscriber implements AutoCloseable {
   private final RecordReplies records;
   private final long gatherNanos;
   private final long history;
-  private final CallFlow passage;
+  private final CallFlow flow;
   private final ServerCallStreamObserver<SubscribeReply> reply;
   private volatile boolean loading;
   private volatile boolean ended;
   private long notBeforeNanos = System.nanoTime();
 
-  /**
-   * @param records for the thread that pumps
-   */
+  /** {@code records} belongs to the feed thread. */
   Subscriber(
       Subscription subscription,
       SubscribeRequest request,
       RecordReplies records,
       long history,
-      CallFlow passage,
+      CallFlow flow,
       ServerCallStreamObserver<SubscribeReply> reply) {
     this.subscription = subscription;
     this.keysOnly = request.getKeysOnly();
@@ -55,27 +53,30 @@ final class Subscriber implements AutoCloseable {
         TimeUnit.MILLISECONDS.toNanos(
             Math.min(Integer.toUnsignedLong(request.getBatchMillis()), GATHER_MILLIS_MAX));
     this.history = history;
-    this.passage = passage;
+    this.flow = flow;
     this.reply = reply;
     this.loading = subscription.isLoading();
   }
 
-  /** It left, or was told the last there is to tell. */
+  /** Whether the client cancelled, or the subscription has ended. */
   boolean isGone() {
     return ended || reply.isCancelled();
   }
 
-  /** Tells the next part of the state; answers whether there is another one. */
+  /** Sends the next page of the initial state. Returns whether more pages follow. */
   boolean load() {
     FeedEvent part = subscription.next();
     if (part != null) {
-      tell(part, System.nanoTime());
+      send(part, System.nanoTime());
     }
     loading = !ended && subscription.isLoading();
     return loading;
   }
 
-  /** Answers how long nothing is to be done for it unless it is woken; 0: call again at once. */
+  /**
+   * Sends the next event, if any. Returns the nanoseconds until the next call is useful; 0 if it
+   * sent one.
+   */
   long pump(long nowNanos) {
     if (loading) {
       return Long.MAX_VALUE;
@@ -83,24 +84,24 @@ final class Subscriber implements AutoCloseable {
     if (nowNanos - notBeforeNanos < 0) {
       return notBeforeNanos - nowNanos;
     }
-    if (!passage.isOpen(TrafficClass.NEWS)) {
+    if (!flow.isOpen(TrafficClass.INTERACTIVE)) {
       return Long.MAX_VALUE;
     }
     FeedEvent event = subscription.next();
     if (event == null) {
       return Long.MAX_VALUE;
     }
-    tell(event, nowNanos);
+    send(event, nowNanos);
     return 0;
   }
 
-  private void tell(FeedEvent event, long nowNanos) {
+  private void send(FeedEvent event, long nowNanos) {
     reply.onNext(
         switch (event) {
           case FeedEvent.State state -> message().setState(rows(state)).build();
-          case FeedEvent.Records(List<JournalRecord> told) -> {
+          case FeedEvent.Records(List<JournalRecord> batch) -> {
             notBeforeNanos = nowNanos + gatherNanos;
-            yield records.of(history, told);
+            yield records.of(history, batch);
           }
           case FeedEvent.Progress(long order) -> {
             notBeforeNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(PROGRESS_MILLIS);

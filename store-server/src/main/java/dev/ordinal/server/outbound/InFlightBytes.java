@@ -2,8 +2,8 @@ package dev.ordinal.server.outbound;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes that are under way somewhere, and whether anybody waits for them to leave. */
-final class Load {
+/** A count of bytes in flight, and whether a sender waits for it to fall. */
+final class InFlightBytes {
   private final AtomicLong bytes = new AtomicLong();
   private volatile boolean awaited;
 
@@ -11,7 +11,7 @@ final class Load {
     return bytes.get();
   }
 
-  /** Whether more may come. Who is told no is meant when {@link #leaves} answers true. */
+  /** Whether the count is below the limit. If not, the next {@link #release} returns true. */
   boolean isBelow(long bytesMax) {
     if (bytes.get() < bytesMax) {
       return true;
@@ -24,12 +24,12 @@ final class Load {
     return awaited;
   }
 
-  void comes(long count) {
+  void add(long count) {
     bytes.addAndGet(count);
   }
 
-  /** Whether somebody was told to wait since the last time. */
-  boolean leaves(long count) {
+  /** Subtracts {@code count}. Returns whether a sender has waited since the last call. */
+  boolean release(long count) {
     bytes.addAndGet(-count);
     if (!awaited) {
       return false;

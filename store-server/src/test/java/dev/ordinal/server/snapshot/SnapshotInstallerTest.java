@@ -24,8 +24,8 @@ import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.proto.peer.v1.SnapshotManifest;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.NodeAddress;
+import dev.ordinal.server.peer.Boot;
 import dev.ordinal.server.peer.PeerIdentity;
-import dev.ordinal.server.peer.Start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,14 +38,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a start does with a snapshot, and what it does after an end between any two steps. */
-class InstallerTest {
+class SnapshotInstallerTest {
   private static final StateOwner OWNER = new StateOwner(7, 9);
   private static final long SLOT = 5;
 
   @TempDir private Path folder;
   private Path dir = Path.of("");
   private Path state = Path.of("");
-  private Incoming incoming = new Incoming(Path.of(""));
+  private StagedSnapshot incoming = new StagedSnapshot(Path.of(""));
 
   @BeforeEach
   void stageASnapshot() throws IOException {
@@ -54,7 +54,7 @@ class InstallerTest {
     RocksStateStore.format(state, OWNER.cluster(), Head.initial(9, Horizon.Limits.SMALL));
     Identity identity = Identity.founder(UUID.randomUUID(), UUID.randomUUID(), 1, List.of(1, 2, 3));
     DataDirectory.format(dir, identity, identity.firstConfiguration(_ -> ""));
-    incoming = Incoming.of(dir);
+    incoming = StagedSnapshot.of(dir);
     SnapshotManifest manifest = takeElsewhere(identity);
     incoming.finish(manifest);
   }
@@ -64,10 +64,10 @@ class InstallerTest {
   void whatWaitsToBeInstalledIsNotFetchedAgain() {
     NodeAddress nowhere = NodeAddress.parse("127.0.0.1:1/127.0.0.1:1");
     UUID any = UUID.randomUUID();
-    var disk = new PeerIdentity.Disk(any, List.of(new Start(1, 1)), "small");
+    var disk = new PeerIdentity.Disk(any, List.of(new Boot(1, 1)), "small");
     PeerIdentity self = new PeerIdentity(any, any, 1, disk, nowhere);
-    try (Fetcher fetcher =
-        new Fetcher(dir, state, OWNER, self, new EventLoops("test", 1), _ -> nowhere)) {
+    try (SnapshotFetcher fetcher =
+        new SnapshotFetcher(dir, state, OWNER, self, new EventLoops("test", 1), _ -> nowhere)) {
       assertThat(fetcher.fetchNow(2, SLOT)).isTrue();
     }
   }
@@ -79,7 +79,7 @@ class InstallerTest {
     RocksStateStore store = RocksStateStore.open(other, OWNER, StateMemory.SMALL);
     try (Journal journal = Journal.open(store, FlushPolicy.STANDARD, _ -> {})) {
       MemoryLog log = new MemoryLog(identity.firstConfiguration(_ -> ""));
-      Outgoing outgoing = new Outgoing(folder.resolve("outgoing"), store, OWNER, log);
+      OfferedSnapshot outgoing = new OfferedSnapshot(folder.resolve("outgoing"), store, OWNER, log);
       for (LoggedEntry entry : entries()) {
         Digest hash = Digest.wrap(entry.hash().toByteArray());
         var _ = journal.apply(entry.slot(), hash, List.of(), 0);
@@ -123,7 +123,7 @@ class InstallerTest {
     incoming.replace(state);
     assertThat(appliedSlot()).isEqualTo(SLOT);
 
-    new Installer(dir, state, OWNER, log -> log).run();
+    new SnapshotInstaller(dir, state, OWNER, log -> log).run();
 
     assertThat(appliedSlot()).isEqualTo(SLOT);
     assertThat(dir.resolve("incoming")).doesNotExist();
@@ -134,7 +134,7 @@ class InstallerTest {
     assertThat(step()).isTrue();
     Files.move(state, dir.resolve("state.replaced"));
 
-    new Installer(dir, state, OWNER, log -> log).run();
+    new SnapshotInstaller(dir, state, OWNER, log -> log).run();
 
     assertThat(appliedSlot()).isEqualTo(SLOT);
     assertThat(dir.resolve("state.replaced")).doesNotExist();
@@ -148,7 +148,7 @@ class InstallerTest {
       changes.add(new LogChange.SetDecided(SLOT));
       log.write(1, changes);
     }
-    new Installer(dir, state, OWNER, log -> log).run();
+    new SnapshotInstaller(dir, state, OWNER, log -> log).run();
 
     assertThat(appliedSlot()).isZero();
     assertThat(dir.resolve("incoming")).doesNotExist();
@@ -163,7 +163,7 @@ class InstallerTest {
   }
 
   private boolean step() throws IOException {
-    return new Installer(dir, state, OWNER, log -> log).step();
+    return new SnapshotInstaller(dir, state, OWNER, log -> log).step();
   }
 
   private long appliedSlot() {

@@ -20,34 +20,34 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a start does first: carries a snapshot that waits to its end (rule R11). */
-public final class Installer {
-  private static final Logger LOG = LoggerFactory.getLogger(Installer.class);
+/** Installs a downloaded snapshot at startup, in steps that survive a crash (rule R11). */
+public final class SnapshotInstaller {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstaller.class);
 
   private final Path dir;
   private final Path state;
   private final StateOwner owner;
   private final UnaryOperator<LogStore> access;
-  private final Incoming incoming;
+  private final StagedSnapshot incoming;
 
   /**
    * For the data directory {@code dir}.
    *
-   * @param state the folder of {@code owner}'s state in it
-   * @param access how the log is reached
+   * @param state the folder of the state
+   * @param access wraps the log
    */
-  public Installer(Path dir, Path state, StateOwner owner, UnaryOperator<LogStore> access) {
+  public SnapshotInstaller(Path dir, Path state, StateOwner owner, UnaryOperator<LogStore> access) {
     this.access = access;
     this.owner = owner;
     this.dir = dir;
     this.state = state;
-    this.incoming = Incoming.of(dir);
+    this.incoming = StagedSnapshot.of(dir);
   }
 
   /**
-   * Does what is left to do. A log that is damaged is left alone: opening it will say so.
+   * Runs the remaining steps. It skips a damaged log, which opening the log then reports.
    *
-   * @throws IOException if the disk refuses; the next start tries again
+   * @throws IOException on a disk error; the next start tries again
    */
   public void run() throws IOException {
     while (step()) {
@@ -55,7 +55,7 @@ public final class Installer {
     }
   }
 
-  /** One step, which is durable when this returns; false: nothing was left to do. */
+  /** Runs one step durably. Returns false if none was left. */
   boolean step() throws IOException {
     SnapshotManifest waiting = incoming.complete();
     if (waiting == null) {

@@ -2,12 +2,12 @@ package dev.ordinal.server.replica;
 
 import dev.ordinal.journal.state.Head;
 
-/** How far this replica has applied: what readers can see. */
-public final class Progress {
+/** The applied position of this replica, which is what reads can see. */
+public final class AppliedPosition {
   private final Watermark orders;
   private final Watermark slots;
 
-  Progress(Head head) {
+  AppliedPosition(Head head) {
     orders = new Watermark(head.order().order());
     slots = new Watermark(head.slot().slot());
   }
@@ -17,12 +17,15 @@ public final class Progress {
     return orders.value();
   }
 
-  /** Who waits for order IDs. */
+  /** The applied order ID, to wait for. */
   public Watermark orders() {
     return orders;
   }
 
-  /** Who waits for slots. Whoever finds one applied finds its order IDs in {@link #order} too. */
+  /**
+   * The applied slot, to wait for. When it reaches a slot, {@link #order} includes that slot's
+   * commits.
+   */
   public Watermark slots() {
     return slots;
   }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers the requests of one connection, one after the other. */
-final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(Pages.class);
+final class MetricsHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsHandler.class);
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -28,7 +28,7 @@ final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final Executor scrapes;
   private final boolean tlsRequired;
 
-  /** What is answered. */
+  /** An HTTP response. */
   private record Page(HttpResponseStatus status, String type, String text) {
     static Page of(HttpResponseStatus status, String line) {
       return new Page(status, TEXT, line + "\n");
@@ -36,10 +36,12 @@ final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   /**
-   * @param scrapes runs what takes its time
-   * @param tlsRequired whether plaintext gets no metrics
+   * Creates the handler for one connection.
+   *
+   * @param scrapes runs the scrapes, which are slow
+   * @param tlsRequired whether {@code /metrics} refuses plaintext
    */
-  Pages(ServerMetrics metrics, Executor scrapes, boolean tlsRequired) {
+  MetricsHandler(ServerMetrics metrics, Executor scrapes, boolean tlsRequired) {
     this.metrics = metrics;
     this.scrapes = scrapes;
     this.tlsRequired = tlsRequired;
@@ -66,7 +68,8 @@ final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
     return switch (path) {
       case "/health" -> Page.of(HttpResponseStatus.OK, "alive");
       case "/ready" -> ready(metrics.readiness());
-      default -> Page.of(HttpResponseStatus.NOT_FOUND, "here are /metrics, /health, /ready");
+      default ->
+          Page.of(HttpResponseStatus.NOT_FOUND, "not found; try /metrics, /health or /ready");
     };
   }
 
@@ -77,7 +80,7 @@ final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
     try {
       answer(connection, figures(), head);
     } catch (RuntimeException e) {
-      LOG.atWarn().setCause(e).log("could not answer who asked for metrics");
+      LOG.atWarn().setCause(e).log("cannot serve a metrics scrape");
       var _ = connection.close();
     }
   }
@@ -107,7 +110,7 @@ final class Pages extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext connection, Throwable failure) {
-    LOG.atDebug().setCause(failure).log("a connection for metrics ends");
+    LOG.atDebug().setCause(failure).log("closing a metrics connection");
     var _ = connection.close();
   }
 }

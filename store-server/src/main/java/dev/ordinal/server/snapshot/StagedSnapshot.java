@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of a snapshot that is fetched: {@code manifest}, {@code files/}, and {@code complete},
- * a copy of the manifest that is written when all files are there, verified and durable. Until then
- * a crash leaves what there is, and the next attempt goes on with the files that are still wanted.
+ * The staging folder of a snapshot download: {@code manifest}, {@code files/} and {@code complete}.
+ * The last is a copy of the manifest, written when all files are verified and durable. After a
+ * crash before that, the next attempt reuses the files that it still needs.
  */
-final class Incoming {
-  private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
+final class StagedSnapshot {
+  private static final Logger LOG = LoggerFactory.getLogger(StagedSnapshot.class);
   private static final String MANIFEST = "manifest";
   private static final String COMPLETE = "complete";
   private static final String FILES = "files";
@@ -32,13 +32,13 @@ final class Incoming {
 
   private final Path dir;
 
-  Incoming(Path dir) {
+  StagedSnapshot(Path dir) {
     this.dir = dir;
   }
 
-  /** That of the data directory {@code data}. */
-  static Incoming of(Path data) {
-    return new Incoming(data.resolve("incoming"));
+  /** The staging folder in the data directory {@code data}. */
+  static StagedSnapshot of(Path data) {
+    return new StagedSnapshot(data.resolve("incoming"));
   }
 
   Path files() {
@@ -54,7 +54,7 @@ final class Incoming {
     return read(COMPLETE);
   }
 
-  /** One that is damaged goes: what it told is fetched again. */
+  /** Deletes a corrupt manifest, so that its files are fetched again. */
   private @Nullable SnapshotManifest read(String name) throws IOException {
     Path file = dir.resolve(name);
     if (!Files.exists(file)) {
@@ -63,21 +63,23 @@ final class Incoming {
     try {
       return SealedManifest.open(Files.readAllBytes(file));
     } catch (InvalidProtocolBufferException e) {
-      LOG.warn("forgot what was fetched of a snapshot: {} is damaged: {}", file, e.getMessage());
+      LOG.warn("discarding a partial snapshot download: {} is corrupt: {}", file, e.getMessage());
       Files.delete(file);
       Folders.sync(dir);
       return null;
     }
   }
 
-  /** From now on {@code wanted} is fetched: what is here and not part of it goes. */
+  /**
+   * Starts or resumes the download of {@code wanted}, and deletes files that are not part of it.
+   */
   void begin(SnapshotManifest wanted) throws IOException {
     if (complete() != null) {
       throw new IllegalStateException("a snapshot waits to be installed in " + dir);
     }
     for (SnapshotFile file : wanted.getFilesList()) {
       if (!file.getName().matches("[A-Za-z0-9_-][A-Za-z0-9._-]*")) {
-        throw new IOException("a snapshot has no file of this name: " + file.getName());
+        throw new IOException("invalid file name in a snapshot: " + file.getName());
       }
     }
     Files.createDirectories(files());
@@ -115,18 +117,18 @@ final class Incoming {
     }
   }
 
-  /** Whether some of {@code file}, or an empty file, is not here. */
+  /** Whether {@code file} is missing or incomplete. */
   boolean lacks(SnapshotFile file) throws IOException {
     return !Files.exists(file(file)) || length(file) < file.getBytes();
   }
 
-  /** How much of {@code file} is here. */
+  /** The bytes of {@code file} that are downloaded. */
   long length(SnapshotFile file) throws IOException {
     Path path = file(file);
     return Files.exists(path) ? Files.size(path) : 0;
   }
 
-  /** Takes {@code file} from {@code state}, a folder of files that never change, if it is there. */
+  /** Hard-links {@code file} from the local {@code state}, if that has an identical table file. */
   boolean link(SnapshotFile file, Path state) throws IOException {
     Path there = state.resolve(file.getName());
     boolean same =
@@ -141,14 +143,14 @@ final class Incoming {
     return same;
   }
 
-  /** All of {@code manifest} is here, verified, and each file is durable. */
+  /** Marks the download as complete. All its files must be verified and synced. */
   void finish(SnapshotManifest manifest) throws IOException {
     Folders.sync(files());
     Folders.sync(dir);
     Folders.replace(dir.resolve(COMPLETE), SealedManifest.seal(manifest));
   }
 
-  /** The files become {@code state}; may be repeated until {@link #drop}. */
+  /** Replaces {@code state} with the downloaded files. Idempotent until {@link #drop}. */
   void replace(Path state) throws IOException {
     if (Files.exists(files())) {
       Path replaced = state.resolveSibling(state.getFileName() + ".replaced");
@@ -163,7 +165,7 @@ final class Incoming {
     }
   }
 
-  /** Nothing is fetched, and nothing waits, any more; the note goes first. */
+  /** Deletes the staging folder, its completion marker first. */
   void drop() throws IOException {
     if (Files.deleteIfExists(dir.resolve(COMPLETE))) {
       Folders.sync(dir);

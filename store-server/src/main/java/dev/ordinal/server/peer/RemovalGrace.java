@@ -10,12 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A removed member stays connected for a moment, to learn of its removal. Otherwise it would go on
- * telling clients of the old members. It gets nothing that follows the stop-sign.
+ * A removed member stays connected briefly, to learn of its removal. Otherwise it would keep
+ * sending clients to the old members. It gets no entry after the stop-sign, the entry that changes
+ * the configuration.
  *
  * @param successor the number of the first configuration without it
  */
-record Farewell(Claim member, long successor) {
+record RemovalGrace(Claim member, long successor) {
   static final Duration DURATION = Duration.ofSeconds(3);
 
   /** The part of {@code message} that the member may get; null if there is none. */

@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Lets one gRPC port answer with TLS, and in plaintext too unless that is refused. */
-final class Negotiation implements ProtocolNegotiator {
+final class TlsNegotiator implements ProtocolNegotiator {
   private static final int FRAME_HEADER_BYTES = 9;
   private static final byte[] REFUSAL = refused();
 
@@ -25,7 +25,7 @@ final class Negotiation implements ProtocolNegotiator {
   private final boolean required;
 
   /** {@code callers}: whether they need a certificate. */
-  Negotiation(TlsCredentials credentials, ClientAuth callers, boolean required) {
+  TlsNegotiator(TlsCredentials credentials, ClientAuth callers, boolean required) {
     this.tls = InternalProtocolNegotiators.serverTls(NettyTls.grpcServer(credentials, callers));
     this.required = required;
   }

@@ -2,9 +2,9 @@ package dev.ordinal.server.certificate;
 
 import java.util.List;
 
-/** Who a certificate is for. */
-public sealed interface Holder {
-  /** What people call it: the common name. */
+/** The subject of a certificate. */
+public sealed interface CertificateSubject {
+  /** The common name. */
   String name();
 
   /**
@@ -12,7 +12,7 @@ public sealed interface Holder {
    *
    * @param hosts the host names and IP addresses where others find it; the first is its name
    */
-  record Node(List<String> hosts) implements Holder {
+  record Node(List<String> hosts) implements CertificateSubject {
     public Node {
       hosts = List.copyOf(hosts);
     }
@@ -24,5 +24,5 @@ public sealed interface Holder {
   }
 
   /** A person or program that calls the store, which knows it by {@code name}. */
-  record Client(String name) implements Holder {}
+  record Client(String name) implements CertificateSubject {}
 }

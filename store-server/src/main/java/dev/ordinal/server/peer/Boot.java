@@ -1,21 +1,21 @@
 package dev.ordinal.server.peer;
 
 /**
- * A start of a disk.
+ * One boot of a disk.
  *
- * @param boot which one it was, from 1 on
- * @param process drawn by the process that it was
+ * @param boot the boot count, from 1
+ * @param process a random ID that the process chose
  */
-public record Start(long boot, long process) {
+public record Boot(long boot, long process) {
   @Override
   public String toString() {
     return boot + " " + process;
   }
 
   /** Reads what {@link #toString} makes. */
-  static Start parse(String text) {
+  static Boot parse(String text) {
     int space = text.indexOf(' ');
-    return new Start(
+    return new Boot(
         Long.parseLong(text.substring(0, space)), Long.parseLong(text.substring(space + 1)));
   }
 }

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What this process has applied, and sent away, since it started; replayed slots included. */
-public final class Counts {
+/** Counters of applied and refused commands since the process started, including replayed slots. */
+public final class CommitCounters {
   private final LongAdder committed = new LongAdder();
   private final LongAdder batches = new LongAdder();
-  private final LongAdder repeatsAtDoor = new LongAdder();
+  private final LongAdder retriesAnswered = new LongAdder();
   private final Map<RefusalKind, LongAdder> refused = adders(RefusalKind.class);
-  private final Map<RefusalKind, LongAdder> refusedAtDoor = adders(RefusalKind.class);
+  private final Map<RefusalKind, LongAdder> refusedByPrecheck = adders(RefusalKind.class);
   private final Map<NotLogged, LongAdder> notLogged = adders(NotLogged.class);
   private final Map<Stage, LongAdder> nanos = adders(Stage.class);
 
-  /** Why consensus did not take a command, or cannot tell what became of it. */
+  /** Why consensus rejected a command, or does not know its result. */
   public enum NotLogged {
     NOT_LEADER,
     OVERLOADED,
@@ -27,13 +27,13 @@ public final class Counts {
     UNDETERMINED
   }
 
-  /** What a thread does for commits here, beside ordering and logging them. */
+  /** The stages of a commit outside consensus. */
   public enum Stage {
-    /** Takes a request: decodes it, looks whether its outcome is certain, and hands it on. */
+    /** Decodes, checks and proposes a request. */
     RECEIVE,
     /** Applies a slot, until readers see it. */
     APPLY,
-    /** Makes and sends the answers of a slot. */
+    /** Builds and sends the replies of a slot. */
     ANSWER
   }
 
@@ -45,7 +45,7 @@ public final class Counts {
     return adders;
   }
 
-  /** {@code orders} is how many order IDs the slot handed out: repeated answers have none. */
+  /** {@code orders} is the number of new order IDs in the slot. Retries get none. */
   void applied(List<Outcome> outcomes, long orders) {
     committed.add(orders);
     batches.increment();
@@ -54,12 +54,12 @@ public final class Counts {
     }
   }
 
-  public void refusedAtDoor(Outcome outcome) {
-    refused(outcome, refusedAtDoor);
+  public void refusedByPrecheck(Outcome outcome) {
+    refused(outcome, refusedByPrecheck);
   }
 
-  public void repeatedAtDoor() {
-    repeatsAtDoor.increment();
+  public void retryAnswered() {
+    retriesAnswered.increment();
   }
 
   void notLogged(RequestAnswer verdict, int commands) {
@@ -86,44 +86,44 @@ public final class Counts {
     Objects.requireNonNull(adders.get(kind)).increment();
   }
 
-  /** {@code stage} took its thread from {@code sinceNanos} until now. */
+  /** Adds the time from {@code sinceNanos} until now to {@code stage}. */
   public void spent(Stage stage, long sinceNanos) {
     Objects.requireNonNull(nanos.get(stage)).add(System.nanoTime() - sinceNanos);
   }
 
-  /** Time that {@code stage} has taken so far, of all its threads. */
+  /** The total time of {@code stage}, over all its threads. */
   public long nanos(Stage stage) {
     return sum(nanos, stage);
   }
 
-  /** Transactions that took effect. */
+  /** Committed transactions. */
   public long committed() {
     return committed.sum();
   }
 
-  /** Transactions that did not, each time that they were asked for. */
+  /** Transactions that were refused when they were applied, counting each attempt. */
   public long refused() {
     return sum(refused);
   }
 
-  /** Of {@link #refused()}. */
+  /** The part of {@link #refused()} of one kind. */
   public long refused(RefusalKind kind) {
     return sum(refused, kind);
   }
 
-  /** Transactions that were sent away before they entered the log. */
-  public long refusedAtDoor() {
-    return sum(refusedAtDoor);
+  /** Transactions that the precheck refused before they entered the log. */
+  public long refusedByPrecheck() {
+    return sum(refusedByPrecheck);
   }
 
-  /** Of {@link #refusedAtDoor()}. */
-  public long refusedAtDoor(RefusalKind kind) {
-    return sum(refusedAtDoor, kind);
+  /** The part of {@link #refusedByPrecheck()} of one kind. */
+  public long refusedByPrecheck(RefusalKind kind) {
+    return sum(refusedByPrecheck, kind);
   }
 
-  /** Recorded outcomes, told once more without a slot. */
-  public long repeatsAtDoor() {
-    return repeatsAtDoor.sum();
+  /** Retries that got their recorded outcome without entering the log. */
+  public long retriesAnswered() {
+    return retriesAnswered.sum();
   }
 
   /** Commands that were not logged here, or not for certain. */
@@ -131,7 +131,7 @@ public final class Counts {
     return sum(notLogged, reason);
   }
 
-  /** Slots. */
+  /** Applied slots. */
   public long batches() {
     return batches.sum();
   }

@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one snapshot of this replica that others may fetch: taken when it is asked for, shared while
- * it is fresh, deleted when nobody has asked for a while. As long as it is there, the log is kept
- * from its slot on, so that who has fetched it can go on from here.
+ * The snapshot that this replica offers to others. It is taken on demand, shared while it is fresh,
+ * and deleted when idle. While it exists, the log is kept from its slot on, so that the receiver
+ * can catch up from there.
  */
-public final class Outgoing {
-  private static final Logger LOG = LoggerFactory.getLogger(Outgoing.class);
+public final class OfferedSnapshot {
+  private static final Logger LOG = LoggerFactory.getLogger(OfferedSnapshot.class);
   private static final long FRESH_NANOS = Duration.ofMinutes(2).toNanos();
   private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -46,8 +46,10 @@ public final class Outgoing {
   private long usedNanos;
   private volatile long heldSlot = Long.MAX_VALUE;
 
-  /** What an earlier process left in {@code dir} goes; {@code log} knows who votes. */
-  public Outgoing(Path dir, RocksStateStore state, StateOwner owner, LogStore log) {
+  /**
+   * Deletes what an earlier process left in {@code dir}. {@code log} supplies the configuration.
+   */
+  public OfferedSnapshot(Path dir, RocksStateStore state, StateOwner owner, LogStore log) {
     this.dir = dir;
     this.state = state;
     this.owner = owner;
@@ -55,12 +57,12 @@ public final class Outgoing {
     drop();
   }
 
-  /** The log behind this slot is needed; {@link Long#MAX_VALUE}: none of it is. */
+  /** The log after this slot must be kept; {@link Long#MAX_VALUE} if there is no snapshot. */
   public long heldSlot() {
     return heldSlot;
   }
 
-  /** Null if the state has not come to {@code slot}. */
+  /** Null if this replica has not applied {@code slot} yet. */
   synchronized @Nullable SnapshotManifest offer(long slot) throws IOException {
     Taken present = taken;
     long now = System.nanoTime();
@@ -94,7 +96,7 @@ public final class Outgoing {
     return present;
   }
 
-  /** Somebody is still at it. */
+  /** Resets the idle timer. */
   synchronized void used() {
     usedNanos = System.nanoTime();
   }
@@ -105,7 +107,7 @@ public final class Outgoing {
     }
   }
 
-  /** The log is held from before the copy begins; nothing of it stays if it fails. */
+  /** Pins the log before the copy begins, and cleans up if it fails. */
   private @Nullable Taken take() throws IOException {
     drop();
     heldSlot = state.head().slot().slot();
@@ -120,8 +122,8 @@ public final class Outgoing {
   }
 
   /**
-   * The label is read from the copy itself, so that it cannot differ from the content. Who votes is
-   * asked afterwards: if that began later, there will be a snapshot in a moment.
+   * Reads the slot and digests from the copy itself, so that they match its content. Returns null
+   * if the current configuration is newer than the copy; the next attempt will succeed.
    */
   private @Nullable Taken copy(String id) throws IOException {
     long began = System.nanoTime();
@@ -151,7 +153,7 @@ public final class Outgoing {
     return new Taken(manifest, files.keySet(), copy, System.nanoTime());
   }
 
-  /** Sets all that a manifest says of the state itself. */
+  /** Sets the fields of {@code manifest} that describe the state. */
   static SnapshotManifest.Builder label(SnapshotManifest.Builder manifest, Head head) {
     return manifest
         .setSlot(head.slot().slot())
@@ -186,16 +188,18 @@ public final class Outgoing {
     return files;
   }
 
-  /** Who gets a file can only tell whether it is what is here. */
+  /** The sender must verify the table: the receiver can only check that it got the same bytes. */
   private static void requireWhole(Path table) {
     String damage = TableFile.damage(table);
     if (damage != null) {
       throw new StorageFailure(
-          StorageFailure.Kind.CORRUPT, "cannot give a state away that is damaged: " + damage, null);
+          StorageFailure.Kind.CORRUPT,
+          "cannot send a snapshot of a damaged state: " + damage,
+          null);
     }
   }
 
-  /** Deletes the snapshot. What the disk refuses to delete goes with the next one. */
+  /** Deletes the snapshot. Files that cannot be deleted are retried with the next one. */
   synchronized void drop() {
     heldSlot = Long.MAX_VALUE;
     taken = null;

@@ -34,21 +34,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The receiving end: one snapshot at a time, on a thread of its own. What fails is tried again when
- * consensus asks again, and goes on with what is here.
+ * Downloads one snapshot at a time, on its own thread. After a failure, consensus asks again, and
+ * the download resumes.
  */
-public final class Fetcher implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
+public final class SnapshotFetcher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
   private static final int CHUNK_BYTES_MAX = 2 << 20;
   private static final long OFFER_SECONDS = 300;
 
   /** Release 0.2.0 sends its list of files in one message; this is enough for 300,000. */
   private static final int UNPAGED_BYTES_MAX = 16 << 20;
 
-  /** A sender deletes what nobody has asked for in a minute. */
+  /** The keep-alive interval. A sender deletes a snapshot that was unused for a minute. */
   private static final long HOLD_SECONDS = 20;
 
-  private final Incoming incoming;
+  private final StagedSnapshot incoming;
   private final Path state;
   private final StateOwner owner;
   private final PeerIdentity self;
@@ -57,7 +57,7 @@ public final class Fetcher implements AutoCloseable {
   private @Nullable Thread running;
   private boolean closed;
 
-  /** A snapshot waits: nothing is fetched until a start has installed it. */
+  /** A snapshot is ready. No other is fetched until a restart has installed it. */
   private volatile boolean done;
 
   /**
@@ -66,14 +66,14 @@ public final class Fetcher implements AutoCloseable {
    * @param state the folder of the present state, whose files may be used again
    * @param addresses where nodes are found, null if that is not known
    */
-  public Fetcher(
+  public SnapshotFetcher(
       Path dir,
       Path state,
       StateOwner owner,
       PeerIdentity self,
       EventLoops loops,
       IntFunction<@Nullable NodeAddress> addresses) {
-    this.incoming = Incoming.of(dir);
+    this.incoming = StagedSnapshot.of(dir);
     this.state = state;
     this.owner = owner;
     this.self = self;
@@ -82,8 +82,8 @@ public final class Fetcher implements AutoCloseable {
   }
 
   /**
-   * Fetches a snapshot through {@code slot} or later, unless one is being fetched already; {@code
-   * staged} is told, on another thread, when a start would install it.
+   * Starts to fetch a snapshot through {@code slot} or later, unless a download is running. {@code
+   * staged} runs on another thread when the snapshot is ready to be installed.
    */
   public synchronized void fetch(int from, long slot, Runnable staged) {
     if (!closed && !done && (running == null || !running.isAlive())) {
@@ -97,7 +97,7 @@ public final class Fetcher implements AutoCloseable {
     return done || (running != null && running.isAlive());
   }
 
-  /** As {@link #fetch}, on this thread. Answers whether a snapshot waits to be installed now. */
+  /** As {@link #fetch}, on this thread. Returns whether a snapshot is ready to be installed. */
   public boolean fetchNow(int from, long slot) {
     run(from, slot, () -> {});
     return done;
@@ -120,7 +120,7 @@ public final class Fetcher implements AutoCloseable {
       LOG.atWarn()
           .addKeyValue("from", from)
           .addKeyValue("cause", String.valueOf(e.getMessage()))
-          .log("could not fetch a snapshot; it goes on when the need is told again");
+          .log("snapshot download failed; it resumes at the next attempt");
     } finally {
       channel.shutdownNow();
     }
@@ -141,7 +141,7 @@ public final class Fetcher implements AutoCloseable {
         .addKeyValue("from", from)
         .addKeyValue("slot", manifest.getSlot())
         .addKeyValue("bytes", total)
-        .log("begins to fetch a snapshot");
+        .log("starting a snapshot download");
     incoming.begin(manifest);
     incoming.requireRoom(manifest, state);
     SnapshotFileRequest of =
@@ -180,46 +180,48 @@ public final class Fetcher implements AutoCloseable {
         for (var chunks = source.fetch(rest.build()); chunks.hasNext(); ) {
           ByteString content = chunks.next().getContent();
           content.writeTo(out);
-          tell(progress.fetched(content.size()));
+          logProgress(progress.fetched(content.size()));
         }
       }
       Folders.sync(path);
     }
     if (!Folders.sha256(path).equals(file.getSha256())) {
       Files.delete(path);
-      throw new IOException("what came is not %s: it is fetched anew".formatted(file.getName()));
+      throw new IOException(
+          "checksum mismatch in %s: it will be downloaded again".formatted(file.getName()));
     }
   }
 
-  /** Shows that the snapshot is still wanted, while what is here is read: that can take long. */
+  /** Keeps the sender's snapshot alive while local files are verified, which can take long. */
   private static void hold(SnapshotsBlockingStub source, SnapshotFileRequest of, SnapshotFile any) {
     var end = of.toBuilder().setFile(any.getName()).setOffset(any.getBytes()).build();
     try {
       source.withDeadlineAfter(HOLD_SECONDS, TimeUnit.SECONDS).fetch(end).forEachRemaining(_ -> {});
     } catch (StatusRuntimeException e) {
-      LOG.atDebug().setCause(e).log("could not hold a snapshot");
+      LOG.atDebug().setCause(e).log("cannot keep the sender's snapshot alive");
     }
   }
 
-  private static void tell(FetchProgress.@Nullable Report report) {
+  private static void logProgress(FetchProgress.@Nullable Report report) {
     if (report != null) {
       LOG.atInfo()
           .addKeyValue("percent", report.percent())
           .addKeyValue("mibPerSecond", Math.round(report.mibPerSecond()))
-          .log("fetches a snapshot");
+          .log("downloading a snapshot");
     }
   }
 
-  /** The name of a snapshot must be what it holds (M14). */
+  /** Checks that the manifest describes the state in the files (M14). */
   private static void verifyLabel(SnapshotManifest manifest, Head head) throws IOException {
-    if (!Outgoing.label(manifest.toBuilder(), head).build().equals(manifest)) {
+    if (!OfferedSnapshot.label(manifest.toBuilder(), head).build().equals(manifest)) {
       throw new IOException(
-          "a snapshot says slot %d and order ID %d, it holds %s and %s"
+          ("the snapshot's manifest says slot %d and order ID %d, but its files hold %s"
+                  + " and %s")
               .formatted(manifest.getSlot(), manifest.getOrderId(), head.slot(), head.order()));
     }
   }
 
-  /** What is under way breaks off; what is here stays. */
+  /** Aborts the download, and keeps its files for the next attempt. */
   @Override
   public void close() {
     Thread last;

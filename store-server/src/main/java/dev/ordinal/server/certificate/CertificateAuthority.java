@@ -38,27 +38,28 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * Signs certificates (RFC 5280). New keys are elliptic, which every TLS 1.3 program takes; the key
- * of an existing authority may also be RSA or EdDSA.
+ * A certificate authority (RFC 5280). New keys are elliptic-curve keys, which every TLS 1.3 program
+ * accepts. The key of an existing CA may also be RSA or EdDSA.
  *
- * @param certificate what others trust
- * @param key what must stay secret, above all others
+ * @param certificate the public CA certificate
+ * @param key the secret signing key
  */
-record Authority(X509Certificate certificate, PrivateKey key) {
+record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int SERIAL_BITS = 128;
 
-  /** So far may the clock of another machine be behind. */
+  /** Certificates are backdated by this much, to allow for clock skew. */
   private static final Duration CLOCK_ERROR_MAX = Duration.ofHours(1);
 
-  /** Where programs on the machine of a node find it too. */
+  /** Added to every node certificate, for programs on the node's own machine. */
   private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
 
   /** A certificate and its key. */
   record Issued(X509Certificate certificate, PrivateKey key) {}
 
-  /** A new one, with a name that no other has. */
-  static Authority create(Duration validity) throws IOException, GeneralSecurityException {
+  /** Creates a CA with a unique name. */
+  static CertificateAuthority create(Duration validity)
+      throws IOException, GeneralSecurityException {
     KeyPair pair = keyPair();
     X500Name name = name("Ordinal CA " + Long.toHexString(RANDOM.nextLong()));
     var own = builder(name, name, pair.getPublic(), validity);
@@ -67,11 +68,12 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     own.addExtension(
         Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
     own.addExtension(Extension.subjectKeyIdentifier, false, id);
-    return new Authority(sign(own, pair.getPrivate()), pair.getPrivate());
+    return new CertificateAuthority(sign(own, pair.getPrivate()), pair.getPrivate());
   }
 
   /** A new key for {@code holder}, and its certificate. */
-  Issued issue(Holder holder, Duration validity) throws IOException, GeneralSecurityException {
+  Issued issue(CertificateSubject holder, Duration validity)
+      throws IOException, GeneralSecurityException {
     KeyPair pair = keyPair();
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     var issued = builder(issuer, name(holder.name()), pair.getPublic(), validity);
@@ -80,7 +82,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     issued.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
     issued.addExtension(Extension.extendedKeyUsage, false, usage(holder));
     issued.addExtension(Extension.authorityKeyIdentifier, false, signer);
-    if (holder instanceof Holder.Node(List<String> hosts)) {
+    if (holder instanceof CertificateSubject.Node(List<String> hosts)) {
       issued.addExtension(Extension.subjectAlternativeName, false, names(hosts));
     }
     return new Issued(sign(issued, key), pair.getPrivate());
@@ -100,12 +102,12 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     };
   }
 
-  private static ExtendedKeyUsage usage(Holder holder) {
+  private static ExtendedKeyUsage usage(CertificateSubject holder) {
     return switch (holder) {
-      case Holder.Node _ ->
+      case CertificateSubject.Node _ ->
           new ExtendedKeyUsage(
               new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
-      case Holder.Client _ -> new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth);
+      case CertificateSubject.Client _ -> new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth);
     };
   }
 

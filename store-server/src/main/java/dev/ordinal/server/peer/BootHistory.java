@@ -1,0 +1,34 @@
+package dev.ordinal.server.peer;
+
+import dev.ordinal.consensus.log.SealedText;
+import dev.ordinal.server.files.Folders;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+
+/**
+ * The recent boot history of this node's disk. Peers use it to detect a rollback: an old copy may
+ * reach the same boot count as the original, but with other process IDs.
+ */
+public final class BootHistory {
+
+  /** A peer that was away for more boots can compare only the boot count. */
+  static final int REMEMBERED_MAX = 64;
+
+  private BootHistory() {}
+
+  /** Appends this boot to {@code file}, and returns the history, oldest first. */
+  public static List<Boot> note(Path file, long boot) {
+    List<Boot> starts = new ArrayList<>();
+    // If the file is corrupt, peers can check only the boot count.
+    Folders.read(file, text -> SealedText.open(text).lines().map(Boot::parse).toList())
+        .ifPresent(starts::addAll);
+    starts.add(new Boot(boot, ThreadLocalRandom.current().nextLong()));
+    List<Boot> last = starts.subList(Math.max(0, starts.size() - REMEMBERED_MAX), starts.size());
+    String lines = last.stream().map(one -> one + "\n").collect(Collectors.joining());
+    Folders.replace(file, SealedText.seal(lines));
+    return List.copyOf(last);
+  }
+}
