@@ -129,10 +129,12 @@ class PackagesTest {
     assertThat(names(Program.built("ordinal-", ".tar.gz")))
         .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
+        .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
         .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
     assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");
     assertThat(names(Program.built("ordinal-lab-", ".tar.gz")))
-        .contains("config/lab", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
+        .contains(
+            "config/lab-jvm/bench.args", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
         .doesNotContain("/lib/", "/runtime/");
   }
 

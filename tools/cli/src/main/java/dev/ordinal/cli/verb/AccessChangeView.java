@@ -29,7 +29,7 @@ record AccessChangeView(
 
   private static String words(AccessRule rule) {
     return switch (rule) {
-      case AccessRule.Enforced() -> "rights are judged";
+      case AccessRule.Enforced() -> "access control is on";
       case AccessRule.Grant grant -> {
         AccessView.Grant shown = AccessView.Grant.of(grant);
         yield "role %s has %s on %s".formatted(shown.role(), shown.right(), shown.keys());

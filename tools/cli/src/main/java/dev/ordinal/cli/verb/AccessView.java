@@ -80,8 +80,8 @@ record AccessView(
     return "%s%n%s%n%s%s"
         .formatted(
             enforced
-                ? "rights are judged"
-                : "rights are NOT judged: everybody may do everything, until 'ordinal access on'",
+                ? "access control is on"
+                : "access control is OFF: everybody may do everything, until 'ordinal access on'",
             rights.text(),
             roles.text(),
             keysText());

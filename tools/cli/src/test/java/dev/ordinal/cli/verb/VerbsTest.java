@@ -132,7 +132,10 @@ class VerbsTest {
     assertThat(run("access", "grant", "ops", "--write", "node/", "--to", "ann,bob")).isZero();
     assertThat(run("access", "revoke", "ops", "--from", "bob")).isZero();
     assertThat(run("access", "list")).isZero();
-    assertThat(out.toString()).contains("NOT judged").contains("ops").doesNotContain("bob");
+    assertThat(out.toString())
+        .contains("access control is OFF")
+        .contains("ops")
+        .doesNotContain("bob");
     assertThat(run("access", "show", "ann")).isZero();
     assertThat(out.toString()).contains("write", "node/*");
     assertThat(run("access", "grant", "ops")).isEqualTo(ExitCode.USAGE.code());
