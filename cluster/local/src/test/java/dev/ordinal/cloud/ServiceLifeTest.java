@@ -9,6 +9,7 @@ import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
@@ -192,8 +193,12 @@ class ServiceLifeTest {
         ServiceTasks tasks = tasks(store, clock, copy);
         String older = seen.deployments().getLast().id();
         String newest = seen.deployments().getFirst().id();
-        var _ = tasks.start(before, seen, new Starts.Anywhere(older, 1), 0, Shares.ALL);
-        var _ = tasks.start(before, seen, new Starts.Anywhere(newest, 2), 1, Shares.ALL);
+        var _ =
+            tasks.start(
+                before, ManagedService.of(seen), new Starts.Anywhere(older, 1), 0, Shares.ALL);
+        var _ =
+            tasks.start(
+                before, ManagedService.of(seen), new Starts.Anywhere(newest, 2), 1, Shares.ALL);
       }
       assertThat(store.current().tasks("default")).hasSize(3);
     }
@@ -206,7 +211,7 @@ class ServiceLifeTest {
 
   private static ServiceTasks.Result start(
       ServiceTasks tasks, Catalog seen, Service service, Starts starts) {
-    return tasks.start(seen, service, starts, 0, Shares.ALL);
+    return tasks.start(seen, ManagedService.of(service), starts, 0, Shares.ALL);
   }
 
   /** One that is not in the store, so that no scheduler looks after it. */

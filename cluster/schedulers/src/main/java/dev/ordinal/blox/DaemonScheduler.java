@@ -8,11 +8,14 @@ import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,13 +60,14 @@ final class DaemonScheduler implements AutoCloseable {
   }
 
   private void reconcile(Catalog seen, Environment environment, List<Task> own, Shares shares) {
+    TaskFacts facts = new TaskFacts(seen, site.now());
     DaemonPlan plan =
         DaemonPlanner.plan(
             environment,
             arn -> seen.definition(arn).orElseThrow(),
             seen.forPlacement(environment.clusterName()),
             own,
-            new Health(site.now(), healthyAfter));
+            new Health(facts.now(), healthyAfter, facts::isChecked));
     List<Launch> launches = new ArrayList<>();
     for (DaemonDeployment deployment : environment.deployments()) {
       TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
@@ -84,15 +88,14 @@ final class DaemonScheduler implements AutoCloseable {
     if (!launches.isEmpty()) {
       boolean _ = site.store().launch(seen, launches, false);
     }
-    settle(environment, plan);
+    settle(seen, environment, plan);
   }
 
   /** Stores the result unless the environment has changed, as another deployment may count now. */
-  private void settle(Environment seen, DaemonPlan plan) {
+  private void settle(Catalog catalog, Environment seen, DaemonPlan plan) {
     List<String> failed =
         plan.failed().stream()
-            .map(instance ->
-                site.store().latest().instanceArn(site.realm(), seen.clusterName(), instance))
+            .map(instance -> catalog.instanceArn(site.realm(), seen.clusterName(), instance))
             .toList();
     Environment found = seen.found(plan.isUnderway(), failed);
     if (plan.stops().isEmpty() && found.equals(seen)) {
@@ -103,11 +106,19 @@ final class DaemonScheduler implements AutoCloseable {
             .changeIf(
                 now -> now.on(Environment.SHELF, seen.name()).equals(Optional.of(seen)),
                 draft -> {
-                  plan.stops().stream().limit(TASKS_MAX).forEach(draft::stop);
+                  plan.stops().stream().limit(TASKS_MAX).forEach(task -> stop(draft, task));
                   if (!found.equals(seen)) {
                     draft.put(Environment.SHELF, seen.name(), found);
                   }
                 });
+  }
+
+  private static void stop(Draft draft, Task task) {
+    if (task.progress().healthStatus() == HealthStatus.UNHEALTHY) {
+      draft.stop(task.clusterName(), task.id(), Health.FAILED_CONTAINER_CHECKS);
+    } else {
+      draft.stop(task);
+    }
   }
 
   @Override

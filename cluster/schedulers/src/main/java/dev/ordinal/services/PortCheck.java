@@ -2,7 +2,7 @@ package dev.ordinal.services;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.manager.model.Target;
+import dev.ordinal.services.plan.TargetPlan.Candidate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,38 +19,56 @@ import org.slf4j.LoggerFactory;
 /** Checks in the background whether tasks accept connections on their ports. */
 final class PortCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PortCheck.class);
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Set<Target> asked = ConcurrentHashMap.newKeySet();
-  private final Cache<Target, Boolean> answering =
+  private final Set<Probe> running = ConcurrentHashMap.newKeySet();
+  private final Cache<Probe, Result> results =
       Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
 
-  /** Returns the targets known to accept connections, and starts checks of the others. */
-  List<Target> answering(List<Target> targets) {
-    return targets.stream().filter(this::answers).toList();
+  /** What is known about the ports of a task. */
+  enum Result {
+    ACCEPTS,
+    REFUSES,
+    UNKNOWN
   }
 
-  private boolean answers(Target target) {
-    boolean isKnown = answering.getIfPresent(target) != null;
-    if (!isKnown && asked.add(target)) {
-      threads.execute(() -> ask(target));
+  private record Probe(String task, String address, List<Integer> ports) {}
+
+  /** Returns the last result, and starts another check unless that was a success. */
+  Result check(Candidate candidate) {
+    if (candidate.checked().isEmpty()) {
+      return Result.ACCEPTS;
     }
-    return isKnown;
+    Probe probe =
+        new Probe(candidate.target().task(), candidate.target().address(), candidate.checked());
+    Result last = results.getIfPresent(probe);
+    if (last != Result.ACCEPTS && running.add(probe)) {
+      threads.execute(() -> run(probe));
+    }
+    return last == null ? Result.UNKNOWN : last;
   }
 
-  private void ask(Target target) {
-    try (Socket socket = new Socket()) {
-      InetAddress address = InetAddress.ofLiteral(target.address());
-      socket.connect(new InetSocketAddress(address, target.port()), PATIENCE_MILLIS);
-      answering.put(target, true);
-    } catch (IOException | IllegalArgumentException silent) {
-      LOG.atDebug()
-          .addKeyValue("target", target)
-          .setCause(silent)
-          .log("a target does not accept connections yet");
+  private void run(Probe probe) {
+    try {
+      boolean accepts = probe.ports().stream().allMatch(port -> accepts(probe, port));
+      results.put(probe, accepts ? Result.ACCEPTS : Result.REFUSES);
     } finally {
-      asked.remove(target);
+      running.remove(probe);
+    }
+  }
+
+  private static boolean accepts(Probe probe, int port) {
+    try (Socket socket = new Socket()) {
+      InetAddress address = InetAddress.ofLiteral(probe.address());
+      socket.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException | IllegalArgumentException refused) {
+      LOG.atDebug()
+          .addKeyValue("target", probe)
+          .setCause(refused)
+          .log("a target does not accept connections yet");
+      return false;
     }
   }
 

@@ -33,8 +33,8 @@ public final class SchedulerMain extends Verb {
       names = "--healthy-after",
       paramLabel = "SECONDS",
       description =
-          "How long a task must run to count as healthy; only then may older ones stop for it"
-              + " (default: ${DEFAULT-VALUE}).")
+          "How long a task without a health check must run to count as healthy; only then may"
+              + " older ones stop for it (default: ${DEFAULT-VALUE}).")
   private int healthyAfterSeconds = 40;
 
   @Within(min = 0)

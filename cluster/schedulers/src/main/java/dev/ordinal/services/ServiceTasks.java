@@ -3,17 +3,23 @@ package dev.ordinal.services;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.NetworkConfiguration;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceRevision;
+import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,8 +43,9 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
    *
    * @param tasks the IDs of those that were started
    * @param obstacle why others were not; empty: all were
+   * @param details what the closest instance lacks; may be empty
    */
-  public record Result(List<String> tasks, String obstacle) {}
+  public record Result(List<String> tasks, String obstacle, String details) {}
 
   /**
    * Starts this copy's share of some tasks, until no instance has room. They get the first numbers
@@ -47,8 +54,10 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
    *
    * @param others how many of the free numbers belong to other starts of the same decision
    */
-  public Result start(Catalog seen, Service service, Starts starts, int others, Shares shares) {
-    TaskTemplate tasks = template(seen, service, starts.deployment());
+  public Result start(
+      Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
+    Service service = managed.service();
+    TaskTemplate tasks = template(seen, managed, starts.deployment());
     return switch (starts) {
       case Starts.Anywhere(_, int count) -> {
         List<String> ids =
@@ -90,33 +99,50 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
         .filter(id -> seen.task(cluster, id).isEmpty());
   }
 
-  private static TaskTemplate template(Catalog seen, Service service, String deployment) {
-    TaskDefinition definition =
-        service.deployments().stream()
-            .filter(each -> each.id().equals(deployment))
-            .findFirst()
-            .flatMap(each -> seen.definition(each.taskDefinition()))
-            .orElseThrow();
+  private static TaskTemplate template(Catalog seen, ManagedService managed, String deployment) {
+    Service service = managed.service();
+    ServiceSettings settings = managed.settings();
+    ServiceRevision.Template revision = managed.revision(deployment).template();
+    TaskDefinition definition = seen.definition(revision.taskDefinition()).orElseThrow();
+    NetworkConfiguration network = revision.networkConfiguration();
+    TaskOptions options =
+        new TaskOptions(
+            revision.effectiveLaunchType(),
+            revision.platformVersion(),
+            CapacityProviderStrategy.chosen(revision.capacityProviderStrategy()).orElse(null),
+            settings.enableExecuteCommand(),
+            network == null ? List.of() : network.subnets(),
+            network == null ? List.of() : network.securityGroups(),
+            seen.inheritedTags(
+                service.clusterName(),
+                service.serviceName(),
+                definition,
+                settings.propagateTags(),
+                settings.enableECSManagedTags()),
+            null);
     return TaskTemplate.of(
-        service.clusterName(),
-        definition,
-        ServiceDemand.of(service, definition).rules(),
-        deployment);
-  }
-
-  private static Result result(int wanted, TaskLauncher.Started started) {
-    return new Result(
-        started.tasks(), started.tasks().size() < wanted ? closest(started.reasons()) : "");
+            service.clusterName(),
+            definition,
+            ServiceDemand.of(service, definition).rules(),
+            deployment)
+        .with(options);
   }
 
   /** Describes the instance that passed the most checks, as ECS does. */
-  private static String closest(SortedMap<String, String> reasons) {
-    return reasons.entrySet().stream()
-        .max((one, other) -> Integer.compare(rank(one.getValue()), rank(other.getValue())))
-        .map(each ->
-            "The closest matching (container-instance %s) %s."
-                .formatted(each.getKey(), told(each.getValue())))
-        .orElse("No Container Instances were found in your cluster.");
+  private static Result result(int wanted, TaskLauncher.Started started) {
+    if (started.tasks().size() >= wanted) {
+      return new Result(started.tasks(), "", "");
+    }
+    return started.reasons().entrySet().stream()
+        .max(Comparator.comparingInt(each -> rank(each.getValue())))
+        .map(closest ->
+            new Result(
+                started.tasks(),
+                "The closest matching (container-instance %s) %s."
+                    .formatted(closest.getKey(), describe(closest.getValue())),
+                started.details().getOrDefault(closest.getKey(), "")))
+        .orElse(
+            new Result(started.tasks(), "No Container Instances were found in your cluster.", ""));
   }
 
   private static int rank(String reason) {
@@ -124,7 +150,7 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
     return check < 0 ? CHECKS.size() : check;
   }
 
-  private static String told(String reason) {
+  private static String describe(String reason) {
     return switch (reason) {
       case "RESOURCE:CPU" -> "has insufficient CPU units available";
       case "RESOURCE:MEMORY" -> "has insufficient memory available";

@@ -1,61 +1,116 @@
 package dev.ordinal.manager.api;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
+import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.NetworkConfiguration;
+import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.ServiceRevision;
+import dev.ordinal.manager.model.ServiceSettings;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskStatus;
-import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A service as the API returns it, with the numbers of its tasks. */
 record DescribedService(
-    @JsonUnwrapped @JsonIgnoreProperties("deployments") Service service,
+    @JsonUnwrapped @JsonIgnoreProperties({"deployments", "deploymentConfiguration"})
+        Service service,
     long runningCount,
     long pendingCount,
     List<OfDeployment> deployments,
-    String launchType) {
-  /** The only one here. Terraform creates a service anew if it finds another. */
-  private static final String EC2 = "EC2";
+    DeploymentOptions deploymentConfiguration,
+    @JsonUnwrapped Capacity capacity,
+    List<ServiceRevision.Registry> serviceRegistries,
+    @JsonUnwrapped Settings settings,
+    String currentServiceDeployment,
+    List<ServiceCounts.OfRevision> currentServiceRevisions,
+    @Nullable List<Tag> tags) {
+  /** Where the tasks of a revision run, as it was requested. */
+  record Capacity(
+      @Nullable String launchType,
+      @Nullable List<CapacityProviderStrategy> capacityProviderStrategy,
+      @Nullable String platformVersion,
+      @Nullable NetworkConfiguration networkConfiguration) {
+    static Capacity of(ServiceRevision revision) {
+      ServiceRevision.Template template = revision.template();
+      List<CapacityProviderStrategy> strategy = template.capacityProviderStrategy();
+      return new Capacity(
+          template.effectiveLaunchType(),
+          strategy.isEmpty() ? null : strategy,
+          template.platformVersion(),
+          template.networkConfiguration());
+    }
+  }
+
+  /** The fields that come from {@link ServiceSettings}. */
+  record Settings(
+      int healthCheckGracePeriodSeconds,
+      ServiceRequest.Controller deploymentController,
+      boolean enableECSManagedTags,
+      Tags.Propagation propagateTags,
+      boolean enableExecuteCommand,
+      String availabilityZoneRebalancing,
+      String resourceManagementType) {
+    static Settings of(ServiceSettings settings) {
+      return new Settings(
+          settings.healthCheckGracePeriodSeconds(),
+          ServiceRequest.Controller.ECS,
+          settings.enableECSManagedTags(),
+          settings.propagateTags(),
+          settings.enableExecuteCommand(),
+          requireNonNullElse(settings.inert().availabilityZoneRebalancing(), "DISABLED"),
+          ServiceCalls.Management.CUSTOMER.name());
+    }
+  }
 
   /** A deployment, likewise. */
-  record OfDeployment(@JsonUnwrapped Deployment deployment, long runningCount, long pendingCount) {}
+  record OfDeployment(
+      @JsonUnwrapped Deployment deployment,
+      long runningCount,
+      long pendingCount,
+      @JsonUnwrapped RolloutStatus rollout,
+      @JsonUnwrapped Capacity capacity,
+      @Nullable Kept serviceConnectConfiguration) {}
 
-  static DescribedService of(Service service, Catalog catalog) {
-    boolean isEverywhere = service.isDaemon() && service.isActive();
-    return counted(isEverywhere ? service.wanting(daemons(service, catalog)) : service, catalog);
-  }
-
-  /** The number of instances that the daemon should run on. */
-  private static int daemons(Service service, Catalog catalog) {
-    return ServiceDemand.of(service, catalog.definition(service.taskDefinition()).orElseThrow())
-        .daemonPlaces(catalog.forPlacement(service.clusterName()))
-        .size();
-  }
-
-  private static DescribedService counted(Service service, Catalog catalog) {
-    List<Task> tasks =
-        catalog.tasksByGroup(service.clusterName()).getOrDefault(service.group(), List.of());
+  /**
+   * Describes a service.
+   *
+   * @param tags null: they were not asked for
+   */
+  static DescribedService of(ManagedService managed, Catalog catalog, @Nullable List<Tag> tags) {
+    ServiceCounts counts = ServiceCounts.of(managed.service(), catalog);
+    Service service = counts.service();
     return new DescribedService(
         service,
-        count(tasks, TaskStatus.RUNNING),
-        count(tasks, TaskStatus.PENDING),
-        service.deployments().stream().map(each -> of(each, tasks)).toList(),
-        EC2);
+        counts.count(TaskStatus.RUNNING),
+        counts.count(TaskStatus.PENDING),
+        service.deployments().stream().map(each -> of(managed, each, counts)).toList(),
+        DeploymentOptions.of(service.deploymentConfiguration(), managed.settings()),
+        Capacity.of(managed.revision()),
+        managed.revision().template().serviceRegistries(),
+        Settings.of(managed.settings()),
+        DeploymentArn.of(DeploymentArn.DEPLOYMENT, service, managed.latest().id()),
+        service.deployments().stream().map(each -> counts.revision(each.id())).toList(),
+        tags);
   }
 
-  private static OfDeployment of(Deployment deployment, List<Task> tasks) {
-    List<Task> own =
-        tasks.stream().filter(task -> deployment.id().equals(task.startedBy())).toList();
+  private static OfDeployment of(
+      ManagedService service, Deployment deployment, ServiceCounts counts) {
     return new OfDeployment(
-        deployment, count(own, TaskStatus.RUNNING), count(own, TaskStatus.PENDING));
-  }
-
-  private static long count(List<Task> tasks, TaskStatus status) {
-    return tasks.stream()
-        .filter(task -> task.progress().lastStatus() == status && !task.progress().isToStop())
-        .count();
+        deployment,
+        counts.count(deployment.id(), TaskStatus.RUNNING),
+        counts.count(deployment.id(), TaskStatus.PENDING),
+        RolloutStatus.of(service, deployment.id()),
+        Capacity.of(service.revision(deployment.id())),
+        service.settings().inert().serviceConnectConfiguration());
   }
 }

@@ -5,18 +5,28 @@ import static java.util.Objects.requireNonNullElse;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.model.CapacityProviderStrategy;
+import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.NetworkConfiguration;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.Service.DeploymentConfiguration;
 import dev.ordinal.manager.model.Service.LoadBalancer;
 import dev.ordinal.manager.model.Service.Status;
+import dev.ordinal.manager.model.ServiceDeployment;
+import dev.ordinal.manager.model.ServiceRevision.Registry;
+import dev.ordinal.manager.model.ServiceRevision.Template;
+import dev.ordinal.manager.model.ServiceSettings;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,67 +36,87 @@ import org.jspecify.annotations.Nullable;
 record ServiceCalls(ApiContext site) {
   private static final int DESCRIBED_MAX = 10;
 
-  /** Twice the limit of Amazon ECS. Every pass of a scheduler looks at all of them. */
-  private static final int TASKS_MAX = 10_000;
-
   record Create(
       @Nullable String cluster,
       @Nullable String serviceName,
       @Nullable String taskDefinition,
       @Nullable Integer desiredCount,
-      @Nullable List<LoadBalancer> loadBalancers,
+      @Nullable String schedulingStrategy,
+      @Nullable String launchType,
       @Nullable String role,
-      @Nullable Limits deploymentConfiguration,
+      @Nullable String clientToken,
+      @Nullable List<Tag> tags,
       @Nullable List<PlacementConstraint> placementConstraints,
       @Nullable List<PlacementStrategy> placementStrategy,
-      @Nullable String schedulingStrategy) {}
+      @Nullable DeploymentOptions deploymentConfiguration,
+      @Nullable Controller deploymentController,
+      @Nullable List<LoadBalancer> loadBalancers,
+      @Nullable List<Registry> serviceRegistries,
+      @Nullable List<CapacityProviderStrategy> capacityProviderStrategy,
+      @Nullable String platformVersion,
+      @Nullable NetworkConfiguration networkConfiguration,
+      @Nullable Integer healthCheckGracePeriodSeconds,
+      @Nullable Boolean enableECSManagedTags,
+      @Nullable String propagateTags,
+      @Nullable Boolean enableExecuteCommand,
+      @Nullable String availabilityZoneRebalancing,
+      @Nullable Kept serviceConnectConfiguration,
+      @Nullable Kept monitoring)
+      implements ServiceRequest {}
 
   record One(DescribedService service) {}
 
   /** Creates a service, or returns the existing one if the request is the same. */
   One create(Create asked, ApiRequest request) {
     String name = ApiRequest.name("service", ApiRequest.given(asked.serviceName(), "serviceName"));
+    asked.check();
+    List<Tag> tags = Tags.checked(asked.tags());
+    ClientToken token = ApiRequest.clientToken(asked.clientToken(), asked);
     Moment now = site.now();
     // Not read in the transaction, where any change of any service would be a conflict.
     Catalog seen = site.store().current();
-    return answer(
+    ManagedService created =
         site.change(draft -> {
           String cluster = draft.activeCluster(asked.cluster());
-          Service fresh = service(draft, cluster, asked, now);
-          Optional<Service> present =
-              draft.service(cluster, name).filter(each -> each.status() != Status.INACTIVE);
+          Optional<ManagedService> present =
+              ServiceRecords.find(draft, cluster, name)
+                  .filter(each -> each.service().status() != Status.INACTIVE);
+          if (present.isPresent() && !present.get().service().isActive()) {
+            throw EcsException.invalid("Unable to Start a service that is still Draining.");
+          } else if (present.filter(each -> isCreatedBy(each, token)).isPresent()) {
+            return present.get();
+          }
+          ManagedService fresh = fresh(draft, cluster, asked, now);
+          ResourceName resource = ResourceName.ofService(cluster, name);
           if (present.isEmpty()) {
-            checkName(fresh, seen.servicesNamed(cluster, name));
-            draft.put(cluster, fresh);
+            checkName(fresh, seen);
+            ServiceRecords.put(draft, fresh.with(fresh.settings().with(token)));
+            draft.setTags(resource, tags);
             draft.count(cluster, ClusterCounter.SERVICES, 1);
             return fresh;
-          } else if (!present.get().isActive()) {
-            throw EcsException.invalid("Unable to Start a service that is still Draining.");
-          } else if (!present.get().asksTheSameAs(fresh)) {
+          } else if (!present.get().asksTheSameAs(fresh) || !draft.tags(resource).equals(tags)) {
             throw EcsException.invalid("Creation of service was not idempotent.");
           }
           return present.get();
-        }));
-  }
-
-  /** DNS ignores case and must not confuse two services. */
-  private static void checkName(Service fresh, Stream<Service> sameToDns) {
-    sameToDns
-        .filter(each ->
-            !each.serviceName().equals(fresh.serviceName())
-                || !each.clusterArn().equals(fresh.clusterArn()))
-        .filter(each -> !each.loadBalancers().isEmpty() || !fresh.loadBalancers().isEmpty())
-        .findFirst()
-        .ifPresent(other -> {
-          throw EcsException.invalid(
-              "DNS could not tell the service %s from %s in the cluster %s, and one of them has"
-                  + " a load balancer. Choose one that differs in more than capital letters.",
-              fresh.serviceName(), other.serviceName(), other.clusterName());
         });
+    return answer(created, tags.isEmpty() ? null : tags);
   }
 
-  private static boolean isDaemon(Create asked) {
-    return switch (asked.schedulingStrategy()) {
+  private static boolean isCreatedBy(ManagedService service, @Nullable ClientToken token) {
+    ClientToken first = service.settings().clientToken();
+    return first != null && first.isRepeatedBy(token, service.service().serviceArn());
+  }
+
+  private static void checkName(ManagedService managed, Catalog seen) {
+    Service service = managed.service();
+    ServiceRules.checkName(
+        managed,
+        seen.servicesNamed(service.clusterName(), service.serviceName())
+            .map(each -> ServiceRecords.joined(seen, each)));
+  }
+
+  private static boolean isDaemon(@Nullable String schedulingStrategy) {
+    return switch (schedulingStrategy) {
       case null -> false;
       case Service.REPLICA -> false;
       case Service.DAEMON -> true;
@@ -95,60 +125,23 @@ record ServiceCalls(ApiContext site) {
     };
   }
 
-  /** The requested limits; the defaults depend on the strategy. */
-  record Limits(@Nullable Integer maximumPercent, @Nullable Integer minimumHealthyPercent) {
-    private static final Limits NONE = new Limits(null, null);
-    private static final int ALL = 100;
-
-    /** What is not requested stays. */
-    private Limits or(DeploymentConfiguration present) {
-      return new Limits(
-          maximumPercent == null ? present.maximumPercent() : maximumPercent,
-          minimumHealthyPercent == null ? present.minimumHealthyPercent() : minimumHealthyPercent);
-    }
-
-    /**
-     * A daemon stops before the next one starts on its instance, so there are never more than 100
-     * %.
-     */
-    private DeploymentConfiguration of(boolean daemon) {
-      if (!daemon) {
-        return new DeploymentConfiguration(maximumPercent, minimumHealthyPercent);
-      } else if (maximumPercent != null && maximumPercent != ALL) {
-        throw EcsException.invalid(
-            "maximumPercent of the DAEMON strategy is 100, not %d.", maximumPercent);
-      }
-      return new DeploymentConfiguration(
-          ALL, minimumHealthyPercent == null ? Integer.valueOf(0) : minimumHealthyPercent);
-    }
-  }
-
-  /** The requested number of tasks; daemons have none. */
-  private static int count(boolean daemon, @Nullable Integer asked) {
-    if (daemon && asked != null) {
-      throw EcsException.invalid(
-          "The DAEMON strategy has one task on each instance: no desiredCount.");
-    }
-    return daemon ? 0 : checked(ApiRequest.given(asked, "desiredCount"));
-  }
-
-  private Service service(Draft draft, String cluster, Create asked, Moment now) {
-    boolean daemon = isDaemon(asked);
-    int count = count(daemon, asked.desiredCount());
+  private ManagedService fresh(Draft draft, String cluster, Create asked, Moment now) {
+    boolean daemon = isDaemon(asked.schedulingStrategy());
+    int count = ServiceRules.count(daemon, asked.desiredCount());
     String name = String.valueOf(asked.serviceName());
     TaskDefinition definition =
         draft.usableDefinition(ApiRequest.given(asked.taskDefinition(), "taskDefinition"));
-    Limits limits = asked.deploymentConfiguration();
+    String arn = definition.taskDefinitionArn();
     Service service =
         new Service(
-            site.realm().arn(Realm.Kind.SERVICE, name),
+            draft.arnFormat(site.realm()).service(cluster, name),
             name,
             site.realm().arn(Realm.Kind.CLUSTER, cluster),
             Status.ACTIVE,
             count,
-            definition.taskDefinitionArn(),
-            (limits == null ? Limits.NONE : limits).of(daemon),
-            Service.firstDeployment(definition.taskDefinitionArn(), count, now),
+            arn,
+            asked.options().limits(DeploymentOptions.defaultLimits(daemon), daemon),
+            Service.firstDeployment(arn, count, now),
             List.of(),
             ApiRequest.orEmpty(asked.loadBalancers()),
             asked.role(),
@@ -156,50 +149,18 @@ record ServiceCalls(ApiContext site) {
             ApiRequest.orEmpty(asked.placementConstraints()),
             ApiRequest.orEmpty(asked.placementStrategy()),
             daemon ? Service.DAEMON : Service.REPLICA);
-    check(service, definition);
-    return service;
+    String launchType = TaskCalls.launchType(asked.launchType());
+    List<CapacityProviderStrategy> strategy =
+        draft.settings(cluster).strategyFor(launchType, asked.capacityProviderStrategy());
+    Template template = asked.template(Template.of(arn), arn).on(launchType, strategy);
+    ManagedService managed =
+        ManagedService.created(service, asked.settings(ServiceSettings.DEFAULTS), template);
+    ServiceRules.check(managed, definition);
+    return managed;
   }
 
-  /** Checks that the placement rules and the load balancer of a service suit its definition. */
-  private static void check(Service service, TaskDefinition definition) {
-    ServiceDemand _ = ServiceDemand.of(service, definition);
-    if (service.isDaemon() && !service.placementStrategy().isEmpty()) {
-      throw EcsException.invalid("The DAEMON strategy leaves no choice for a placementStrategy.");
-    }
-    List<LoadBalancer> balancers = service.loadBalancers();
-    if (balancers.size() > 1) {
-      throw EcsException.invalid("A service has one load balancer at most, not several.");
-    }
-    for (LoadBalancer balancer : balancers) {
-      if ((balancer.targetGroupArn() == null) == (balancer.loadBalancerName() == null)) {
-        throw EcsException.invalid(
-            "A load balancer has either a targetGroupArn or a loadBalancerName.");
-      }
-      String name = ApiRequest.given(balancer.containerName(), "containerName");
-      int port = ApiRequest.given(balancer.containerPort(), "containerPort");
-      ContainerDefinition container =
-          definition.containerDefinitions().stream()
-              .filter(each -> each.name().equals(name))
-              .findFirst()
-              .orElseThrow(() ->
-                  EcsException.invalid(
-                      "The container %s does not exist in the task definition.", name));
-      if (container.portMappings().stream().noneMatch(each -> each.containerPort() == port)) {
-        throw EcsException.invalid(
-            "The container %s did not have a container port %d defined.", name, port);
-      }
-    }
-  }
-
-  private static int checked(int count) {
-    if (count < 0 || count > TASKS_MAX) {
-      throw EcsException.invalid("desiredCount is 0 to %d, not %d.", TASKS_MAX, count);
-    }
-    return count;
-  }
-
-  private One answer(Service service) {
-    return new One(DescribedService.of(service, site.store().latest()));
+  private One answer(ManagedService service, @Nullable List<Tag> tags) {
+    return new One(DescribedService.of(service, site.store().latest(), tags));
   }
 
   record Update(
@@ -207,49 +168,81 @@ record ServiceCalls(ApiContext site) {
       @Nullable String service,
       @Nullable Integer desiredCount,
       @Nullable String taskDefinition,
-      @Nullable Limits deploymentConfiguration,
+      @Nullable Boolean forceNewDeployment,
       @Nullable List<PlacementConstraint> placementConstraints,
       @Nullable List<PlacementStrategy> placementStrategy,
-      @Nullable Boolean forceNewDeployment) {}
+      @Nullable DeploymentOptions deploymentConfiguration,
+      @Nullable Controller deploymentController,
+      @Nullable List<LoadBalancer> loadBalancers,
+      @Nullable List<Registry> serviceRegistries,
+      @Nullable List<CapacityProviderStrategy> capacityProviderStrategy,
+      @Nullable String platformVersion,
+      @Nullable NetworkConfiguration networkConfiguration,
+      @Nullable Integer healthCheckGracePeriodSeconds,
+      @Nullable Boolean enableECSManagedTags,
+      @Nullable String propagateTags,
+      @Nullable Boolean enableExecuteCommand,
+      @Nullable String availabilityZoneRebalancing,
+      @Nullable Kept serviceConnectConfiguration,
+      @Nullable Kept monitoring)
+      implements ServiceRequest {}
 
+  /** Changes the fields that are given. A change of the {@link Template} begins a deployment. */
   One update(Update asked, ApiRequest request) {
-    String name = name(ApiRequest.given(asked.service(), "service"));
+    String text = ApiRequest.given(asked.service(), "service");
+    asked.check();
     Moment now = site.now();
-    return answer(
+    ManagedService updated =
         site.change(draft -> {
-          String cluster = draft.activeCluster(asked.cluster());
-          Service present = draft.service(cluster, name).orElseThrow(ServiceCalls::notFound);
-          if (!present.isActive()) {
+          ManagedService present = existing(draft, draft.activeCluster(asked.cluster()), text);
+          if (!present.service().isActive()) {
             throw new EcsException(EcsException.Kind.SERVICE_NOT_ACTIVE, "Service was not ACTIVE.");
           }
-          Service updated = updated(draft, present, asked, now);
-          draft.put(cluster, updated);
-          return updated;
-        }));
+          ManagedService next = updated(draft, present, asked, now);
+          if (next.revision().template().hasTargets()
+              && !present.revision().template().hasTargets()) {
+            checkName(next, site.store().latest());
+          }
+          ServiceRecords.put(draft, next);
+          return next;
+        });
+    return answer(updated, null);
   }
 
-  private static Service updated(Draft draft, Service present, Update asked, Moment now) {
-    Limits limits = requireNonNullElse(asked.deploymentConfiguration(), Limits.NONE);
+  private static ManagedService updated(
+      Draft draft, ManagedService present, Update asked, Moment now) {
+    Template before = present.revision().template();
+    TaskDefinition definition =
+        asked.taskDefinition() == null
+            ? draft.definition(before.taskDefinition()).orElseThrow()
+            : draft.usableDefinition(asked.taskDefinition());
+    // Only validates it: an empty strategy means the launch type here, not the cluster's default.
+    var _ =
+        draft
+            .settings(present.service().clusterName())
+            .strategyFor(null, asked.capacityProviderStrategy());
+    Template template = asked.template(before, definition.taskDefinitionArn());
+    ManagedService updated = present.with(scaled(present.service(), asked, now));
+    if (!template.equals(before) || Boolean.TRUE.equals(asked.forceNewDeployment())) {
+      ServiceRules.checkRoomForDeployment(present.service());
+      updated = updated.deploying(template, now);
+    }
+    updated = updated.with(asked.settings(present.settings()));
+    ServiceRules.check(updated, definition);
+    return updated;
+  }
+
+  /** Returns the service with the requested count, limits and placement rules. */
+  private static Service scaled(Service present, Update asked, Moment now) {
     Service updated =
         present.with(
-            limits.or(present.deploymentConfiguration()).of(present.isDaemon()),
+            asked.options().limits(present.deploymentConfiguration(), present.isDaemon()),
             requireNonNullElse(asked.placementConstraints(), present.placementConstraints()),
             requireNonNullElse(asked.placementStrategy(), present.placementStrategy()));
     if (asked.desiredCount() != null) {
-      updated = updated.scaledTo(count(present.isDaemon(), asked.desiredCount()), now);
-    } else if (!updated.equals(present)) {
-      updated = updated.scaledTo(updated.desiredCount(), now);
+      return updated.scaledTo(ServiceRules.count(present.isDaemon(), asked.desiredCount()), now);
     }
-    TaskDefinition next =
-        asked.taskDefinition() == null
-            ? draft.definition(present.taskDefinition()).orElseThrow()
-            : draft.usableDefinition(asked.taskDefinition());
-    check(updated, next);
-    String definition = next.taskDefinitionArn();
-    boolean deploys =
-        !definition.equals(present.taskDefinition())
-            || Boolean.TRUE.equals(asked.forceNewDeployment());
-    return deploys ? updated.deploying(definition, now) : updated;
+    return updated.equals(present) ? present : updated.scaledTo(updated.desiredCount(), now);
   }
 
   record Delete(@Nullable String cluster, @Nullable String service, @Nullable Boolean force) {}
@@ -259,53 +252,84 @@ record ServiceCalls(ApiContext site) {
     // Not read in the transaction, where any report of any task would be a conflict.
     Catalog seen = site.store().current();
     Moment now = site.now();
-    String name = name(ApiRequest.given(asked.service(), "service"));
-    return answer(
+    String text = ApiRequest.given(asked.service(), "service");
+    ManagedService deleted =
         site.change(draft -> {
           String cluster = draft.activeCluster(asked.cluster());
-          Service present =
-              draft
-                  .service(cluster, name)
-                  .filter(each -> each.status() != Status.INACTIVE)
-                  .orElseThrow(ServiceCalls::notFound);
-          if (present.desiredCount() > 0 && !Boolean.TRUE.equals(asked.force())) {
+          ManagedService managed = existing(draft, cluster, text);
+          Service present = managed.service();
+          if (present.status() == Status.INACTIVE) {
+            throw notFound();
+          } else if (present.desiredCount() > 0 && !Boolean.TRUE.equals(asked.force())) {
             throw EcsException.invalid("The service cannot be stopped while it is scaled above 0.");
           }
           boolean hasTasks =
               seen.tasksByGroup(cluster).getOrDefault(present.group(), List.of()).stream()
                   .anyMatch(task -> !task.progress().isStopped());
-          Service deleted =
-              present.scaledTo(0, now).with(hasTasks ? Status.DRAINING : Status.INACTIVE);
-          draft.put(cluster, deleted);
+          ManagedService next =
+              managed.with(
+                  present.scaledTo(0, now).with(hasTasks ? Status.DRAINING : Status.INACTIVE));
+          if (next.latest().isInProgress()) {
+            next = next.stopped(ServiceDeployment.Cause.USER, "The service was deleted.", now);
+          }
+          ServiceRecords.put(draft, next);
           if (present.isActive()) {
             draft.count(cluster, ClusterCounter.SERVICES, -1);
           }
-          return deleted;
-        }));
+          return next;
+        });
+    return answer(deleted, null);
   }
 
-  private static String name(String text) {
-    return Realm.name(Realm.Kind.SERVICE, text);
+  /** The service with this name or ARN; throws {@link EcsException} if there is none. */
+  static ManagedService existing(Catalog catalog, String cluster, String text) {
+    return ServiceRecords.find(catalog, cluster, Realm.nameIn(cluster, Realm.Kind.SERVICE, text))
+        .orElseThrow(ServiceCalls::notFound);
   }
 
   private static EcsException notFound() {
     return new EcsException(EcsException.Kind.SERVICE_NOT_FOUND, "Service not found.");
   }
 
-  record Describe(@Nullable String cluster, @Nullable List<String> services) {}
+  record Describe(
+      @Nullable String cluster, @Nullable List<String> services, @Nullable List<String> include) {}
 
   record Several(List<DescribedService> services, List<Failure> failures) {}
 
   Several describe(Describe asked, ApiRequest request) {
     List<String> wanted = ApiRequest.given(asked.services(), "services", DESCRIBED_MAX);
+    List<String> include = ApiRequest.include(asked.include(), "TAGS");
     Catalog catalog = site.read(request);
     String cluster = catalog.activeCluster(asked.cluster());
-    Found<Service> found =
-        Found.of(site.realm(), Realm.Kind.SERVICE, wanted, name -> catalog.service(cluster, name));
-    return new Several(found.map(each -> DescribedService.of(each, catalog)), found.failures());
+    Found<ManagedService> found =
+        Found.in(
+            catalog.arnFormat(site.realm()),
+            cluster,
+            Realm.Kind.SERVICE,
+            wanted,
+            name -> ServiceRecords.find(catalog, cluster, name));
+    return new Several(
+        found.map(each -> {
+          ResourceName resource = ResourceName.ofService(cluster, each.service().serviceName());
+          return DescribedService.of(
+              each, catalog, ApiRequest.includedTags(include, catalog, resource));
+        }),
+        found.failures());
   }
 
-  record Listing(@Nullable String cluster, @Nullable Integer maxResults, @Nullable String nextToken)
+  /** Who manages the resources of a service. No service here is managed by ECS. */
+  enum Management {
+    CUSTOMER,
+    ECS
+  }
+
+  record Listing(
+      @Nullable String cluster,
+      @Nullable String launchType,
+      @Nullable String schedulingStrategy,
+      @Nullable String resourceManagementType,
+      @Nullable Integer maxResults,
+      @Nullable String nextToken)
       implements Page.Asked {
     Listing {
       maxResults = requireNonNullElse(maxResults, DESCRIBED_MAX);
@@ -317,8 +341,21 @@ record ServiceCalls(ApiContext site) {
   Arns list(Listing asked, ApiRequest request) {
     Catalog catalog = site.read(request);
     String cluster = catalog.activeCluster(asked.cluster());
-    Stream<Service> listed = catalog.services(cluster).filter(Service::isActive);
+    boolean daemons = isDaemon(asked.schedulingStrategy());
+    String launchType = TaskCalls.launchType(asked.launchType());
+    Management management =
+        ApiRequest.constant(Management.class, asked.resourceManagementType(), Management.CUSTOMER);
+    Stream<Service> listed =
+        catalog
+            .services(cluster)
+            .filter(each -> each.isActive() && management == Management.CUSTOMER)
+            .filter(each -> asked.schedulingStrategy() == null || each.isDaemon() == daemons)
+            .filter(each -> launchType == null || launchType.equals(launchType(catalog, each)));
     Page<Service> page = Page.of(listed, Service::serviceName, false, asked);
     return new Arns(page.items().stream().map(Service::serviceArn).toList(), page.nextToken());
+  }
+
+  private static @Nullable String launchType(Catalog catalog, Service service) {
+    return ServiceRecords.joined(catalog, service).revision().template().effectiveLaunchType();
   }
 }

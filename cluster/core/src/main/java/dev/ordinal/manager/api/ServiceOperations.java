@@ -11,5 +11,13 @@ final class ServiceOperations {
     api.add("DeleteService", ServiceCalls.Delete.class, calls::delete);
     api.add("DescribeServices", ServiceCalls.Describe.class, calls::describe);
     api.add("ListServices", ServiceCalls.Listing.class, calls::list);
+    DeploymentCalls history = new DeploymentCalls(site);
+    api.add("ListServiceDeployments", DeploymentCalls.Listing.class, history::list);
+    api.add("DescribeServiceDeployments", DeploymentCalls.Describe.class, history::describe);
+    api.add(
+        "DescribeServiceRevisions",
+        DeploymentCalls.DescribeRevisions.class,
+        history::describeRevisions);
+    api.add("StopServiceDeployment", DeploymentCalls.Stop.class, history::stop);
   }
 }

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A service: tasks that schedulers keep running. The manager stores what is requested; schedulers
- * carry it out.
+ * carry it out. Programs of release 0.2.0 rewrite this record and drop fields that they do not
+ * know, so new fields belong in {@link ServiceDetails}.
  *
- * @param deployments the newest first
+ * @param deployments the primary one first, then the others from new to old
  * @param events messages of schedulers, the newest first
  */
 public record Service(
@@ -33,6 +34,9 @@ public record Service(
 
   /** The strategy that runs one task on each instance. */
   public static final String DAEMON = "DAEMON";
+
+  /** How the event ends that reports a steady state. */
+  public static final String STEADY = "has reached a steady state.";
 
   private static final int EVENTS_MAX = 100;
 
@@ -101,7 +105,7 @@ public record Service(
     return schedulingStrategy.equals(DAEMON);
   }
 
-  /** Whether {@code task} belongs to the newest deployment. */
+  /** Whether {@code task} belongs to the primary deployment. */
   public boolean isOfNewest(Task task) {
     return deployments.getFirst().id().equals(task.startedBy());
   }
@@ -110,7 +114,12 @@ public record Service(
     return status == Status.ACTIVE;
   }
 
-  /** Whether it was deleted, and nothing became of it since {@code moment}. */
+  /** Whether the last event reports a steady state. */
+  boolean isSteady() {
+    return lastEvent().endsWith(STEADY);
+  }
+
+  /** Whether it was deleted, and has not changed since {@code moment}. */
   public boolean isGoneSince(Moment moment) {
     return status == Status.INACTIVE
         && deployments.getFirst().updatedAt().millis() < moment.millis()
@@ -147,6 +156,30 @@ public record Service(
     deployments.forEach(
         each -> all.add(each.with(Deployment.Status.ACTIVE, each.desiredCount(), now)));
     return with(status, desiredCount, definition, all, events);
+  }
+
+  /** Returns the service with these deployments, the first of which is the primary one. */
+  Service withDeployments(List<Deployment> others) {
+    return with(status, desiredCount, others.getFirst().taskDefinition(), others, events);
+  }
+
+  Service balancedBy(List<LoadBalancer> others) {
+    return new Service(
+        serviceArn,
+        serviceName,
+        clusterArn,
+        status,
+        desiredCount,
+        taskDefinition,
+        deploymentConfiguration,
+        deployments,
+        events,
+        others,
+        roleArn,
+        createdAt,
+        placementConstraints,
+        placementStrategy,
+        schedulingStrategy);
   }
 
   public Service with(Status other) {

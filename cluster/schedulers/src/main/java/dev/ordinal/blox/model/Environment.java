@@ -3,6 +3,7 @@ package dev.ordinal.blox.model;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.services.plan.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,6 @@ public record Environment(
   /** The place of environments in the store. */
   public static final Shelf<Environment> SHELF = new Shelf<>("environments", Environment.class);
 
-  private static final String GROUP = "daemon:";
   private static final int DEPLOYMENTS_MAX = 100;
 
   public Environment {
@@ -37,12 +37,12 @@ public record Environment(
 
   /** The group of its tasks. */
   public String group() {
-    return GROUP + name;
+    return Situation.ENVIRONMENT_GROUP + name;
   }
 
   /** Whether the tasks of this group are daemons. */
   public static boolean isDaemon(String group) {
-    return group.startsWith(GROUP);
+    return group.startsWith(Situation.ENVIRONMENT_GROUP);
   }
 
   /** The newest deployment; empty: there is none yet. */

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.ordinal.blox.model.DaemonDeployment;
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.manager.model.Deployment;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -117,34 +118,35 @@ public final class DaemonPlanner {
   }
 
   /** The daemon as a service. A completed deployment needs no older one to fall back on. */
-  private Service service() {
+  private ManagedService service() {
     boolean isDeployed = newest.status() == DaemonDeployment.Status.COMPLETED;
-    return new Service(
-        environment.name(),
-        environment.name(),
-        environment.cluster(),
-        Service.Status.ACTIVE,
-        0,
-        newest.taskDefinition(),
-        new Service.DeploymentConfiguration(100, 0),
-        environment.deployments().stream()
-            .limit(isDeployed ? 1 : Long.MAX_VALUE)
-            .map(each ->
-                new Deployment(
-                    each.id(),
-                    Deployment.Status.PRIMARY,
-                    each.taskDefinition(),
-                    0,
-                    each.createdAt(),
-                    each.createdAt()))
-            .toList(),
-        List.of(),
-        List.of(),
-        null,
-        newest.createdAt(),
-        List.of(),
-        List.of(),
-        Service.DAEMON);
+    return ManagedService.of(
+        new Service(
+            environment.name(),
+            environment.name(),
+            environment.cluster(),
+            Service.Status.ACTIVE,
+            0,
+            newest.taskDefinition(),
+            new Service.DeploymentConfiguration(100, 0),
+            environment.deployments().stream()
+                .limit(isDeployed ? 1 : Long.MAX_VALUE)
+                .map(each ->
+                    new Deployment(
+                        each.id(),
+                        Deployment.Status.PRIMARY,
+                        each.taskDefinition(),
+                        0,
+                        each.createdAt(),
+                        each.createdAt()))
+                .toList(),
+            List.of(),
+            List.of(),
+            null,
+            newest.createdAt(),
+            List.of(),
+            List.of(),
+            Service.DAEMON));
   }
 
   /**
@@ -174,7 +176,7 @@ public final class DaemonPlanner {
   private boolean isUp(String place) {
     return present(place).stream()
         .filter(task -> newest.id().equals(task.startedBy()) && !task.progress().isToStop())
-        .filter(Task::isRunning)
+        .filter(situation.health()::isReady)
         .anyMatch(task -> rollout.fallback().isEmpty() || situation.health().isHealthy(task));
   }
 

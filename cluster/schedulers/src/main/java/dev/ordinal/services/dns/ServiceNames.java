@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
@@ -28,7 +29,8 @@ import org.xbill.DNS.Type;
 /**
  * Answers DNS queries for the targets of a service (RFC 1035; SRV: RFC 2782). The name is {@code
  * SERVICE.CLUSTER.DOMAIN}, with or without the prefix {@code _ANY._tcp.} that clients of SRV
- * records use.
+ * records use. If {@code ANY} is the name or container port of one of several load balancers, the
+ * answer has the ports for that one.
  */
 final class ServiceNames {
   /** How long answers may be cached. Tasks that are removed keep answering for longer. */
@@ -109,6 +111,7 @@ final class ServiceNames {
       Collections.rotate(reached, answer.getHeader().getID());
     }
     if (asked.getType() == Type.SRV) {
+      reached.removeIf(each -> each.port() == 0);
       reached.forEach(each -> answer.addRecord(each.service(asked.getName()), Section.ANSWER));
       addresses(reached).forEach(each -> answer.addRecord(each, Section.ADDITIONAL));
     } else {
@@ -177,11 +180,13 @@ final class ServiceNames {
     boolean isWhole = labels.isEmpty() || (labels.size() == 2 && labels.getFirst().startsWith("_"));
     List<Service> named = seen.servicesNamed(cluster, service).toList();
     if (named.size() != 1) {
-      return Optional
-          .empty(); // If several services match, none is returned, as it could be the wrong one.
+      // If several services match, none is returned, as it could be the wrong one.
+      return Optional.empty();
     }
+    String port =
+        isWhole && !labels.isEmpty() ? labels.getFirst().substring(1).toLowerCase(Locale.ROOT) : "";
     Name whole = new Name(name, labels.size());
-    Optional<List<Reached>> all = Optional.of(reached(whole, seen.targets(named.getFirst())));
+    Optional<List<Reached>> all = Optional.of(reached(whole, seen.targets(named.getFirst()), port));
     if (isWhole) {
       return all;
     }
@@ -189,15 +194,21 @@ final class ServiceNames {
         .filter(list -> !list.isEmpty());
   }
 
-  /** The targets that get requests, ordered by task. */
-  private static List<Reached> reached(Name service, List<Target> targets) {
+  /**
+   * The targets that get requests, ordered by task.
+   *
+   * @param port the name of a port; if no target has it, each gives its first port
+   */
+  private static List<Reached> reached(Name service, List<Target> targets, String port) {
+    boolean isNamed = targets.stream().anyMatch(target -> target.ports().containsKey(port));
     return targets.stream()
         .filter(Target::isRegistered)
+        .filter(target -> !isNamed || target.ports().isEmpty() || target.ports().containsKey(port))
         .map(target ->
             new Reached(
                 within(target.task(), service),
                 InetAddress.ofLiteral(target.address()),
-                target.port()))
+                target.ports().getOrDefault(port, target.port())))
         .toList();
   }
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
 /**
  * Keeps exactly one task of a service on each of its instances. As there are never two, an old task
  * ends before the new one starts. One instance goes first. Once its new task has proved healthy,
- * the others follow, as many at a time as may be missing.
+ * the others follow, as many at a time as may be missing. On a draining instance it stops last.
  */
 final class DaemonPlanner {
   private static final Need NOTHING = new Need(0, 0, List.of(), List.of());
@@ -63,10 +63,11 @@ final class DaemonPlanner {
    */
   ServicePlan plan(List<Task> tasks, Function<Task, Need> taken) {
     sort(tasks);
-    List<Task> running = older.stream().filter(Task::isRunning).toList();
+    stops.removeIf(situation::isProtected);
+    List<Task> running = older.stream().filter(situation.health()::isReady).toList();
     List<Task> ready =
         running.stream()
-            .filter(situation::isReached)
+            .filter(task -> situation.isReached(task) && !situation.isProtected(task))
             .filter(task -> Rollout.fits(situation.instance(task), taken.apply(task), need))
             .toList();
     long healthy = current.stream().filter(situation.health()::isHealthy).count();
@@ -99,13 +100,18 @@ final class DaemonPlanner {
             .collect(toCollection(ArrayList::new));
     // A lost instance may come back with its task running.
     wanted.removeIf(task -> isLost(task.instanceId()));
+    // The other tasks of a draining instance may need the daemon, for example for their logs.
+    wanted.removeIf(task -> situation.busy().contains(task.instanceId()));
     for (Task task : wanted) {
       String instance = task.instanceId();
+      boolean isReady = situation.health().isReady(task);
       if (!places.contains(instance)) {
         stops.add(task);
-      } else if (service.isOfNewest(task) && taken.add(instance)) {
+      } else if (service.isOfNewest(task)
+          && (isReady || !rollout.isHalted())
+          && taken.add(instance)) {
         current.add(task);
-      } else if (!service.isOfNewest(task) && (task.isRunning() || rollout.isOfFallback(task))) {
+      } else if (!service.isOfNewest(task) && (isReady || rollout.isOfFallback(task))) {
         older.add(task);
       } else {
         stops.add(task);
@@ -164,7 +170,9 @@ final class DaemonPlanner {
     } else if (isWaiting || older.isEmpty()) {
       return ServicePlan.State.CHANGING;
     }
-    if (spare <= 0) {
+    if (older.stream().allMatch(situation::isProtected)) {
+      return ServicePlan.State.PROTECTED;
+    } else if (spare <= 0) {
       return ServicePlan.State.STUCK;
     }
     if (!ready.isEmpty()) {

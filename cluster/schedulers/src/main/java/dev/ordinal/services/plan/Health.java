@@ -1,18 +1,28 @@
 package dev.ordinal.services.plan;
 
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
- * Judges the health of tasks. Containers have no health checks, so a task is healthy once it has
- * run for a while ("DeploymentConfiguration", minimumHealthyPercent, in the API of Amazon ECS).
+ * Judges the health of tasks. Container health checks decide where they run. Any other task is
+ * healthy once it has run for a while ("DeploymentConfiguration", minimumHealthyPercent, in the API
+ * of Amazon ECS).
  *
  * @param healthyAfter how long that is
+ * @param isChecked whether a task has a health check, and an agent that runs it
  */
-public record Health(Moment now, Duration healthyAfter) {
+public record Health(Moment now, Duration healthyAfter, Predicate<Task> isChecked) {
   /** The value of ECS. */
   public static final Duration HEALTHY_AFTER = Duration.ofSeconds(40);
+
+  /** The stop reason of an unhealthy task, in the wording of ECS. */
+  public static final String FAILED_CONTAINER_CHECKS = "Task failed container health checks";
+
+  /** The stop reason of a task that never accepted connections, likewise. */
+  static final String FAILED_BALANCER_CHECKS = "Task failed ELB health checks";
 
   /** A task that runs for this long has started well. */
   static final long BEGUN_MILLIS = 10_000;
@@ -20,9 +30,36 @@ public record Health(Moment now, Duration healthyAfter) {
   /** A task that is not running after this long will probably never run. */
   private static final long STARTUP_MILLIS = 60_000;
 
-  /** Whether the task is running and healthy. */
+  /** For tasks without health checks. */
+  public Health(Moment now, Duration healthyAfter) {
+    this(now, healthyAfter, _ -> false);
+  }
+
+  /** Whether the task is running and passes its health checks, if it has any. */
+  public boolean isReady(Task task) {
+    return task.isRunning() && passesChecks(task);
+  }
+
+  private boolean passesChecks(Task task) {
+    return switch (task.progress().healthStatus()) {
+      case HEALTHY -> true;
+      case UNHEALTHY -> false;
+      case UNKNOWN -> !isChecked.test(task);
+    };
+  }
+
+  /** Whether the task is running and healthy, so that an older one may stop for it. */
   public boolean isHealthy(Task task) {
-    return task.isRunning() && ranMillis(task) >= healthyAfter.toMillis();
+    return isReady(task)
+        && (task.progress().healthStatus() == HealthStatus.HEALTHY
+            || ranMillis(task) >= healthyAfter.toMillis());
+  }
+
+  /** Whether the task fails its health checks after its grace period, and must be replaced. */
+  boolean isUnhealthy(Task task, Duration grace) {
+    return task.progress().healthStatus() == HealthStatus.UNHEALTHY
+        && ranMillis(task) >= grace.toMillis()
+        && task.progress().startedAt() != null;
   }
 
   /** Whether the task should be healthy by now and is not. */
@@ -31,10 +68,26 @@ public record Health(Moment now, Duration healthyAfter) {
     return !isHealthy(task) && age >= healthyAfter.toMillis() + STARTUP_MILLIS;
   }
 
-  /** Whether the task ended too soon. One that finished its work and exited with 0 did not. */
+  /** Whether the task has stopped, and neither a user nor a scheduler wanted it gone. */
+  public static boolean hasEndedUnasked(Task task) {
+    return task.progress().hasEndedByItself() || wasStoppedAsUnhealthy(task);
+  }
+
+  private static boolean wasStoppedAsUnhealthy(Task task) {
+    String reason = String.valueOf(task.progress().stoppedReason());
+    return task.progress().isStopped()
+        && (reason.startsWith(FAILED_CONTAINER_CHECKS)
+            || reason.startsWith(FAILED_BALANCER_CHECKS));
+  }
+
+  /**
+   * Whether the task was stopped as unhealthy, or ended too soon. One that finished its work and
+   * exited with 0 did not fail.
+   */
   boolean hasFailed(Task task) {
-    return task.progress().hasEndedByItself()
-        && (!hasBegun(task) || (ranMillis(task) < healthyAfter.toMillis() && !hasSucceeded(task)));
+    return wasStoppedAsUnhealthy(task)
+        || (task.progress().hasEndedByItself()
+            && (!hasBegun(task) || (!wasHealthy(task) && !hasSucceeded(task))));
   }
 
   /** Whether the task shows that its deployment works. */
@@ -43,7 +96,12 @@ public record Health(Moment now, Duration healthyAfter) {
       return isHealthy(task);
     }
     boolean isDone = task.progress().hasEndedByItself() && hasSucceeded(task);
-    return hasBegun(task) && (isDone || ranMillis(task) >= healthyAfter.toMillis());
+    return hasBegun(task) && !wasStoppedAsUnhealthy(task) && (isDone || wasHealthy(task));
+  }
+
+  /** Whether a stopped task ran long enough, and passed its health checks to the end. */
+  private boolean wasHealthy(Task task) {
+    return ranMillis(task) >= healthyAfter.toMillis() && passesChecks(task);
   }
 
   boolean hasBegun(Task task) {
@@ -55,12 +113,13 @@ public record Health(Moment now, Duration healthyAfter) {
         .allMatch(container -> Integer.valueOf(0).equals(container.exitCode()));
   }
 
+  /** Never negative, although the clocks of managers and schedulers differ. */
   long ranMillis(Task task) {
     Moment started = task.progress().startedAt();
     Moment stopped = task.progress().stoppedAt();
     if (started == null) {
       return 0;
     }
-    return (stopped == null ? now : stopped).millis() - started.millis();
+    return Math.max(0, (stopped == null ? now : stopped).millis() - started.millis());
   }
 }

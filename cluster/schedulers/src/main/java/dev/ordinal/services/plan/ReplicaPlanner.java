@@ -55,7 +55,8 @@ final class ReplicaPlanner {
         Math.max(
             0, service.deploymentConfiguration().most(wanted) - current.size() - others.size());
     int restored = Math.toIntExact(Math.min(room, missing()));
-    int fresh = Math.toIntExact(Math.clamp(wanted - current.size(), 0, room - restored));
+    long lacking = rollout.isHalted() ? 0 : wanted - current.size();
+    int fresh = Math.toIntExact(Math.clamp(lacking, 0, room - restored));
     boolean pauses = fresh > 0 && pauses();
     List<Starts> starts = new ArrayList<>();
     if (restored > 0) {
@@ -96,14 +97,15 @@ final class ReplicaPlanner {
         : 0;
   }
 
-  /** Whether an older task runs, or is starting, on an instance where it may stay. */
+  /** Whether an older task is ready, or is starting, on an instance where it may stay. */
   private boolean stands(Task task) {
-    return situation.isHome(task) && (task.isRunning() || rollout.isOfFallback(task));
+    return situation.isHome(task) && (health.isReady(task) || rollout.isOfFallback(task));
   }
 
   /** Whether the newest deployment is failing. */
   private boolean isFailing() {
-    return rollout.progress().failures() > 0
+    return rollout.isHalted()
+        || rollout.progress().failures() > 0
         || current.stream().anyMatch(health::isLate)
         || (current.size() < wanted && !hasPlace());
   }
@@ -127,17 +129,27 @@ final class ReplicaPlanner {
       return ServicePlan.State.CHANGING;
     } else if (isDeployed()) {
       return ServicePlan.State.STEADY;
+    } else if (current.size() > wanted || others.stream().anyMatch(situation::isProtected)) {
+      return ServicePlan.State.PROTECTED;
     }
     boolean isWaiting =
-        !current.stream().allMatch(health::isHealthy) || !others.stream().allMatch(Task::isRunning);
+        !current.stream().allMatch(health::isHealthy) || !others.stream().allMatch(health::isReady);
     return isWaiting ? ServicePlan.State.CHANGING : ServicePlan.State.STUCK;
   }
 
   private List<Task> stops() {
     List<Task> stops = new ArrayList<>(leaving(current, current.size() - wanted));
+    if (rollout.isHalted()) {
+      stoppable(current).stream().filter(task -> !health.isReady(task)).forEach(stops::add);
+    }
     long healthy = count(current, health::isHealthy) - count(stops, health::isHealthy);
-    List<Task> running = others.stream().filter(Task::isRunning).toList();
-    List<Task> waiting = others.stream().filter(task -> !task.isRunning()).toList();
+    // A protected task cannot stop in place of a healthy one, so it counts only if it is healthy.
+    List<Task> running =
+        others.stream()
+            .filter(
+                task -> situation.isProtected(task) ? health.isHealthy(task) : health.isReady(task))
+            .toList();
+    List<Task> waiting = stoppable(others).stream().filter(task -> !health.isReady(task)).toList();
     long awaited = Math.max(0, least - healthy - count(running, situation::isHome));
     waiting.stream().filter(task -> !isGood(task)).forEach(stops::add);
     waiting.stream().filter(this::isGood).skip(awaited).forEach(stops::add);
@@ -150,9 +162,15 @@ final class ReplicaPlanner {
     return stops;
   }
 
+  private List<Task> stoppable(List<Task> tasks) {
+    return tasks.stream().filter(task -> !situation.isProtected(task)).toList();
+  }
+
   /** How many good tasks may stop for the newest deployment; fewer after a failure. */
   private long makingWay() {
-    return rollout.progress().failures() > 0 ? rollout.atOnce() : Long.MAX_VALUE;
+    return rollout.isHalted() || rollout.progress().failures() > 0
+        ? rollout.atOnce()
+        : Long.MAX_VALUE;
   }
 
   /** Whether the task stays while the newest deployment fails. */
@@ -160,20 +178,20 @@ final class ReplicaPlanner {
     return rollout.isOfFallback(task) && situation.isHome(task);
   }
 
-  /** Chooses up to {@code count} tasks to stop, the least valuable first. */
+  /** Chooses up to {@code count} unprotected tasks to stop, the least valuable first. */
   private List<Task> leaving(List<Task> tasks, long count) {
     List<Task> leaving = new ArrayList<>();
     if (count <= 0) {
       return leaving;
     }
-    List<Task> staying = new ArrayList<>(tasks);
+    List<Task> staying = new ArrayList<>(stoppable(tasks));
     staying.sort(Comparator.comparing(Task::taskArn));
     Pruner pruner =
         new Pruner(
             situation.instances().values(),
             demand.rules().strategies(),
             demand.need(),
-            staying.stream().filter(situation::isHome).map(Task::instanceId).toList());
+            tasks.stream().filter(situation::isHome).map(Task::instanceId).toList());
     while (leaving.size() < Math.min(count, ServicePlan.STOPS_MAX) && !staying.isEmpty()) {
       Task next = next(staying, pruner);
       staying.remove(next);
@@ -204,13 +222,13 @@ final class ReplicaPlanner {
 
   /**
    * Tasks whose machine may be lost are worth least: another may have replaced them. Then come
-   * those that do not run, unhealthy ones, and those that cannot stay.
+   * those that are not ready, those that are not healthy yet, and those that cannot stay.
    */
   private int worth(Task task) {
     boolean isHealthy = health.isHealthy(task);
     if (service.isOfNewest(task) && !situation.isReached(task)) {
       return -1;
-    } else if (!task.isRunning()) {
+    } else if (!health.isReady(task)) {
       return 0;
     } else if (!isHealthy && !rollout.isOfFallback(task)) {
       return 1;

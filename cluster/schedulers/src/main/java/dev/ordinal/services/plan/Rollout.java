@@ -3,7 +3,7 @@ package dev.ordinal.services.plan;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.ordinal.manager.model.Deployment;
-import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
@@ -20,6 +20,10 @@ import java.util.Optional;
  */
 public final class Rollout {
   private final String newest;
+
+  /** Whether the newest deployment has failed for good, and starts no more tasks. */
+  private final boolean isHalted;
+
   private final List<Task> all;
   private final Health health;
 
@@ -30,8 +34,9 @@ public final class Rollout {
   private final Optional<String> fallback;
 
   /** Of the newest deployment of a service with these tasks, including stopped ones. */
-  public Rollout(Service service, List<Task> tasks, Situation situation) {
-    this.newest = service.deployments().getFirst().id();
+  public Rollout(ManagedService service, List<Task> tasks, Situation situation) {
+    this.newest = service.revision().id();
+    this.isHalted = service.isHalted();
     this.all = List.copyOf(tasks);
     this.health = situation.health();
     this.known =
@@ -39,7 +44,13 @@ public final class Rollout {
             .filter(task -> task.progress().isStopped() || situation.isReached(task))
             .toList();
     this.progress = TrackRecord.of(newest, known, health);
-    this.fallback = fallback(service.deployments().stream().skip(1).map(Deployment::id).toList());
+    this.fallback =
+        fallback(
+            service.service().deployments().stream()
+                .skip(1)
+                .map(Deployment::id)
+                .filter(each -> !service.hasFailed(each))
+                .toList());
   }
 
   /** The last deployment that proved healthy, or else the one that ran longest. */
@@ -75,6 +86,10 @@ public final class Rollout {
     return fallback;
   }
 
+  boolean isHalted() {
+    return isHalted;
+  }
+
   boolean isOfFallback(Task task) {
     return fallback.stream().anyMatch(each -> isOf(each, task));
   }
@@ -91,9 +106,12 @@ public final class Rollout {
    * @param hasRoom whether a task of the newest deployment has room there
    */
   Optional<String> next(List<Task> there, boolean hasRoom) {
-    String next = fallback.filter(_ -> !hasRoom || failsNow(there)).orElse(newest);
-    long pause = TrackRecord.of(next, there, health).pauseMillis(1, health.now());
-    return pause > 0 ? Optional.empty() : Optional.of(next);
+    Optional<String> next =
+        isHalted
+            ? fallback
+            : fallback.filter(_ -> !hasRoom || failsNow(there)).or(() -> Optional.of(newest));
+    return next.filter(
+        each -> TrackRecord.of(each, there, health).pauseMillis(1, health.now()) == 0);
   }
 
   private boolean failsNow(List<Task> there) {
@@ -143,24 +161,28 @@ public final class Rollout {
 
   /** Whether {@code current}, the tasks of the newest deployment, are all that is wanted. */
   boolean isComplete(List<Task> current, long wanted) {
-    return current.stream().filter(Task::isRunning).count() == wanted
+    return !isHalted
+        && current.stream().filter(health::isReady).count() == wanted
         && (current.stream().allMatch(health::isHealthy)
             || (progress.isProven() && progress.failures() == 0));
   }
 
   /** How many good tasks may stop at once for the newest deployment. */
   long atOnce() {
-    if (progress.isProven()) {
+    if (isHalted) {
+      return 0;
+    } else if (progress.isProven()) {
       return Long.MAX_VALUE;
     }
     return isTried() || hasToWait(progress) ? 0 : 1;
   }
 
   /**
-   * Whether the newest deployment waits between two attempts, so that good tasks run everywhere.
+   * Whether the newest deployment is halted or waits between two attempts, so that good tasks run
+   * everywhere.
    */
   boolean isSuspended() {
-    return fallback.isPresent() && hasToWait(progress);
+    return fallback.isPresent() && (isHalted || hasToWait(progress));
   }
 
   /**

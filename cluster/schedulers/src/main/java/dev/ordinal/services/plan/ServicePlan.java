@@ -20,7 +20,7 @@ public record ServicePlan(
 
   public ServicePlan {
     starts = List.copyOf(starts);
-    stops = stops.stream().limit(STOPS_MAX).toList();
+    stops = stops.stream().distinct().limit(STOPS_MAX).toList();
     needed = Collections.unmodifiableSortedSet(new TreeSet<>(needed));
   }
 
@@ -38,6 +38,10 @@ public record ServicePlan(
     CROWDED,
     /** Its limits allow no task to be replaced. */
     STUCK,
+    /** The tasks that should stop are protected. */
+    PROTECTED,
+    /** Its primary deployment has failed, and starts no more tasks. */
+    HALTED,
     /** It was deleted and has no tasks left. */
     OVER
   }

@@ -2,6 +2,7 @@ package dev.ordinal.services.plan;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
@@ -20,27 +21,36 @@ public final class ServicePlanner {
   private ServicePlanner() {}
 
   /**
-   * The next step.
+   * The next step for an active service.
    *
    * @param tasks of the service, including stopped ones
    * @param taken returns what a task uses on its instance
    */
   public static ServicePlan plan(
-      Service service,
+      ManagedService managed,
       ServiceDemand demand,
       List<Task> tasks,
       Function<Task, Need> taken,
       Situation situation) {
-    if (!service.isActive()) {
-      return end(tasks, situation);
-    }
-    Rollout rollout = new Rollout(service, tasks, situation);
-    return service.isDaemon()
-        ? new DaemonPlanner(service, demand, situation, rollout).plan(tasks, taken)
-        : new ReplicaPlanner(service, demand, situation, rollout).plan(tasks);
+    Service service = managed.service();
+    Rollout rollout = new Rollout(managed, tasks, situation);
+    ServicePlan plan =
+        service.isDaemon()
+            ? new DaemonPlanner(service, demand, situation, rollout).plan(tasks, taken)
+            : new ReplicaPlanner(service, demand, situation, rollout).plan(tasks);
+    Stream<Task> unhealthy =
+        tasks.stream()
+            .filter(task -> !task.progress().isToStop())
+            .filter(task -> situation.health().isUnhealthy(task, managed.settings().grace()));
+    return new ServicePlan(
+        plan.starts(),
+        Stream.concat(unhealthy, plan.stops().stream()).toList(),
+        managed.isHalted() ? ServicePlan.State.HALTED : plan.state(),
+        plan.needed());
   }
 
-  private static ServicePlan end(List<Task> tasks, Situation situation) {
+  /** The next step for a service that was deleted. Protection does not keep its tasks. */
+  public static ServicePlan end(List<Task> tasks, Situation situation) {
     boolean isOver =
         tasks.stream().allMatch(task -> task.progress().isToStop() && !situation.isEnding(task));
     return new ServicePlan(
@@ -51,9 +61,10 @@ public final class ServicePlanner {
   }
 
   /**
-   * Whether tasks of the newest deployment keep ending by themselves. In the last ten minutes, and
-   * since the service was changed, at least two have ended, and more than half of the desired
-   * count. Tasks that ran for longer do not count, as they all end when a machine restarts.
+   * Whether tasks of the newest deployment keep ending, or failing their health checks. In the last
+   * ten minutes, and since the service was changed, at least two have ended, and more than half of
+   * the desired count. Tasks that ran for longer do not count, as they all end when a machine
+   * restarts.
    */
   static boolean keepEnding(Service service, long wanted, List<Task> tasks, Health health) {
     long since =
@@ -61,7 +72,7 @@ public final class ServicePlanner {
             service.deployments().getFirst().updatedAt().millis(),
             health.now().millis() - LATELY_MILLIS);
     return tasks.stream()
-            .filter(task -> service.isOfNewest(task) && task.progress().hasEndedByItself())
+            .filter(task -> service.isOfNewest(task) && Health.hasEndedUnasked(task))
             .filter(task -> task.stoppedMillis() >= since)
             .filter(task -> health.ranMillis(task) < LATELY_MILLIS)
             .count()

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The state of a cluster that all its services share in one pass.
@@ -16,12 +17,33 @@ import java.util.TreeSet;
  * @param instances by ID
  * @param givenUp the IDs of drained, deregistered or lost instances, whose tasks must be replaced
  * @param health judges the health of tasks
+ * @param busy the IDs of draining instances that still run other tasks than daemons
+ * @param hasProtection whether a task is protected from scale-in
  */
 public record Situation(
-    SortedMap<String, Instance> instances, SortedSet<String> givenUp, Health health) {
+    SortedMap<String, Instance> instances,
+    SortedSet<String> givenUp,
+    Health health,
+    SortedSet<String> busy,
+    Predicate<Task> hasProtection) {
+  /** How the group of a daemon begins if it is a Blox environment and not a service. */
+  public static final String ENVIRONMENT_GROUP = "daemon:";
+
   public Situation {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     givenUp = Collections.unmodifiableSortedSet(new TreeSet<>(givenUp));
+    busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
+  }
+
+  /** Without busy instances and protected tasks. */
+  public Situation(
+      SortedMap<String, Instance> instances, SortedSet<String> givenUp, Health health) {
+    this(instances, givenUp, health, new TreeSet<>(), _ -> false);
+  }
+
+  /** The same with busy instances and protected tasks. */
+  public Situation with(SortedSet<String> busyInstances, Predicate<Task> protection) {
+    return new Situation(instances, givenUp, health, busyInstances, protection);
   }
 
   Moment now() {
@@ -50,6 +72,11 @@ public record Situation(
     return task.progress().isToStop()
         && !task.progress().isStopped()
         && (isHome(task) || isReached(task));
+  }
+
+  /** Whether the task is protected from scale-in. Protection ends when its instance is lost. */
+  boolean isProtected(Task task) {
+    return hasProtection.test(task) && (isHome(task) || isReached(task));
   }
 
   /** Whether an instance has joined after {@code moment}, in milliseconds since 1970. */

@@ -8,25 +8,37 @@ import java.util.List;
  * The next step for the targets of a service, and the tasks to stop.
  *
  * @param ready become targets once they accept connections
- * @param silent those of them that should accept connections by now
  * @param unknown running tasks on instances whose address is not known
  * @param drained are no longer wanted and get no new requests
- * @param gone targets of tasks that have ended
+ * @param gone targets of tasks that have ended, or are unhealthy in their grace period
  * @param stops tasks to stop, as they have finished their requests
  */
 public record TargetPlan(
-    List<Target> ready,
-    List<Target> silent,
+    List<Candidate> ready,
     List<Task> unknown,
     List<Target> drained,
     List<Target> gone,
-    List<Task> stops) {
+    List<Stop> stops) {
   public TargetPlan {
     ready = List.copyOf(ready);
-    silent = List.copyOf(silent);
     unknown = List.copyOf(unknown);
     drained = List.copyOf(drained);
     gone = List.copyOf(gone);
     stops = List.copyOf(stops);
   }
+
+  /**
+   * A task that is not a target yet.
+   *
+   * @param checked the host ports on which it must accept connections first
+   * @param isOverdue whether it should accept them by now
+   */
+  public record Candidate(Task task, Target target, List<Integer> checked, boolean isOverdue) {
+    public Candidate {
+      checked = List.copyOf(checked);
+    }
+  }
+
+  /** A task to stop, and the {@code stoppedReason} that it gets. */
+  public record Stop(Task task, String reason) {}
 }

@@ -2,90 +2,85 @@ package dev.ordinal.services.plan;
 
 import static java.util.stream.Collectors.toCollection;
 
-import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.Service.LoadBalancer;
+import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.services.plan.TargetPlan.Candidate;
+import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
 /**
- * Plans the targets of a service, so that requests go to running tasks only, and a task stops only
- * after it has finished its requests. Services without a load balancer have no targets.
+ * Plans the targets of a service, so that requests go only to tasks that are ready, and a task
+ * stops only after it has finished its requests. A task becomes a target if its revision has a load
+ * balancer or a service registry.
  */
 public final class Traffic {
   /** The attribute with an instance's IP address. */
   public static final String ADDRESS = "ordinal.address";
 
-  /** A task that has run for this long should accept connections; otherwise an event reports it. */
+  /** A task should accept connections after this long, or after its grace period if longer. */
   private static final long STARTUP_MILLIS = 60_000;
 
-  /** Host names are not accepted, as not every client could resolve them. */
-  private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
-
-  /** Bindings that stand for every address of an instance. */
-  private static final List<String> ANY = List.of("", "0.0.0.0", "::");
-
-  private final Service service;
+  private final ManagedService service;
   private final Duration draining;
+  private final Predicate<Task> isOnHost;
 
   /** By task ID. */
   private final SortedMap<String, Target> targets = new TreeMap<>();
 
-  private final List<Target> ready = new ArrayList<>();
-  private final List<Target> silent = new ArrayList<>();
+  private final List<Candidate> ready = new ArrayList<>();
   private final List<Task> unknown = new ArrayList<>();
   private final List<Target> drained = new ArrayList<>();
-  private final List<Task> stops = new ArrayList<>();
+  private final List<Stop> stops = new ArrayList<>();
 
   /**
    * @param targets the current targets of the service
    * @param draining how long a task may finish its requests
+   * @param isOnHost whether a task has the network mode {@code host}
    */
-  public Traffic(Service service, Collection<Target> targets, Duration draining) {
+  public Traffic(
+      ManagedService service,
+      Collection<Target> targets,
+      Duration draining,
+      Predicate<Task> isOnHost) {
     this.service = service;
     this.draining = draining;
+    this.isOnHost = isOnHost;
     targets.forEach(target -> this.targets.put(target.task(), target));
   }
 
   /**
    * Returns the tasks as the planner must see them. Draining tasks count as stopping, and tasks
-   * that are no target yet as not running.
+   * that wait to become the target of a load balancer as not running.
    */
   public List<Task> asServed(List<Task> tasks) {
-    return service.loadBalancers().isEmpty()
-        ? tasks
-        : tasks.stream().map(task -> task.with(served(task))).toList();
+    return tasks.stream().map(this::served).toList();
   }
 
-  private Task.Progress served(Task task) {
+  private Task served(Task task) {
     Target target = targets.get(task.id());
-    Task.Progress progress = task.progress();
     if (target != null) {
-      return target.isRegistered() ? progress : progress.toStop("");
+      return target.isRegistered() ? task : task.with(task.progress().toStop(""));
     }
-    return task.isRunning()
-        ? new Task.Progress(
-            TaskStatus.PENDING,
-            progress.desiredStatus(),
-            progress.containers(),
-            progress.startedAt(),
-            progress.stoppedAt(),
-            progress.stoppedReason(),
-            progress.stopCode())
-        : progress;
+    boolean waits = task.isRunning() && !revision(task).loadBalancers().isEmpty();
+    return waits ? task.with(task.progress().withLastStatus(TaskStatus.PENDING)) : task;
+  }
+
+  private ServiceRevision.Template revision(Task task) {
+    return service.revisionOf(task).template();
   }
 
   /**
@@ -103,39 +98,47 @@ public final class Traffic {
       }
       Target target = gone.remove(task.id());
       boolean leaves = leaving.contains(task.id());
-      if (target == null && leaves) {
-        stops.add(task);
-      } else if (target == null) {
+      if (target == null && !leaves) {
         admit(task, situation);
-      } else if (isDone(target, situation.now())) {
-        stops.add(task);
+      } else if (target == null || isDone(target, situation.now())) {
+        stop(task, situation);
       } else if (target.isRegistered() && leaves) {
         drained.add(target.draining(situation.now()));
+      } else if (target.isRegistered()
+          && task.progress().healthStatus() == HealthStatus.UNHEALTHY) {
+        gone.put(task.id(), target);
       }
     }
-    return new TargetPlan(ready, silent, unknown, drained, List.copyOf(gone.values()), stops);
+    return new TargetPlan(ready, unknown, drained, List.copyOf(gone.values()), stops);
+  }
+
+  /** A task may have been protected while it was draining. */
+  private void stop(Task task, Situation situation) {
+    if (situation.health().isUnhealthy(task, service.settings().grace())) {
+      stops.add(new Stop(task, Health.FAILED_CONTAINER_CHECKS));
+    } else if (!service.service().isActive() || !situation.isProtected(task)) {
+      String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
+      stops.add(new Stop(task, reason));
+    }
   }
 
   private void admit(Task task, Situation situation) {
-    Optional<NetworkBinding> binding = binding(task);
-    if (binding.isEmpty()) {
+    ServiceRevision.Template revision = revision(task);
+    if (!revision.hasTargets() || !situation.health().isReady(task)) {
       return;
     }
-    Optional<String> address = address(task, binding.get(), situation);
-    if (address.isEmpty()) {
+    Endpoints endpoints = new Endpoints(task, revision, isOnHost.test(task));
+    if (!endpoints.isBound()) {
+      return;
+    }
+    Optional<Target> target = endpoints.target(situation.instances().get(task.instanceId()));
+    if (target.isEmpty()) {
       unknown.add(task);
       return;
     }
-    Target target = new Target(task.id(), address.get(), binding.get().hostPort(), null);
-    ready.add(target);
-    if (hasRunLong(task, situation.now())) {
-      silent.add(target);
-    }
-  }
-
-  private static boolean hasRunLong(Task task, Moment now) {
-    Moment started = task.progress().startedAt();
-    return started != null && now.millis() - started.millis() > STARTUP_MILLIS;
+    long startupMillis = Math.max(STARTUP_MILLIS, service.settings().grace().toMillis());
+    boolean isOverdue = situation.health().ranMillis(task) > startupMillis;
+    ready.add(new Candidate(task, target.get(), endpoints.balancedPorts(), isOverdue));
   }
 
   private boolean isDone(Target target, Moment now) {
@@ -143,28 +146,16 @@ public final class Traffic {
     return since != null && now.millis() - since.millis() >= draining.toMillis();
   }
 
-  /** The port of {@code task} for requests; empty if it has none yet. */
-  private Optional<NetworkBinding> binding(Task task) {
-    if (service.loadBalancers().isEmpty() || !task.isRunning()) {
-      return Optional.empty();
-    }
-    LoadBalancer balancer = service.loadBalancers().getFirst();
-    return task.progress().containers().stream()
-        .filter(container -> container.name().equals(balancer.containerName()))
-        .flatMap(container -> container.networkBindings().stream())
-        .filter(each -> Objects.equals(each.containerPort(), balancer.containerPort()))
-        .filter(each -> !"udp".equals(each.protocol()))
-        .findFirst();
-  }
-
-  /** The address of {@code binding}, or that of its instance. */
-  private static Optional<String> address(Task task, NetworkBinding binding, Situation situation) {
-    String bound = binding.bindIP();
-    if (bound != null && !ANY.contains(bound)) {
-      return Optional.of(bound);
-    }
-    return Optional.ofNullable(situation.instances().get(task.instanceId()))
-        .map(instance -> instance.attribute(ADDRESS))
-        .filter(address -> IP.matcher(address).matches());
+  /**
+   * Chooses those of the candidates that refuse connections that have failed. Only a circuit
+   * breaker needs that verdict; without one a task may take as long as it needs.
+   */
+  public List<Stop> failed(List<Candidate> refusing) {
+    boolean isMonitored = service.settings().breaker().enable() && service.latest().isInProgress();
+    return refusing.stream()
+        .filter(
+            each -> isMonitored && each.isOverdue() && service.service().isOfNewest(each.task()))
+        .map(each -> new Stop(each.task(), Health.FAILED_BALANCER_CHECKS))
+        .toList();
   }
 }

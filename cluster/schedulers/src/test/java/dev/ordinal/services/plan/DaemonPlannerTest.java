@@ -2,6 +2,7 @@ package dev.ordinal.services.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
@@ -98,7 +99,7 @@ class DaemonPlannerTest {
   private ServicePlan plan(Service service, Moment now, String... givenUp) {
     Health health = new Health(now, Duration.ofSeconds(40));
     return ServicePlanner.plan(
-        service,
+        ManagedService.of(service),
         DEMAND,
         tasks,
         _ -> DEMAND.need(),
@@ -252,6 +253,7 @@ class DaemonPlannerTest {
     ServiceDemand large = new ServiceDemand(new Need(12, 1, List.of(), List.of()), DEMAND.rules());
     Health health = new Health(NOW, Duration.ofSeconds(40));
     Situation situation = new Situation(instances, new TreeSet<>(), health);
-    return ServicePlanner.plan(service, large, tasks, _ -> DEMAND.need(), situation);
+    return ServicePlanner.plan(
+        ManagedService.of(service), large, tasks, _ -> DEMAND.need(), situation);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.services.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
@@ -112,7 +113,10 @@ class ServicePlannerTest {
   }
 
   private ServicePlan plan(Service service, Situation situation) {
-    return ServicePlanner.plan(service, DEMAND, tasks, _ -> DEMAND.need(), situation);
+    return !service.isActive()
+        ? ServicePlanner.end(tasks, situation)
+        : ServicePlanner.plan(
+            ManagedService.of(service), DEMAND, tasks, _ -> DEMAND.need(), situation);
   }
 
   /** So many tasks of the newest deployment; none: no start at all. */
@@ -424,7 +428,9 @@ class ServicePlannerTest {
     add(1, before(service), TaskStatus.RUNNING);
     ServiceDemand large = new ServiceDemand(new Need(100, 1, List.of(), List.of()), DEMAND.rules());
     assertThat(
-            ServicePlanner.plan(service, large, tasks, _ -> DEMAND.need(), situation(0)).starts())
+            ServicePlanner.plan(
+                    ManagedService.of(service), large, tasks, _ -> DEMAND.need(), situation(0))
+                .starts())
         .startsWith(new Starts.Anywhere(before(service), 1));
   }
 

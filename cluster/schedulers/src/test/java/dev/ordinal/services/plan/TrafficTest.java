@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
@@ -14,6 +15,8 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.services.plan.TargetPlan.Candidate;
+import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +80,15 @@ class TrafficTest {
             : begun.after(new TaskReport(status, null, List.of()), NOW));
   }
 
+  private static Traffic traffic(Service service, List<Target> targets) {
+    return new Traffic(ManagedService.of(service), targets, DRAINING, _ -> false);
+  }
+
+  private static Target target(String task, String address) {
+    return new Target(
+        task, address, 32_768, null, new TreeMap<>(Map.of("8080", 32_768, "arn:group", 32_768)));
+  }
+
   private static Health health(Moment now) {
     return new Health(now, Health.HEALTHY_AFTER);
   }
@@ -94,7 +106,7 @@ class TrafficTest {
   }
 
   private static TargetPlan plan(List<Target> targets, List<Task> tasks, List<Task> unwanted) {
-    return new Traffic(BALANCED, targets, DRAINING).plan(tasks, unwanted, situation(Map.of()));
+    return traffic(BALANCED, targets).plan(tasks, unwanted, situation(Map.of()));
   }
 
   @Test
@@ -103,27 +115,27 @@ class TrafficTest {
         List.of(
             task("a", TaskStatus.PENDING, "10.0.0.1"), task("b", TaskStatus.RUNNING, "10.0.0.1"));
     assertThat(plan(List.of(), tasks, List.of()).ready())
-        .containsExactly(new Target("b", "10.0.0.1", 32_768, null));
-    assertThat(new Traffic(BALANCED, List.of(), DRAINING).asServed(tasks))
-        .noneMatch(Task::isRunning);
-    Target target = new Target("b", "10.0.0.1", 32_768, null);
-    assertThat(new Traffic(BALANCED, List.of(target), DRAINING).asServed(tasks).get(1))
-        .isEqualTo(tasks.get(1));
+        .extracting(Candidate::target)
+        .containsExactly(target("b", "10.0.0.1"));
+    assertThat(traffic(BALANCED, List.of()).asServed(tasks)).noneMatch(Task::isRunning);
+    Target target = target("b", "10.0.0.1");
+    assertThat(traffic(BALANCED, List.of(target)).asServed(tasks).get(1)).isEqualTo(tasks.get(1));
   }
 
   @Test
-  void whatListensOnEveryAddressIsReachedByThatOfItsInstance() {
+  void aTaskThatListensOnEveryAddressIsReachedByThatOfItsInstance() {
     List<Task> tasks = List.of(task("a", TaskStatus.RUNNING, "0.0.0.0"));
     assertThat(plan(List.of(), tasks, List.of()).unknown()).isEqualTo(tasks);
     Situation told = situation(Map.of(Traffic.ADDRESS, "10.0.0.7"));
-    assertThat(new Traffic(BALANCED, List.of(), DRAINING).plan(tasks, List.of(), told).ready())
-        .containsExactly(new Target("a", "10.0.0.7", 32_768, null));
+    assertThat(traffic(BALANCED, List.of()).plan(tasks, List.of(), told).ready())
+        .extracting(Candidate::target)
+        .containsExactly(target("a", "10.0.0.7"));
   }
 
   @Test
   void aTaskGetsNoRequestsForAWhileBeforeItStops() {
     Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
-    Target target = new Target("a", "10.0.0.1", 32_768, null);
+    Target target = target("a", "10.0.0.1");
     TargetPlan first = plan(List.of(target), List.of(task), List.of(task));
     assertThat(first.drained()).containsExactly(target.draining(NOW));
     assertThat(first.stops()).isEmpty();
@@ -131,34 +143,38 @@ class TrafficTest {
     Target draining = target.draining(new Moment(NOW.millis() - 29_999));
     assertThat(plan(List.of(draining), List.of(task), List.of()).stops()).isEmpty();
     Target drained = target.draining(new Moment(NOW.millis() - 30_000));
-    assertThat(plan(List.of(drained), List.of(task), List.of()).stops()).containsExactly(task);
-    assertThat(new Traffic(BALANCED, List.of(drained), DRAINING).asServed(List.of(task)))
+    assertThat(plan(List.of(drained), List.of(task), List.of()).stops())
+        .extracting(Stop::task)
+        .containsExactly(task);
+    assertThat(traffic(BALANCED, List.of(drained)).asServed(List.of(task)))
         .as("it is not wanted back")
         .allMatch(each -> each.progress().isToStop());
   }
 
   @Test
-  void whoDoesNotAnswerForAMinuteIsSilent() {
+  void aTaskThatDoesNotAnswerForAMinuteIsOverdue() {
     Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
-    assertThat(plan(List.of(), List.of(task), List.of()).silent()).isEmpty();
+    assertThat(plan(List.of(), List.of(task), List.of()).ready()).noneMatch(Candidate::isOverdue);
     Situation now = situation(Map.of());
     Situation later =
         new Situation(now.instances(), now.givenUp(), health(new Moment(NOW.millis() + 60_001)));
-    Traffic traffic = new Traffic(BALANCED, List.of(), DRAINING);
-    assertThat(traffic.plan(List.of(task), List.of(), later).silent())
-        .containsExactly(new Target("a", "10.0.0.1", 32_768, null));
+    Traffic traffic = traffic(BALANCED, List.of());
+    assertThat(traffic.plan(List.of(task), List.of(), later).ready())
+        .filteredOn(Candidate::isOverdue)
+        .extracting(Candidate::target)
+        .containsExactly(target("a", "10.0.0.1"));
   }
 
   @Test
-  void whoIsNotWantedBeforeItGetsRequestsStopsAtOnce() {
+  void anUnwantedTaskThatIsNoTargetYetStopsAtOnce() {
     List<Task> tasks = List.of(task("a", TaskStatus.RUNNING, "10.0.0.1"));
-    List<Task> unwanted = new Traffic(BALANCED, List.of(), DRAINING).asServed(tasks);
-    assertThat(plan(List.of(), tasks, unwanted).stops()).isEqualTo(tasks);
+    List<Task> unwanted = traffic(BALANCED, List.of()).asServed(tasks);
+    assertThat(plan(List.of(), tasks, unwanted).stops()).extracting(Stop::task).isEqualTo(tasks);
   }
 
   @Test
-  void whoHasEndedIsNoTargetAnyMore() {
-    Target target = new Target("a", "10.0.0.1", 32_768, null);
+  void aTaskThatHasEndedIsNoTargetAnyMore() {
+    Target target = target("a", "10.0.0.1");
     Task ended = task("a", TaskStatus.STOPPED, "10.0.0.1");
     assertThat(plan(List.of(target), List.of(ended), List.of()).gone()).containsExactly(target);
     assertThat(plan(List.of(target), List.of(), List.of()).gone()).containsExactly(target);
@@ -167,8 +183,14 @@ class TrafficTest {
   @Test
   void withoutALoadBalancerTasksStopAtOnce() {
     Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
-    Traffic traffic = new Traffic(service(), List.of(), DRAINING);
+    Traffic traffic = traffic(service(), List.of());
     assertThat(traffic.plan(List.of(task), List.of(task), situation(Map.of())))
-        .isEqualTo(new TargetPlan(NONE, NONE, List.of(), NONE, NONE, List.of(task)));
+        .isEqualTo(
+            new TargetPlan(
+                List.of(),
+                List.of(),
+                NONE,
+                NONE,
+                List.of(new Stop(task, "Scaling activity initiated by (deployment ecs-svc/1)"))));
   }
 }

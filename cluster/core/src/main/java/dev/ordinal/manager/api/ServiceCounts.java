@@ -1,0 +1,59 @@
+package dev.ordinal.manager.api;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.Deployment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.placement.ServiceDemand;
+import java.util.List;
+
+/**
+ * Counts the tasks of a service and of its deployments. Tasks that are stopping do not count.
+ *
+ * @param service for a daemon, with the number of its instances as the desired count
+ */
+record ServiceCounts(Service service, List<Task> tasks) {
+  /** The tasks of one revision. */
+  record OfRevision(
+      String arn, int requestedTaskCount, long runningTaskCount, long pendingTaskCount) {}
+
+  static ServiceCounts of(Service service, Catalog catalog) {
+    boolean isEverywhere = service.isDaemon() && service.isActive();
+    return new ServiceCounts(
+        isEverywhere ? service.wanting(daemons(service, catalog)) : service,
+        catalog.tasksByGroup(service.clusterName()).getOrDefault(service.group(), List.of()));
+  }
+
+  /** The number of instances that the daemon should run on. */
+  private static int daemons(Service service, Catalog catalog) {
+    return ServiceDemand.of(service, catalog.definition(service.taskDefinition()).orElseThrow())
+        .daemonPlaces(catalog.forPlacement(service.clusterName()))
+        .size();
+  }
+
+  long count(TaskStatus status) {
+    return tasks.stream().filter(task -> has(task, status)).count();
+  }
+
+  long count(String deployment, TaskStatus status) {
+    return tasks.stream()
+        .filter(task -> deployment.equals(task.startedBy()) && has(task, status))
+        .count();
+  }
+
+  private static boolean has(Task task, TaskStatus status) {
+    return task.progress().lastStatus() == status && !task.progress().isToStop();
+  }
+
+  OfRevision revision(String deployment) {
+    return new OfRevision(
+        DeploymentArn.of(DeploymentArn.REVISION, service, deployment),
+        service.deployments().stream()
+            .filter(each -> each.id().equals(deployment))
+            .mapToInt(Deployment::desiredCount)
+            .sum(),
+        count(deployment, TaskStatus.RUNNING),
+        count(deployment, TaskStatus.PENDING));
+  }
+}

@@ -1,0 +1,61 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceDetails;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and writes the two records of a service together. */
+public final class ServiceRecords {
+  private static final Shelf<ServiceDetails> DETAILS =
+      new Shelf<>("service-details", ServiceDetails.class);
+
+  private ServiceRecords() {}
+
+  public static Optional<ManagedService> find(Catalog catalog, String cluster, String name) {
+    return catalog.service(cluster, name).map(service -> joined(catalog, service));
+  }
+
+  /** Returns {@code service} with its details. */
+  public static ManagedService joined(Catalog catalog, Service service) {
+    return ManagedService.of(service, details(catalog, service).orElse(null));
+  }
+
+  private static Optional<ServiceDetails> details(Catalog catalog, Service service) {
+    return catalog.on(DETAILS.in(service.clusterName()), service.serviceName());
+  }
+
+  /** Whether the store has these details. It does not after a change by release 0.2.0. */
+  public static boolean isStored(Catalog catalog, ManagedService service) {
+    return details(catalog, service.service()).equals(Optional.of(service.details()));
+  }
+
+  /** Writes the records that differ from the stored ones. */
+  public static void put(Draft draft, ManagedService managed) {
+    Service service = managed.service();
+    String cluster = service.clusterName();
+    if (!draft.service(cluster, service.serviceName()).equals(Optional.of(service))) {
+      draft.put(cluster, service);
+    }
+    if (!isStored(draft, managed)) {
+      draft.put(DETAILS.in(cluster), service.serviceName(), managed.details());
+    }
+  }
+
+  /** Deletes the details of services that are no longer in the store. */
+  public static void deleteOrphans(ClusterStore store, Catalog seen) {
+    List<ServiceDetails> orphans =
+        seen.all(DETAILS).stream().filter(each -> isOrphan(seen, each)).toList();
+    for (ServiceDetails orphan : orphans) {
+      boolean _ =
+          store.changeIf(
+              now -> isOrphan(now, orphan),
+              draft -> draft.delete(DETAILS.in(orphan.cluster()), orphan.serviceName()));
+    }
+  }
+
+  private static boolean isOrphan(Catalog catalog, ServiceDetails details) {
+    return catalog.service(details.cluster(), details.serviceName()).isEmpty();
+  }
+}

@@ -1,0 +1,91 @@
+package dev.ordinal.manager.model;
+
+import dev.ordinal.manager.model.ServiceDeployment.Cause;
+import dev.ordinal.manager.model.ServiceDeployment.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings and the deployment history of a service. They are stored apart from the {@link
+ * Service}, because programs of release 0.2.0 rewrite that record and drop fields they do not know.
+ *
+ * @param cluster its name
+ * @param createdAt of the service; tells it from an earlier one of the same name
+ * @param history the newest first
+ */
+public record ServiceDetails(
+    String cluster,
+    String serviceName,
+    Moment createdAt,
+    ServiceSettings settings,
+    List<ServiceDeployment> history) {
+  /** Older entries stay only while they are in use, or are the last successful one. */
+  public static final int HISTORY_MAX = 25;
+
+  public ServiceDetails {
+    history = Lists.copyOrEmpty(history);
+  }
+
+  static ServiceDetails of(Service service, ServiceSettings settings) {
+    return new ServiceDetails(
+        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of());
+  }
+
+  boolean belongsTo(Service service) {
+    return createdAt.equals(service.createdAt());
+  }
+
+  /** The entry whose target revision has this ID. */
+  public Optional<ServiceDeployment> deployment(String id) {
+    return history.stream().filter(each -> each.id().equals(id)).findFirst();
+  }
+
+  /** The revision that the newest entry moves to, or rolls back to. */
+  Optional<ServiceRevision> primary() {
+    return history.stream()
+        .findFirst()
+        .flatMap(latest -> {
+          ServiceDeployment.Rollback rollback = latest.outcome().rollback();
+          return deployment(rollback == null ? latest.id() : rollback.revision());
+        })
+        .map(ServiceDeployment::target);
+  }
+
+  Optional<ServiceDeployment> lastSuccessful() {
+    return history.stream().filter(each -> each.status() == Status.SUCCESSFUL).findFirst();
+  }
+
+  /** Adds an entry for {@code revision}, a deployment of {@code service}. */
+  ServiceDetails beginning(ServiceRevision revision, Service service) {
+    List<String> inUse = service.deployments().stream().map(Deployment::id).toList();
+    List<String> sources = inUse.subList(inUse.indexOf(revision.id()) + 1, inUse.size());
+    Optional<ServiceDeployment> successful = lastSuccessful();
+    List<ServiceDeployment> all = new ArrayList<>();
+    all.add(
+        ServiceDeployment.begun(
+            revision, sources, service.deploymentConfiguration(), settings.breaker()));
+    for (ServiceDeployment each : history) {
+      boolean isNeeded = inUse.contains(each.id()) || successful.equals(Optional.of(each));
+      if (isNeeded || all.size() < HISTORY_MAX) {
+        all.add(each.isInProgress() ? replaced(each, revision) : each);
+      }
+    }
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, all);
+  }
+
+  private static ServiceDeployment replaced(ServiceDeployment old, ServiceRevision by) {
+    String reason = "Replaced by the newer deployment %s.".formatted(by.id());
+    return old.ended(Status.STOPPED, Cause.REPLACED, reason, by.createdAt());
+  }
+
+  ServiceDetails withLatest(ServiceDeployment latest) {
+    List<ServiceDeployment> all = new ArrayList<>(history);
+    all.set(0, latest);
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, all);
+  }
+
+  ServiceDetails with(ServiceSettings others) {
+    return new ServiceDetails(cluster, serviceName, createdAt, others, history);
+  }
+}

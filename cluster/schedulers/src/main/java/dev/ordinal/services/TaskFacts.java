@@ -1,0 +1,67 @@
+package dev.ordinal.services;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.services.plan.Situation;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Looks up what planners need to know about tasks, and what the tasks' records do not say. */
+public record TaskFacts(Catalog seen, Moment now) {
+  /** Whether the task has a health check, and an agent that runs it. Older agents do not. */
+  public boolean isChecked(Task task) {
+    return seen.definition(task.taskDefinitionArn())
+            .filter(TaskDefinition::hasHealthCheck)
+            .isPresent()
+        && seen.instance(task.clusterName(), task.instanceId()).stream()
+            .flatMap(instance -> instance.attributes().stream())
+            .anyMatch(attribute -> attribute.name().equals(Capabilities.HEALTH_CHECK));
+  }
+
+  boolean isOnHost(Task task) {
+    return seen.definition(task.taskDefinitionArn())
+        .filter(definition -> "host".equals(definition.networkMode()))
+        .isPresent();
+  }
+
+  boolean isProtected(Task task) {
+    return seen.protection(task.clusterName(), task.id(), now).isPresent();
+  }
+
+  /** The order ID of the task's last change. */
+  long version(Task task) {
+    return seen.task(task.clusterName(), task.id()).orElseThrow().version();
+  }
+
+  /**
+   * The IDs of draining instances that run other tasks than daemons. A task that is stopping counts
+   * while its agent is connected.
+   *
+   * @param services all of the cluster
+   */
+  SortedSet<String> busy(List<InstanceState> instances, List<Service> services) {
+    Set<String> daemons =
+        services.stream().filter(Service::isDaemon).map(Service::group).collect(Collectors.toSet());
+    return instances.stream()
+        .filter(state -> state.instance().status() == ContainerInstance.Status.DRAINING)
+        .filter(state ->
+            seen.tasksOn(state.cluster(), state.id()).stream()
+                .map(Versioned::value)
+                .filter(task -> state.agentConnected() || !task.progress().isToStop())
+                .anyMatch(task ->
+                    !daemons.contains(task.group())
+                        && !task.group().startsWith(Situation.ENVIRONMENT_GROUP)))
+        .map(InstanceState::id)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}
