@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.fields.RequestCheck;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.model.EcsException;
 import java.util.SortedMap;
@@ -38,6 +39,7 @@ public final class EcsApi {
    * @throws EcsException the error for the client
    */
   public String answer(String operation, String body, ApiRequest request) {
+    RequestCheck.check(operation, body);
     Operation<?> known = operations.get(operation);
     if (known == null) {
       throw new EcsException(
@@ -47,6 +49,13 @@ public final class EcsApi {
           String.join(", ", operations.keySet()));
     }
     return known.answer(body, request);
+  }
+
+  /** The record to which each operation's request is bound. */
+  SortedMap<String, Class<?>> requestTypes() {
+    SortedMap<String, Class<?>> types = new TreeMap<>();
+    operations.forEach((name, operation) -> types.put(name, operation.type()));
+    return types;
   }
 
   /** Registers an operation. */
@@ -80,6 +89,7 @@ public final class EcsApi {
   private void addDefinitions(DefinitionCalls calls) {
     add("RegisterTaskDefinition", DefinitionCalls.Register.class, calls::register);
     add("DeregisterTaskDefinition", DefinitionCalls.Named.class, calls::deregister);
+    add("DeleteTaskDefinitions", DefinitionCalls.Delete.class, calls::delete);
     add("DescribeTaskDefinition", DefinitionCalls.Named.class, calls::describe);
     add("ListTaskDefinitions", DefinitionCalls.Listing.class, calls::list);
     add("ListTaskDefinitionFamilies", DefinitionCalls.Listing.class, calls::listFamilies);

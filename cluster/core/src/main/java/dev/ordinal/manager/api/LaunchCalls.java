@@ -125,7 +125,10 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
         tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
         started.reasons().entrySet().stream()
             .map(each ->
-                new Failure(now.instanceArn(site.realm(), cluster, each.getKey()), each.getValue()))
+                new Failure(
+                    now.instanceArn(site.realm(), cluster, each.getKey()),
+                    each.getValue(),
+                    started.details().get(each.getKey())))
             .toList());
   }
 

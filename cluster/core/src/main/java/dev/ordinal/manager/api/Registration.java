@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Registers container instances, also those whose agent has restarted. */
 record Registration(ApiContext site) {
-  private static final String GPU = "GPU";
-
   record Register(
       @Nullable String cluster,
       @Nullable String containerInstanceArn,
@@ -42,8 +40,8 @@ record Registration(ApiContext site) {
       List<String> gpus =
           ApiRequest.orEmpty(platformDevices).stream().map(Device::gpuId).distinct().toList();
       if (!gpus.isEmpty()) {
-        all.removeIf(each -> each.name().equals(GPU));
-        all.add(Resource.taken(GPU, gpus));
+        all.removeIf(each -> each.name().equals(Resource.GPU));
+        all.add(Resource.taken(Resource.GPU, gpus));
       }
       return all;
     }
@@ -51,8 +49,9 @@ record Registration(ApiContext site) {
 
   record Device(@Nullable String id, @Nullable String type) {
     private String gpuId() {
-      if (!GPU.equals(type)) {
-        throw EcsException.invalid("The type of a platform device is %s, not %s.", GPU, type);
+      if (!Resource.GPU.equals(type)) {
+        throw EcsException.invalid(
+            "The type of a platform device is %s, not %s.", Resource.GPU, type);
       }
       return ApiRequest.given(id, "The id of a platform device");
     }

@@ -164,11 +164,13 @@ public class Catalog {
     Optional<Row> memory = view.get(Keys.freeMemory(cluster, id));
     List<Row> ports = view.scan(Keys.PORTS.under(cluster, id)).toList();
     List<Row> tasks = view.scan(Keys.PLACED.under(cluster, id)).toList();
+    ContainerInstance instance = documents.read(row, ContainerInstance.class);
     Free free =
         new Free(
             cpu.map(each -> each.counter().value()).orElse(0L),
             memory.map(each -> each.counter().value()).orElse(0L),
-            new TreeSet<>(ports.stream().map(each -> port(each.key())).toList()));
+            new TreeSet<>(ports.stream().map(each -> port(each.key())).toList()),
+            Gpus.free(this, cluster, id, instance).size());
     long version =
         Stream.of(Stream.of(row), agent.stream(), cpu.stream(), ports.stream(), tasks.stream())
             .flatMap(Function.identity())
@@ -178,7 +180,7 @@ public class Catalog {
     return new InstanceState(
         cluster,
         id,
-        documents.read(row, ContainerInstance.class),
+        instance,
         version,
         agent.isPresent(),
         free,

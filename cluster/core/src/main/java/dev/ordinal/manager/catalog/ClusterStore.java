@@ -209,6 +209,8 @@ public final class ClusterStore implements AutoCloseable {
       all += forgetServices(cluster.clusterName(), moment);
     }
     all += forgetEnded(current(), moment);
+    Catalog unused = current();
+    delete(unused, DeletedDefinitions.unused(unused, moment));
     Catalog left = current();
     delete(left, new Leftovers(left).orphans());
     return all;
@@ -367,7 +369,7 @@ public final class ClusterStore implements AutoCloseable {
       Catalog seen, List<Group> before, List<Launch> launches, List<Group> after, Policy policy) {
     Transaction.Builder transaction = Transaction.reading(seen.view()).policy(policy);
     before.forEach(transaction::group);
-    launches.forEach(launch -> transaction.group(launch.group(seen)));
+    Gpus.assigned(seen, launches).forEach(launch -> transaction.group(launch.group(seen)));
     after.forEach(transaction::group);
     return transaction.build();
   }

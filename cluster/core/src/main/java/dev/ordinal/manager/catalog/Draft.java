@@ -242,6 +242,9 @@ public final class Draft extends Catalog {
       view.add(Keys.freeCpu(cluster, instance), need.cpu());
       view.add(Keys.freeMemory(cluster, instance), need.memory());
       need.ports().forEach(port -> view.delete(Keys.port(cluster, instance, port)));
+      if (need.gpus() > 0) {
+        Gpus.heldBy(this, task).forEach(view::delete);
+      }
     } else {
       view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(Placed.of(task)));
     }

@@ -29,6 +29,8 @@ enum Keys {
   FREE,
   /** Ports in use. */
   PORTS,
+  /** GPUs in use. */
+  GPUS,
   /** Exist while the agent is connected; attached to a lease of its manager. */
   AGENTS,
   TASKS,
@@ -97,6 +99,12 @@ enum Keys {
   static Key port(String cluster, String instance, Port port) {
     String protocol = port.protocol().name().toLowerCase(Locale.ROOT);
     return PORTS.key(cluster, instance, protocol, Integer.toString(port.number()));
+  }
+
+  /** The ID of a GPU is any text, so the key has its hash. */
+  static Key gpu(String cluster, String instance, String id) {
+    UUID hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
+    return GPUS.key(cluster, instance, hash.toString());
   }
 
   /** The group is any text, so the key has its hash. */

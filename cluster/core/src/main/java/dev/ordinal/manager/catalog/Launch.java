@@ -44,7 +44,12 @@ public record Launch(
 
   /** The same without a choice for the store. */
   Launch onFirst() {
-    return new Launch(List.of(task()), need, isAlone, looksAtTasks, tags);
+    return on(task());
+  }
+
+  /** The same with only this place. */
+  Launch on(Task place) {
+    return new Launch(List.of(place), need, isAlone, looksAtTasks, tags);
   }
 
   /**
@@ -84,6 +89,14 @@ public record Launch(
       guards.add(Guard.absent(taken));
       operations.add(put(taken, Value.of(task.id())));
     }
+    List<Key> gpus = Gpus.wantedBy(task);
+    for (Key gpu : gpus) {
+      guards.add(Guard.absent(gpu));
+      operations.add(put(gpu, Value.of(task.id())));
+    }
+    if (gpus.size() < need.gpus()) {
+      guards.add(Gpus.shortage(task));
+    }
     Key lastStart = Keys.alone(cluster, instance, task.group());
     operations.add(put(lastStart, Value.of(task.id())));
     if (isAlone) {
@@ -120,6 +133,8 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
+    } else if (Keys.GPUS.has(key)) {
+      return Conflict.ROOM;
     } else if (Keys.TASKS.has(key)) {
       return Conflict.STARTED;
     } else if (Keys.AGENTS.has(key)) {

@@ -18,8 +18,12 @@ final class ObstacleDetail {
     return switch (obstacle) {
       case ATTRIBUTE -> Optional.of(attributes(need, state.forPlacement()));
       case CPU, MEMORY -> size(need, state);
+      case GPU ->
+          Optional.of(
+              "the task needs %d for itself, the instance has %d in all"
+                  .formatted(need.gpus(), state.instance().gpuIds().size()));
       case PORTS -> ports(need, state);
-      case INACTIVE, AGENT, GPU, MEMBER_OF, DISTINCT_INSTANCE -> Optional.empty();
+      case INACTIVE, AGENT, MEMBER_OF, DISTINCT_INSTANCE -> Optional.empty();
     };
   }
 

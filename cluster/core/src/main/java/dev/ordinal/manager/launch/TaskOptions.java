@@ -6,8 +6,10 @@ import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskSetup;
+import dev.ordinal.manager.placement.NoEffect;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +45,9 @@ public record TaskOptions(
    *
    * @param attachmentId null: the task has no network of its own
    * @param host the attributes of its instance
+   * @param noEffect the fields of its definition that have no effect there
    */
-  TaskSetup setup(@Nullable String attachmentId, List<Attribute> host) {
+  TaskSetup setup(@Nullable String attachmentId, List<Attribute> host, Optional<String> noEffect) {
     boolean onFargate =
         capacityProviderName != null && CapacityProvider.BUILT_IN.contains(capacityProviderName);
     return new TaskSetup(
@@ -56,7 +59,10 @@ public record TaskOptions(
         attachmentId == null
             ? List.of()
             : List.of(Attachment.pending(attachmentId, subnets, securityGroups)),
-        named(host, "ecs.cpu-architecture").toList(),
+        Stream.concat(
+                named(host, "ecs.cpu-architecture"),
+                noEffect.map(fields -> Attribute.of(NoEffect.ATTRIBUTE, fields)).stream())
+            .toList(),
         Objects.requireNonNullElse(request, TaskRequest.NONE));
   }
 

@@ -15,6 +15,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.DefinitionRules;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.query.InstanceQuery;
@@ -150,7 +151,8 @@ public record TaskTemplate(
         Task.Progress.begun(containers),
         options.setup(
             "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
-            host.map(ContainerInstance::attributes).orElse(List.of())));
+            host.map(ContainerInstance::attributes).orElse(List.of()),
+            host.flatMap(each -> NoEffect.on(each, definition))));
   }
 
   private static Container pending(ContainerDefinition container, String arn, String taskArn) {

@@ -2,7 +2,7 @@ package dev.ordinal.manager.model;
 
 /** Why the placement of a task was refused. */
 public enum Conflict {
-  /** Other tasks took the CPU or memory. */
+  /** Other tasks took the CPU, memory or GPUs. */
   ROOM,
   /** Another task uses the port. */
   PORT,

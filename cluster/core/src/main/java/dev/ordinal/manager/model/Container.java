@@ -42,9 +42,23 @@ public record Container(
         Observed.NOTHING);
   }
 
-  /** The address at which a port of the container is reached. */
+  /**
+   * The address at which a port of the container is reached. Amazon's agent reports a range of
+   * ports as one binding, whose two single ports are 0.
+   */
   public record NetworkBinding(
-      @Nullable String bindIP, int containerPort, int hostPort, @Nullable String protocol) {}
+      @Nullable String bindIP,
+      int containerPort,
+      int hostPort,
+      @Nullable String protocol,
+      @Nullable String containerPortRange,
+      @Nullable String hostPortRange) {
+    /** Of one port. */
+    public NetworkBinding(
+        @Nullable String bindIP, int containerPort, int hostPort, @Nullable String protocol) {
+      this(bindIP, containerPort, hostPort, protocol, null, null);
+    }
+  }
 
   /** The container's address in the network of its instance's container engine. */
   public record NetworkInterface(String privateIpv4Address) {}
@@ -86,6 +100,13 @@ public record Container(
           report.healthStatus == null ? healthStatus : report.healthStatus,
           report.networkInterfaces.isEmpty() ? networkInterfaces : report.networkInterfaces);
     }
+  }
+
+  /** The same with the GPUs of these IDs. */
+  public Container withGpus(List<String> ids) {
+    Spec with = new Spec(spec.image, spec.cpu, spec.memory, spec.memoryReservation, ids);
+    return new Container(
+        containerArn, taskArn, name, lastStatus, exitCode, reason, networkBindings, with, runtime);
   }
 
   public HealthStatus health() {

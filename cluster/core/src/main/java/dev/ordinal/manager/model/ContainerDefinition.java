@@ -318,7 +318,10 @@ public record ContainerDefinition(
     }
   }
 
-  /** The same with the resources of {@code other}; command and environment stay. */
+  /**
+   * The same with the resources and environment files of {@code other}; command and environment
+   * stay.
+   */
   ContainerDefinition with(Task.Overrides.OfContainer other) {
     return with(other, portMappings);
   }
@@ -353,7 +356,7 @@ public record ContainerDefinition(
         logConfiguration,
         repositoryCredentials,
         restartPolicy,
-        environmentFiles,
+        other.environmentFiles() == null ? environmentFiles : other.environmentFiles(),
         linuxParameters,
         secrets,
         dependsOn,
@@ -364,7 +367,7 @@ public record ContainerDefinition(
         pseudoTerminal,
         healthCheck,
         systemControls,
-        resourceRequirements,
+        other.resourceRequirements() == null ? resourceRequirements : other.resourceRequirements(),
         firelensConfiguration,
         credentialSpecs);
   }

@@ -133,6 +133,15 @@ public record ContainerInstance(
         deregisteredAt);
   }
 
+  /** The IDs of its GPUs. */
+  public List<String> gpuIds() {
+    return registeredResources.stream()
+        .filter(each -> each.name().equals(Resource.GPU))
+        .flatMap(each -> Lists.copyOrEmpty(each.stringSetValue()).stream())
+        .distinct()
+        .toList();
+  }
+
   /** A registered amount; 0 if it is missing. */
   public long registered(String resource) {
     return registeredResources.stream()

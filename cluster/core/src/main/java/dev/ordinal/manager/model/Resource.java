@@ -28,6 +28,9 @@ public record Resource(
   /** UDP ports in use. */
   public static final String PORTS_UDP = "PORTS_UDP";
 
+  /** The IDs of GPUs. */
+  public static final String GPU = "GPU";
+
   public static Resource amount(String name, long amount) {
     return new Resource(name, "INTEGER", 0, 0, Math.toIntExact(amount), null);
   }

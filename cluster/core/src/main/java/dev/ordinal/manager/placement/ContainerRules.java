@@ -113,13 +113,18 @@ final class ContainerRules {
           "%s has an empty valueFrom.",
           field("The secret " + secret.name()));
     }
+  }
+
+  private void checkFiles() {
     List<ContainerDefinition.EnvironmentFile> files = each(container.environmentFiles());
     requireWithin(field("The number of environmentFiles"), files.size(), 0, FILES_MAX);
     files.forEach(file -> requireOneOf(field("environmentFiles.type"), file.type(), List.of("s3")));
   }
 
-  static void checkGpus(ContainerDefinition container) {
+  /** The rules for the files and GPUs, which overrides can replace. */
+  static void checkOverridable(ContainerDefinition container) {
     ContainerRules rules = new ContainerRules(container);
+    rules.checkFiles();
     for (ContainerDefinition.ResourceRequirement wanted : each(container.resourceRequirements())) {
       requireOneOf(rules.field("resourceRequirements.type"), wanted.type(), List.of("GPU"));
       require(

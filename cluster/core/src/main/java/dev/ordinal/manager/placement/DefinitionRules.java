@@ -111,7 +111,7 @@ public final class DefinitionRules {
         "Invalid setting for container '%s'. 'memory' must not be less than 'memoryReservation'.",
         name);
     require(container.cpu() >= 0, "The cpu units of container '%s' must not be negative.", name);
-    ContainerRules.checkGpus(container);
+    ContainerRules.checkOverridable(container);
   }
 
   /**

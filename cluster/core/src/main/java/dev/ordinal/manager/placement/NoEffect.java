@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the fields of a definition that have no effect on an instance that can run its tasks. */
 public final class NoEffect {
+  /** The attribute of a task that names these fields. */
+  public static final String ATTRIBUTE = "ordinal.no-effect";
+
   private final SortedSet<String> fields = new TreeSet<>();
   private final ContainerInstance instance;
 
