@@ -124,6 +124,7 @@ public final class Agent implements AutoCloseable {
 
   private void live() throws InterruptedException {
     String instance = known(manager.call(REGISTER, registration()));
+    threads.execute(this::forgetLeftovers);
     while (true) {
       JsonNode endpoints =
           insist(
@@ -140,6 +141,31 @@ public final class Agent implements AutoCloseable {
       if (isOverbooked) {
         instance = known(insist(REGISTER, registration()));
       }
+    }
+  }
+
+  /** Deletes the stopped tasks that an earlier agent ended too soon to delete. */
+  private void forgetLeftovers() {
+    try {
+      for (String task : runtime.exitedTasks()) {
+        if (hasStopped(task)) {
+          runtime.forget(task);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean hasStopped(String task) throws InterruptedException {
+    try {
+      return manager
+          .call("DescribeTasks", Map.of("cluster", machine.cluster(), "tasks", List.of(task)))
+          .at("/tasks/0/lastStatus")
+          .asString("")
+          .equals(TaskStatus.STOPPED.name());
+    } catch (EcsException ofAnotherCluster) {
+      return false;
     }
   }
 
@@ -217,7 +243,7 @@ public final class Agent implements AutoCloseable {
       registerAgain();
       TimeUnit.MILLISECONDS.sleep(REMEMBERED_MILLIS);
       tasks.remove(arn);
-      task.delete();
+      runtime.forget(arn);
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }

@@ -81,11 +81,6 @@ final class TaskRun {
     }
   }
 
-  /** Deletes what the ended task has left on the machine. */
-  void delete() throws InterruptedException {
-    sandbox.delete();
-  }
-
   /** Takes over the containers that an earlier agent started. */
   private void adopt() throws InterruptedException {
     if (task.desiredStatus() == TaskStatus.STOPPED) {

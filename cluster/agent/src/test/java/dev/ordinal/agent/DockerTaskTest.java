@@ -3,12 +3,9 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
-import com.github.dockerjava.core.DockerClientImpl;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.ordinal.agent.link.ManagerCalls;
-import dev.ordinal.agent.runtime.DockerRuntime;
+import dev.ordinal.agent.runtime.ImagePull;
+import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
@@ -20,38 +17,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The task of the talks from 2015: a web server, and a container that writes what it shows. */
-@EnabledIfEnvironmentVariable(
-    named = "ORDINAL_DOCKER",
-    matches = "required",
-    disabledReason = "skipped: needs an engine and an image with busybox; see CONTRIBUTING.md")
+/** Tasks from the request that starts them to their end, in a real Docker engine. */
+@Tag("long")
 class DockerTaskTest {
-  private static final String IMAGE = System.getenv().getOrDefault("ORDINAL_BASE", "busybox");
-  private static final String NETWORK = "ordinal-agent-test";
-
   @TempDir private Path folder;
 
+  @AutoClose private final TestEngine engine = new TestEngine();
   private final HttpClient http = HttpClient.newHttpClient();
-  private final DockerClient docker = docker();
   private TestManager manager;
   private EcsClient ecs;
   private Agent agent;
 
-  private static DockerClient docker() {
-    var config = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
-    return DockerClientImpl.getInstance(
-        config, new ZerodepDockerHttpClient.Builder().dockerHost(config.getDockerHost()).build());
-  }
-
   @BeforeEach
   void start() {
-    docker.createNetworkCmd().withName(NETWORK).exec();
     manager = TestManager.start(folder.resolve("store"));
     ecs = new EcsClient(manager.port());
     ecs.call("CreateCluster", "{}");
@@ -64,10 +49,7 @@ class DockerTaskTest {
         new Agent(
             new ManagerCalls(http, List.of(endpoint)),
             new Agent.Machine("default", 1_024, 2_000, List.of()),
-            new DockerRuntime(
-                Optional.of(NETWORK),
-                Duration.ofSeconds(2),
-                dev.ordinal.agent.runtime.ImagePull.MISSING),
+            engine.runtime(ImagePull.NEVER),
             Optional.of(folder.resolve("instance")));
     agent.start();
     await()
@@ -83,19 +65,6 @@ class DockerTaskTest {
     agent.close();
     manager.close();
     http.shutdownNow();
-    docker.listContainersCmd().withShowAll(true).exec().stream()
-        .filter(container -> container.getLabels().containsKey("com.amazonaws.ecs.task-arn"))
-        .forEach(container ->
-            docker
-                .removeContainerCmd(container.getId())
-                .withForce(true)
-                .withRemoveVolumes(true)
-                .exec());
-    docker.listVolumesCmd().exec().getVolumes().stream()
-        .filter(volume -> volume.getName().startsWith("ecs-console-sample-app"))
-        .forEach(volume -> docker.removeVolumeCmd(volume.getName()).exec());
-    docker.removeNetworkCmd(NETWORK).exec();
-    docker.close();
   }
 
   private JsonNode awaitStatus(String task, String status) {
@@ -109,8 +78,8 @@ class DockerTaskTest {
     return ecs.call("DescribeTasks", "{'tasks': ['%s']}".formatted(task)).path("tasks").path(0);
   }
 
-  private String page(int port) {
-    URI uri = URI.create("http://127.0.0.1:%d/my-vol/date".formatted(port));
+  private String page(int port, String path) {
+    URI uri = URI.create("http://127.0.0.1:%d/%s".formatted(port, path));
     try {
       return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
           .body();
@@ -122,12 +91,13 @@ class DockerTaskTest {
     }
   }
 
+  /** The task of the talks from 2015: a web server, and a container that writes what it shows. */
   @Test
   void twoContainersShareAVolumeSurviveTheirAgentAndAreStopped() {
     ecs.call(
         "RegisterTaskDefinition",
         """
-        {'family': 'console-sample-app', 'volumes': [{'name': 'my-vol', 'host': {}}],
+        {'family': '%2$s', 'volumes': [{'name': 'my-vol', 'host': {}}],
          'containerDefinitions': [
           {'name': 'simple-demo', 'image': '%1$s', 'cpu': 10, 'memory': 500, 'environment': [],
            'portMappings': [{'containerPort': 80}], 'essential': true,
@@ -138,8 +108,8 @@ class DockerTaskTest {
            'command': ['while true; do date > /var/www/new; \
           mv /var/www/new /var/www/my-vol/date; sleep 1; done']}]}
         """
-            .formatted(IMAGE));
-    String task = ecs.run("{'taskDefinition': 'console-sample-app'}");
+            .formatted(TestEngine.IMAGE, engine.name()));
+    String task = ecs.run("{'taskDefinition': '%s'}".formatted(engine.name()));
     int port =
         awaitStatus(task, "RUNNING")
             .path("containers")
@@ -148,11 +118,11 @@ class DockerTaskTest {
             .path(0)
             .path("hostPort")
             .asInt();
-    await().atMost(Duration.ofMinutes(2)).until(() -> page(port).contains("UTC"));
+    await().atMost(Duration.ofMinutes(2)).until(() -> page(port, "my-vol/date").contains("UTC"));
 
     agent.close();
     startAgent();
-    assertThat(page(port)).as("still there").contains("UTC");
+    assertThat(page(port, "my-vol/date")).as("still there").contains("UTC");
 
     ecs.call("StopTask", "{'task': '%s'}".formatted(task));
     JsonNode stopped = awaitStatus(task, "STOPPED");
@@ -162,15 +132,62 @@ class DockerTaskTest {
   }
 
   @Test
-  void anImageThatNobodyHasIsToldAsTheReason() {
+  void threeContainersStartAndStopInOrderWithASecretAndALastingVolume() throws Exception {
+    manager.putSecret("db-password", "correct horse");
     ecs.call(
         "RegisterTaskDefinition",
         """
-        {'family': 'typo', 'containerDefinitions': [
-          {'name': 'main', 'image': '127.0.0.1:1/no/such:image', 'memory': 50}]}
-        """);
-    String task = ecs.run("{'taskDefinition': 'typo'}");
-    assertThat(awaitStatus(task, "STOPPED").path("containers").path(0).path("reason").asString())
-        .startsWith("CannotPullContainerError");
+        {'family': '%1$s', 'networkMode': 'awsvpc', 'cpu': '512', 'memory': '256',
+         'volumes': [{'name': '%1$s',
+           'dockerVolumeConfiguration': {'scope': 'shared', 'autoprovision': true}}],
+         'containerDefinitions': [
+          {'name': 'app', %2$s, 'portMappings': [{'containerPort': 80}],
+           'dependsOn': [{'containerName': 'migrate', 'condition': 'SUCCESS'}],
+           'command': ['trap \\"sleep 1; echo app stops >> log; exit\\" TERM; \
+             echo app >> log; httpd -p 80; sleep 600 & wait']},
+          {'name': 'migrate', %2$s, 'essential': false,
+           'dependsOn': [{'containerName': 'db', 'condition': 'HEALTHY'}],
+           'secrets': [{'name': 'PASSWORD', 'valueFrom': 'db-password'}],
+           'command': ['wget -qO- 127.0.0.1:5432/log && echo migrate with $PASSWORD >> log']},
+          {'name': 'db', %2$s,
+           'healthCheck': {'command': ['CMD-SHELL', 'wget -qO- 127.0.0.1:5432/log'], 'interval': 5},
+           'command': ['trap \\"echo db stops >> log; exit\\" TERM; \
+             echo db >> log; httpd -p 5432; sleep 600 & wait']}]}
+        """
+            .formatted(engine.name(), common()));
+    String task = ecs.run("{'taskDefinition': '%s'}".formatted(engine.name()));
+    JsonNode running = awaitStatus(task, "RUNNING");
+    assertThat(running.toString()).doesNotContain("correct horse");
+    assertThat(running.path("healthStatus").asString()).isEqualTo("HEALTHY");
+    assertThat(running.at("/containers/1/exitCode").asInt()).isZero();
+    int port = running.at("/containers/0/networkBindings/0/hostPort").asInt();
+    await().atMost(Duration.ofMinutes(2)).until(() -> page(port, "log").contains("app"));
+
+    ecs.call("StopTask", "{'task': '%s'}".formatted(task));
+    awaitStatus(task, "STOPPED");
+    agent.close();
+    startAgent(); // Deletes the task at once.
+    await().atMost(Duration.ofMinutes(2)).until(() -> engine.containers().isEmpty());
+    String volume = engine.name() + ":/data";
+    assertThat(
+            TestEngine.docker(
+                "run",
+                "--rm",
+                "--pull=never",
+                "--network=none",
+                "-v",
+                volume,
+                TestEngine.IMAGE,
+                "cat",
+                "/data/log"))
+        .containsExactly("db", "migrate with correct horse", "app", "app stops", "db stops");
+  }
+
+  private String common() {
+    return """
+    'image': '%s', 'entryPoint': ['sh', '-c'], 'workingDirectory': '/data', 'stopTimeout': 60,
+    'mountPoints': [{'sourceVolume': '%s', 'containerPath': '/data'}]
+    """
+        .formatted(TestEngine.IMAGE, engine.name());
   }
 }

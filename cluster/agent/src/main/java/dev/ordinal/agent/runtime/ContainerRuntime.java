@@ -12,6 +12,14 @@ public interface ContainerRuntime extends AutoCloseable {
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 
+  /** Deletes what is kept of the ended task with this ARN. Lasting volumes stay. */
+  void forget(String task) throws InterruptedException;
+
+  /** The ARNs of tasks whose containers have all exited, and stay until {@link #forget}. */
+  default List<String> exitedTasks() throws InterruptedException {
+    return List.of();
+  }
+
   /** Stops all running containers, unless they can outlive the agent. */
   @Override
   void close();

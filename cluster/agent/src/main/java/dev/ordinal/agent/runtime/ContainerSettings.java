@@ -34,8 +34,8 @@ record ContainerSettings(PayloadMessage.OfTask task, PayloadMessage.OfContainer 
       int retries) {}
 
   /** The last part of a task's ARN. */
-  static String id(PayloadMessage.OfTask task) {
-    return task.arn().substring(task.arn().lastIndexOf('/') + 1);
+  static String id(String arn) {
+    return arn.substring(arn.lastIndexOf('/') + 1);
   }
 
   static List<ContainerSettings> of(PayloadMessage.OfTask task) {

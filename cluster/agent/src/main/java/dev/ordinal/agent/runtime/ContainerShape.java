@@ -4,6 +4,7 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +45,12 @@ record ContainerShape(
   /** The name in Docker of a container or volume of a task. */
   static String name(PayloadMessage.OfTask task, String of) {
     return "ecs-%s-%s-%s-%s"
-        .formatted(task.family(), task.version(), of, ContainerSettings.id(task));
+        .formatted(task.family(), task.version(), of, ContainerSettings.id(task.arn()));
+  }
+
+  /** Whether {@link #name} has made {@code name} for the task with this ARN. */
+  static boolean isOf(String task, String name) {
+    return name.startsWith("ecs-") && name.endsWith("-" + ContainerSettings.id(task));
   }
 
   static TaskCgroups.Size size(PayloadMessage.OfTask task) {
@@ -57,14 +63,23 @@ record ContainerShape(
   }
 
   static boolean needsPause(PayloadMessage.OfTask task) {
-    return sharesNetwork(task) || OF_TASK.equals(task.pidMode()) || OF_TASK.equals(task.ipcMode());
+    return sharesNetwork(task)
+        || OF_TASK.equals(task.pidMode())
+        || OF_TASK.equals(task.ipcMode())
+        || !new DockerVolumes(task).bindsOfPause().isEmpty();
   }
 
   static boolean sharesNetwork(PayloadMessage.OfTask task) {
     return ContainerSettings.AWSVPC.equals(task.networkMode());
   }
 
-  ObjectNode of(PayloadMessage.OfContainer container) throws StartFailed {
+  /**
+   * The request for a container of the task.
+   *
+   * @param folders see {@link DockerVolumes#provide}
+   */
+  ObjectNode of(PayloadMessage.OfContainer container, Map<String, String> folders)
+      throws StartFailed {
     ContainerSettings settings = new ContainerSettings(task, container);
     ObjectNode request = settings.config().put("Image", container.image());
     request
@@ -80,7 +95,7 @@ record ContainerShape(
     request.set("HostConfig", host);
     connect(settings, request);
     limit(container, host);
-    new DockerVolumes(task).mount(container, host);
+    new DockerVolumes(task).mount(container, folders, host);
     share(host, "PidMode", task.pidMode());
     share(host, "IpcMode", task.ipcMode());
     if (AMAZON_LOGS.contains(host.path("LogConfig").path("Type").asString(""))) {
@@ -154,6 +169,7 @@ record ContainerShape(
     request.putArray("Entrypoint").add(PauseImage.PROGRAM);
     request.putObject("Labels").put(TASK_LABEL, task.arn()).put(NAME_LABEL, PAUSE);
     ObjectNode host = request.putObject("HostConfig").put("ReadonlyRootfs", true);
+    new DockerVolumes(task).bindsOfPause().forEach(host.putArray("Binds")::add);
     host.putArray("CapDrop").add("ALL");
     host.putObject("LogConfig").put("Type", "none");
     // As process 1 of the task it inherits orphans, which Docker's init reaps.

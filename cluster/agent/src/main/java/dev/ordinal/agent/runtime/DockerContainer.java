@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /**
@@ -110,7 +109,7 @@ final class DockerContainer implements RunningContainer {
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
     while (true) {
       try {
-        return engine.send(events(), events -> follow(events, health));
+        return engine.send(events(), response -> follow(Engine.lines(response), health));
       } catch (Engine.Refused refused) {
         Engine.pause(refused);
       }
@@ -126,10 +125,8 @@ final class DockerContainer implements RunningContainer {
     return Request.builder()
         .method(Request.Method.GET)
         .path(
-            "/events?since=%d&filters=%s"
-                .formatted(
-                    time(first, "StartedAt").getEpochSecond(),
-                    Engine.escape(JsonMapper.shared().writeValueAsString(filters))))
+            "/events?since=%d&%s"
+                .formatted(time(first, "StartedAt").getEpochSecond(), Engine.filters(filters)))
         .build();
   }
 

@@ -115,7 +115,9 @@ final class DockerImages {
   }
 
   private void create(Request.Builder request) throws Engine.Refused, InterruptedException {
-    engine.send(request.method(Request.Method.POST).build(), DockerImages::readProgress);
+    engine.send(
+        request.method(Request.Method.POST).build(),
+        response -> readProgress(Engine.lines(response)));
   }
 
   /** The status is 200 before the work is done, so an error comes as a line of the progress. */

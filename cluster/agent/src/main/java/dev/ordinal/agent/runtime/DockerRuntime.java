@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +66,39 @@ public final class DockerRuntime implements ContainerRuntime {
     return new DockerSandbox(task, this);
   }
 
+  /** Also removes the anonymous volumes of the task's images. */
+  @Override
+  public void forget(String task) throws InterruptedException {
+    for (JsonNode container : containers(ContainerShape.TASK_LABEL + "=" + task)) {
+      engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
+    }
+    String filters = Engine.filters(Map.of("name", List.of(ContainerSettings.id(task))));
+    for (JsonNode volume : engine.list("/volumes?" + filters).path("Volumes")) {
+      String name = volume.path("Name").asString();
+      if (ContainerShape.isOf(task, name)) {
+        engine.delete("/volumes/" + Engine.escape(name));
+      }
+    }
+  }
+
+  @Override
+  public List<String> exitedTasks() throws InterruptedException {
+    Map<String, Boolean> isRunning = new TreeMap<>();
+    for (JsonNode container : containers(ContainerShape.TASK_LABEL)) {
+      isRunning.merge(
+          container.path("Labels").path(ContainerShape.TASK_LABEL).asString(),
+          !List.of("exited", "created", "dead").contains(container.path("State").asString("")),
+          Boolean::logicalOr);
+    }
+    isRunning.values().removeIf(Boolean::booleanValue);
+    return List.copyOf(isRunning.keySet());
+  }
+
+  private JsonNode containers(String label) throws InterruptedException {
+    return engine.list(
+        "/containers/json?all=true&" + Engine.filters(Map.of("label", List.of(label))));
+  }
+
   Engine engine() {
     return engine;
   }
@@ -96,10 +131,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private JsonNode info() throws InterruptedException {
     JsonNode known = info;
     if (known == null) {
-      known =
-          engine
-              .inspect("/info")
-              .orElseThrow(() -> new IllegalStateException("DOCKER_HOST is not a Docker engine"));
+      known = engine.list("/info");
       info = known;
     }
     return known;

@@ -14,9 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class DockerSandbox implements TaskSandbox {
   private static final Logger LOG = LoggerFactory.getLogger(DockerSandbox.class);
 
-  /** The first version that mounts a folder of a volume. Older ones would mount all of it. */
-  private static final String API_WITH_SUBPATHS = "/v1.45";
-
   private final PayloadMessage.OfTask task;
   private final DockerRuntime runtime;
   private final Engine engine;
@@ -56,22 +53,17 @@ final class DockerSandbox implements TaskSandbox {
   public RunningContainer start(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
     ContainerShape shape = prepare();
-    boolean mountsFolder = volumes.mountsFolder(container);
-    if (mountsFolder) {
-      runtime.images().providePause(runtime.architecture());
-    }
     try {
-      volumes.provide(container, engine);
+      run(container.name(), shape.of(container, volumes.provide(container, engine)));
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
-    run(container.name(), shape.of(container), mountsFolder ? API_WITH_SUBPATHS : "");
     return find(container).orElseThrow(() -> StartFailed.because("it was removed as it started"));
   }
 
   /** Makes what the containers share, unless it is there. */
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
-    String id = ContainerSettings.id(task);
+    String id = ContainerSettings.id(task.arn());
     Optional<TaskCgroups> cgroups = cgroups();
     try {
       if (cgroups.isPresent()) {
@@ -84,7 +76,7 @@ final class DockerSandbox implements TaskSandbox {
         new ContainerShape(task, runtime.network(), cgroups.map(each -> each.parent(id)));
     if (ContainerShape.needsPause(task)) {
       runtime.images().providePause(runtime.architecture());
-      run(ContainerShape.PAUSE, shape.ofPause(), "");
+      run(ContainerShape.PAUSE, shape.ofPause());
     }
     return shape;
   }
@@ -94,12 +86,11 @@ final class DockerSandbox implements TaskSandbox {
   }
 
   /** Creates the container unless it exists, and starts it unless it runs. */
-  private void run(String container, ObjectNode request, String version)
-      throws StartFailed, InterruptedException {
+  private void run(String container, ObjectNode request) throws StartFailed, InterruptedException {
     String name = Engine.escape(ContainerShape.name(task, container));
     try {
       if (engine.inspect(path(task, container) + "/json").isEmpty()) {
-        JsonNode _ = engine.post(version + "/containers/create?name=" + name, request);
+        JsonNode _ = engine.post("/containers/create?name=" + name, request);
       }
     } catch (Engine.Refused refused) {
       if (!refused.is(Engine.CONFLICT)) { // Else the answer to an earlier attempt was lost.
@@ -116,30 +107,15 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public void release() throws InterruptedException {
     if (ContainerShape.needsPause(task)) {
-      remove(ContainerShape.PAUSE);
+      engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
     }
     Optional<TaskCgroups> cgroups = cgroups();
     try {
       if (cgroups.isPresent()) {
-        cgroups.get().remove(ContainerSettings.id(task));
+        cgroups.get().remove(ContainerSettings.id(task.arn()));
       }
     } catch (IOException e) {
       LOG.atWarn().addKeyValue("task", task.arn()).setCause(e).log("a cgroup cannot be removed");
     }
-  }
-
-  @Override
-  public void delete() throws InterruptedException {
-    for (PayloadMessage.OfContainer container : task.containers()) {
-      remove(container.name());
-    }
-    for (String volume : volumes.own()) {
-      engine.delete("/volumes/" + Engine.escape(volume));
-    }
-  }
-
-  /** Also removes the anonymous volumes of its image, but no named one. */
-  private void remove(String container) throws InterruptedException {
-    engine.delete(path(task, container) + "?force=true&v=true");
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.google.common.base.Splitter;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
 import dev.ordinal.manager.model.ContainerDefinition.VolumeFrom;
@@ -8,7 +9,9 @@ import dev.ordinal.manager.model.TaskDefinition.Volume.DockerVolume;
 import dev.ordinal.manager.model.TaskDefinition.Volume.EfsVolume;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.PayloadMessage.OfVolume;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
@@ -24,24 +27,18 @@ record DockerVolumes(PayloadMessage.OfTask task) {
   /** Any user of a task may write to a new folder of a file system. */
   private static final int FOLDER_MODE = 0b100_000_111_111_111;
 
-  /** Adds the container's mounts to its {@code HostConfig}. */
-  void mount(PayloadMessage.OfContainer container, ObjectNode host) {
+  private static final String IN_PAUSE = "/volumes/";
+
+  /**
+   * Adds the container's mounts to its {@code HostConfig}.
+   *
+   * @param folders as {@link #provide} returned them
+   */
+  void mount(PayloadMessage.OfContainer container, Map<String, String> folders, ObjectNode host) {
     for (MountPoint mount : container.mountPoints()) {
-      OfVolume volume = volume(mount);
-      Optional<String> folder = folder(volume);
-      if (folder.isPresent()) {
-        host.withArrayProperty("Mounts")
-            .addObject()
-            .put("Type", "volume")
-            .put("Source", source(volume))
-            .put("Target", mount.containerPath())
-            .put("ReadOnly", Boolean.TRUE.equals(mount.readOnly()))
-            .putObject("VolumeOptions")
-            .put("Subpath", folder.get());
-      } else {
-        host.withArrayProperty("Binds")
-            .add(source(volume) + ":" + mount.containerPath() + mode(mount.readOnly()));
-      }
+      String source = folders.getOrDefault(mount.sourceVolume(), source(volume(mount)));
+      host.withArrayProperty("Binds")
+          .add(source + ":" + mount.containerPath() + mode(mount.readOnly()));
     }
     for (VolumeFrom from : container.volumesFrom()) {
       host.withArrayProperty("VolumesFrom")
@@ -53,22 +50,26 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     return Boolean.TRUE.equals(readOnly) ? ":ro" : ":rw";
   }
 
-  /** The names of the volumes that are deleted with the task. */
-  List<String> own() {
+  /**
+   * The mounts of the pause container: each file system of which the task uses only a folder. That
+   * keeps a remote volume mounted on the host, where the other containers get the folder from.
+   */
+  List<String> bindsOfPause() {
     return task.volumes().stream()
-        .filter(volume -> lasting(volume).isEmpty())
-        .map(this::source)
+        .filter(volume -> folder(volume).isPresent())
+        .map(volume -> source(volume) + ":" + IN_PAUSE + source(volume))
+        .distinct()
         .toList();
   }
 
-  /** Whether the container mounts a folder within a volume, which needs Docker 26. */
-  boolean mountsFolder(PayloadMessage.OfContainer container) {
-    return container.mountPoints().stream().anyMatch(mount -> folder(volume(mount)).isPresent());
-  }
-
-  /** Creates what the container mounts, where Docker would not, or not with the right settings. */
-  void provide(PayloadMessage.OfContainer container, Engine engine)
+  /**
+   * Creates what the container mounts, where Docker would not, or not with the right settings.
+   *
+   * @return the paths on the host of the volumes that are folders of a file system, by name
+   */
+  Map<String, String> provide(PayloadMessage.OfContainer container, Engine engine)
       throws StartFailed, Engine.Refused, InterruptedException {
+    Map<String, String> folders = new HashMap<>();
     for (MountPoint mount : container.mountPoints()) {
       OfVolume volume = volume(mount);
       if (volume.dockerVolumeConfiguration() != null) {
@@ -77,8 +78,12 @@ record DockerVolumes(PayloadMessage.OfTask task) {
       Optional<String> folder = folder(volume);
       if (folder.isPresent()) {
         createFolder(source(volume), folder.get(), engine);
+        JsonNode described =
+            engine.call(Request.Method.GET, "/volumes/" + Engine.escape(source(volume)));
+        folders.put(volume.name(), described.path("Mountpoint").asString() + "/" + folder.get());
       }
     }
+    return folders;
   }
 
   private static void create(String name, DockerVolume settings, Engine engine)
@@ -97,34 +102,24 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     JsonNode _ = engine.post("/volumes/create", request);
   }
 
-  /** Docker writes to a volume only through a container; this one is never started. */
+  /** Refuses a symbolic link, which another task may have made: it could lead out of the volume. */
   private void createFolder(String volume, String folder, Engine engine)
-      throws Engine.Refused, InterruptedException {
-    ObjectNode request = JsonMapper.shared().createObjectNode().put("Image", PauseImage.NAME);
-    request.putArray("Entrypoint").add(PauseImage.PROGRAM);
-    request.putObject("Labels").put(ContainerShape.TASK_LABEL, task.arn());
-    request.putObject("HostConfig").putArray("Binds").add(volume + ":/volume");
-    String helper =
-        "/containers/" + engine.post("/containers/create", request).path("Id").asString();
-    try {
-      if (!exists(helper + "/archive?path=" + Engine.escape("/volume/" + folder), engine)) {
-        TarArchiveEntry entry = new TarArchiveEntry(folder + "/");
+      throws StartFailed, Engine.Refused, InterruptedException {
+    String files = DockerSandbox.path(task, ContainerShape.PAUSE) + "/archive?path=";
+    String parent = IN_PAUSE + volume;
+    for (String name : Splitter.on('/').split(folder)) {
+      Optional<JsonNode> found = engine.stat(files + Engine.escape(parent + "/" + name));
+      if (found.isEmpty()) {
+        TarArchiveEntry entry = new TarArchiveEntry(name + "/");
         entry.setMode(FOLDER_MODE);
         Request.Builder put = Request.builder().method(Request.Method.PUT);
-        put.path(helper + "/archive?path=/volume").bodyBytes(Archives.of(entry, new byte[0]));
+        put.path(files + Engine.escape(parent)).bodyBytes(Archives.of(entry, new byte[0]));
         engine.send(put.build(), _ -> true);
+      } else if (!found.get().path("linkTarget").asString("").isEmpty()) {
+        throw StartFailed.because(
+            "rootDirectory %s leads through a symbolic link in %s".formatted(folder, volume));
       }
-    } finally {
-      engine.delete(helper);
-    }
-  }
-
-  private static boolean exists(String path, Engine engine) throws InterruptedException {
-    try {
-      return engine.send(
-          Request.builder().method(Request.Method.GET).path(path).build(), _ -> true);
-    } catch (Engine.Refused missing) {
-      return false;
+      parent += "/" + name;
     }
   }
 

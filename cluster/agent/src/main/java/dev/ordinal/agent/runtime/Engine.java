@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -58,12 +61,17 @@ final class Engine implements AutoCloseable {
 
   /** Reads the answer to a request. */
   interface Answer<T> {
-    T read(BufferedReader lines) throws IOException, InterruptedException, Refused;
+    T read(DockerHttpClient.Response response) throws IOException, InterruptedException, Refused;
   }
 
   /** Escapes a value for a path or a query. */
   static String escape(String value) {
     return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /** The parameter of a query that selects by these values. */
+  static String filters(Map<String, List<String>> values) {
+    return "filters=" + escape(JsonMapper.shared().writeValueAsString(values));
   }
 
   /** Whether the engine is reached by a socket in this machine's file system. */
@@ -88,6 +96,12 @@ final class Engine implements AutoCloseable {
         pause(refused);
       }
     }
+  }
+
+  /** Reads a path that every engine has. */
+  JsonNode list(String path) throws InterruptedException {
+    return inspect(path)
+        .orElseThrow(() -> new IllegalStateException("DOCKER_HOST is no engine: it lacks " + path));
   }
 
   JsonNode call(Method method, String path) throws Refused, InterruptedException {
@@ -117,24 +131,46 @@ final class Engine implements AutoCloseable {
     }
   }
 
+  /** Describes a file in a container; empty: there is none. */
+  Optional<JsonNode> stat(String archivePath) throws Refused, InterruptedException {
+    try {
+      return Optional.of(
+          send(
+              Request.builder().method("HEAD").path(archivePath).build(),
+              response ->
+                  JsonMapper.shared()
+                      .readTree(
+                          Base64.getDecoder()
+                              .decode(response.getHeader("X-Docker-Container-Path-Stat")))));
+    } catch (Refused refused) {
+      if (refused.is(NOT_FOUND)) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
+  }
+
   <T> T send(Request request, Answer<T> answer) throws Refused, InterruptedException {
     while (true) {
       // Only the response is closed: closing its body would read an endless stream to the end.
       try (DockerHttpClient.Response response = http.execute(request)) {
-        BufferedReader lines =
-            new BufferedReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8));
         if (response.getStatusCode() >= ERROR_MIN) {
-          throw new Refused(response.getStatusCode(), json(lines).path("message").asString(""));
+          throw new Refused(response.getStatusCode(), json(response).path("message").asString(""));
         }
-        return answer.read(lines);
+        return answer.read(response);
       } catch (IOException | RuntimeException unanswered) {
         pause(unanswered);
       }
     }
   }
 
-  private static JsonNode json(BufferedReader lines) throws IOException {
-    return JsonMapper.shared().readTree(lines.readAllAsString());
+  /** The body of a response. It is closed with the response. */
+  static BufferedReader lines(DockerHttpClient.Response response) {
+    return new BufferedReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8));
+  }
+
+  private static JsonNode json(DockerHttpClient.Response response) throws IOException {
+    return JsonMapper.shared().readTree(lines(response).readAllAsString());
   }
 
   static void pause(Exception cause) throws InterruptedException {

@@ -42,7 +42,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
 
-  /** When {@link #sweep} last looked; 0: never. */
+  /** When {@link #forget} last looked; 0: never. */
   private long sweptNanos;
 
   /**
@@ -61,7 +61,7 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   @Override
   public TaskSandbox sandbox(PayloadMessage.OfTask task) {
-    return new ProcessSandbox(task, folder.resolve(ContainerSettings.id(task)), this);
+    return new ProcessSandbox(task, folder.resolve(ContainerSettings.id(task.arn())), this);
   }
 
   ProcessMarks marks() {
@@ -83,7 +83,8 @@ public final class ProcessRuntime implements ContainerRuntime {
   }
 
   /** Deletes the folders of all tasks that ended a day ago, also with an earlier agent. */
-  synchronized void sweep() {
+  @Override
+  public synchronized void forget(String task) {
     if (sweptNanos != 0 && System.nanoTime() - sweptNanos < PAUSE.toNanos()) {
       return;
     }

@@ -126,10 +126,4 @@ final class ProcessSandbox implements TaskSandbox {
     ports.release();
     task.containers().forEach(container -> runtime.ended(folder.resolve(container.name())));
   }
-
-  /** The folder stays for a day, so this deletes those of earlier tasks. */
-  @Override
-  public void delete() {
-    runtime.sweep();
-  }
 }

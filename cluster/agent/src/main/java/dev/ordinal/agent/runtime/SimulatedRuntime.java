@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +34,8 @@ public final class SimulatedRuntime implements ContainerRuntime {
   private final ContainerLifetime life;
   private final AtomicInteger ports = new AtomicInteger();
 
-  /** All containers that were started and not deleted. */
-  private final Set<String> begun = ConcurrentHashMap.newKeySet();
+  /** The names of all containers that were started and not deleted, by their task's ARN. */
+  private final Map<String, Set<String>> begun = new ConcurrentHashMap<>();
 
   public SimulatedRuntime(ContainerLifetime life) {
     this.life = life;
@@ -51,6 +52,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
   }
 
   @Override
+  public void forget(String task) {
+    begun.remove(task);
+  }
+
+  @Override
   public void close() {}
 
   private final class Sandbox implements TaskSandbox {
@@ -62,14 +68,14 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public Optional<RunningContainer> find(PayloadMessage.OfContainer container) {
-      return begun.contains(name(container))
+      return begun.getOrDefault(task.arn(), Set.of()).contains(container.name())
           ? Optional.of(new VanishedContainer())
           : Optional.empty();
     }
 
     @Override
     public RunningContainer start(PayloadMessage.OfContainer container) {
-      begun.add(name(container));
+      begun.computeIfAbsent(task.arn(), _ -> ConcurrentHashMap.newKeySet()).add(container.name());
       ContainerSettings settings = new ContainerSettings(task, container);
       List<NetworkBinding> bindings = settings.ports().stream().map(this::bind).toList();
       return new Simulated(
@@ -82,15 +88,6 @@ public final class SimulatedRuntime implements ContainerRuntime {
       int port =
           asked.hostPort() == 0 ? PORT_MIN + ports.getAndIncrement() % PORTS : asked.hostPort();
       return new NetworkBinding("127.0.0.1", asked.containerPort(), port, asked.protocol());
-    }
-
-    private String name(PayloadMessage.OfContainer container) {
-      return task.arn() + "/" + container.name();
-    }
-
-    @Override
-    public void delete() {
-      task.containers().forEach(container -> begun.remove(name(container)));
     }
   }
 

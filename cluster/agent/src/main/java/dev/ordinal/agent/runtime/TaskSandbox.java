@@ -22,7 +22,4 @@ public interface TaskSandbox {
 
   /** Frees the task's ports, namespaces and limits, once all containers have ended. */
   default void release() throws InterruptedException {}
-
-  /** Deletes what is kept of the ended task. Lasting volumes stay. */
-  void delete() throws InterruptedException;
 }

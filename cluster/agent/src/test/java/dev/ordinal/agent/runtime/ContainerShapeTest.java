@@ -1,11 +1,13 @@
 package dev.ordinal.agent.runtime;
 
-import static dev.ordinal.agent.runtime.SamplePayloads.container;
-import static dev.ordinal.agent.runtime.SamplePayloads.json;
-import static dev.ordinal.agent.runtime.SamplePayloads.task;
+import static dev.ordinal.agent.testing.SamplePayloads.container;
+import static dev.ordinal.agent.testing.SamplePayloads.json;
+import static dev.ordinal.agent.testing.SamplePayloads.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,12 +18,17 @@ class ContainerShapeTest {
   private static JsonNode host(PayloadMessage.OfTask task, Optional<String> cgroup)
       throws Exception {
     return new ContainerShape(task, Optional.empty(), cgroup)
-        .of(task.containers().getFirst())
+        .of(task.containers().getFirst(), Map.of())
         .path("HostConfig");
   }
 
   @Test
-  void onlyVolumesWithoutAPlaceOfTheirOwnEndWithTheTask() {
+  void onlyVolumesWithoutAPlaceOfTheirOwnEndWithTheTask() throws Exception {
+    var main = container("{}");
+    for (String name :
+        List.of("data", "pages", "shared", "files", "own", "empty", "blank", "scratch")) {
+      main.withArray("mountPoints").addObject().put("sourceVolume", name).put("containerPath", "/");
+    }
     PayloadMessage.OfTask task =
         task(
             "id",
@@ -35,13 +42,13 @@ class ContainerShapeTest {
                {'name': 'empty', 'host': {}},
                {'name': 'blank', 'host': {'sourcePath': ''}},
                {'name': 'scratch'}]}
-            """);
-    assertThat(new DockerVolumes(task).own())
-        .containsExactly(
-            "ecs-site-1-own-id",
-            "ecs-site-1-empty-id",
-            "ecs-site-1-blank-id",
-            "ecs-site-1-scratch-id");
+            """,
+            main);
+    assertThat(host(task, Optional.empty()).path("Binds").valueStream())
+        .map(bind -> bind.asString().split(":", 2)[0])
+        .hasSize(8)
+        .filteredOn(name -> !ContainerShape.isOf(task.arn(), name))
+        .containsExactly("site_data", "/srv/pages", "shared", "efs-fs-1");
   }
 
   @ParameterizedTest

@@ -1,7 +1,7 @@
 package dev.ordinal.agent.runtime;
 
-import static dev.ordinal.agent.runtime.SamplePayloads.container;
-import static dev.ordinal.agent.runtime.SamplePayloads.task;
+import static dev.ordinal.agent.testing.SamplePayloads.container;
+import static dev.ordinal.agent.testing.SamplePayloads.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -263,7 +263,7 @@ class ProcessRuntimeTest {
     }
     TaskSandbox silent = runtime.sandbox(task("silent", "{}", container("{}")));
     silent.release();
-    silent.delete();
+    runtime.forget("silent");
     assertThat(folder.toFile().list())
         .containsExactlyInAnyOrder("silent", "new", "running", "instance");
   }

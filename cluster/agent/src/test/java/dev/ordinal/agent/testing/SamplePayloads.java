@@ -1,4 +1,4 @@
-package dev.ordinal.agent.runtime;
+package dev.ordinal.agent.testing;
 
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
@@ -9,20 +9,22 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Makes the payloads of tasks from the few fields that a test cares about. */
-final class SamplePayloads {
+public final class SamplePayloads {
   private static final JsonMapper MAPPER =
       JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
   private SamplePayloads() {}
 
-  static ObjectNode json(String text) {
+  public static ObjectNode json(String text) {
     return MAPPER.readValue(text, ObjectNode.class);
   }
 
   /**
+   * Makes a container.
+   *
    * @param fields as in a payload, but {@code config} and {@code hostConfig} are plain objects
    */
-  static ObjectNode container(String fields, String... command) {
+  public static ObjectNode container(String fields, String... command) {
     ObjectNode container =
         json(
             """
@@ -40,7 +42,7 @@ final class SamplePayloads {
     return container.set("dockerConfig", MAPPER.valueToTree(docker));
   }
 
-  static PayloadMessage.OfTask task(String id, String fields, JsonNode... containers) {
+  public static PayloadMessage.OfTask task(String id, String fields, JsonNode... containers) {
     ObjectNode task =
         json(
             """
