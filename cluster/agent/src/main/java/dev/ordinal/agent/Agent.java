@@ -180,8 +180,8 @@ public final class Agent implements AutoCloseable {
 
   private Registration registration() throws InterruptedException {
     Map<String, Attribute> attributes = new LinkedHashMap<>();
-    Stream.concat(runtime.capabilities().stream(), machine.attributes().stream())
-        .forEach(attribute -> attributes.put(attribute.name(), attribute));
+    Stream.concat(machine.attributes().stream(), runtime.capabilities().stream())
+        .forEach(attribute -> attributes.putIfAbsent(attribute.name(), attribute));
     List<Device> devices = machine.gpus().stream().map(id -> new Device(id, "GPU")).toList();
     return new Registration(
         machine.cluster(),

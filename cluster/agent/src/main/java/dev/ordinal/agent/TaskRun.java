@@ -86,6 +86,9 @@ final class TaskRun {
     if (task.desiredStatus() == TaskStatus.STOPPED) {
       life.observe(new LifeEvent.StopRequested());
     }
+    if (task.lastStatus() == TaskStatus.RUNNING) {
+      life.observe(new LifeEvent.KnownAsRunning());
+    }
     for (PayloadMessage.OfContainer container : task.containers()) {
       Optional<RunningContainer> found = sandbox.find(container);
       if (found.isEmpty()) {

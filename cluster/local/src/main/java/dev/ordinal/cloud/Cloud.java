@@ -10,6 +10,8 @@ import dev.ordinal.blox.Blox;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.plan.Health;
@@ -73,7 +75,8 @@ final class Cloud implements AutoCloseable {
    */
   void add(String type, LocalMachine size, Path tasks, Optional<ImagePull> docker) {
     Path folder = tasks.resolve("instance-" + (agents.size() + 1));
-    Agent.Machine machine = size.in(CLUSTER, agents.size(), type);
+    Agent.Machine machine =
+        size.in(CLUSTER, agents.size(), type, Attribute.of(Capabilities.CLOUD_UP, null));
     ContainerRuntime runtime =
         docker.isPresent()
             ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get())

@@ -3,6 +3,7 @@ package dev.ordinal.cloud;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.services.plan.Traffic;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,13 +23,15 @@ public record LocalMachine(int cpu, int memory) {
    *
    * @param index from 0; determines the zone
    * @param type the instance type to report, such as {@code t2.micro}
+   * @param added further attributes
    */
-  public Agent.Machine in(String cluster, int index, String type) {
-    List<Attribute> attributes =
+  public Agent.Machine in(String cluster, int index, String type, Attribute... added) {
+    List<Attribute> attributes = new ArrayList<>(List.of(added));
+    attributes.addAll(
         List.of(
             Attribute.of("ecs.availability-zone", ZONES.get(index % ZONES.size())),
             Attribute.of("ecs.instance-type", type),
-            Attribute.of(Traffic.ADDRESS, "127.0.0.1"));
+            Attribute.of(Traffic.ADDRESS, "127.0.0.1")));
     return new Agent.Machine(cluster, cpu, memory, attributes);
   }
 }

@@ -7,6 +7,9 @@ public sealed interface LifeEvent {
   /** The manager wants the task stopped. */
   record StopRequested() implements LifeEvent {}
 
+  /** The manager knows the task as running, so an earlier agent has dealt with every start. */
+  record KnownAsRunning() implements LifeEvent {}
+
   /** The container's image is on the machine. */
   record Pulled(String container) implements LifeEvent {}
 

@@ -51,6 +51,7 @@ public final class TaskLife {
   public void observe(LifeEvent event) {
     switch (event) {
       case LifeEvent.StopRequested _ -> isStopRequested = true;
+      case LifeEvent.KnownAsRunning _ -> status = TaskStatus.RUNNING;
       case LifeEvent.Pulled(var name) -> container(name).pulled();
       case LifeEvent.Started(var name, var start) -> container(name).started(start);
       case LifeEvent.Failed(var name, var reason) -> container(name).failed(reason);
@@ -66,6 +67,7 @@ public final class TaskLife {
    */
   public List<LifeAction> decide(long nowMillis) {
     List<LifeAction> actions = new ArrayList<>();
+    all().filter(container -> container.is(Phase.NEW)).forEach(this::giveUpIfPast);
     all().forEach(container -> giveUpIfBlocked(container, nowMillis));
     if (isStopping()) {
       stop(actions);
@@ -111,11 +113,18 @@ public final class TaskLife {
         && all().allMatch(container -> container.hasRun() || container.is(Phase.ENDED));
   }
 
-  private void giveUpIfBlocked(ContainerLife container, long nowMillis) {
-    if (container.is(Phase.NEW) && dependants(container).anyMatch(ContainerLife::hasRun)) {
-      // It ran under an earlier agent, and must not run twice.
+  /** A container must not run twice, even if the earlier agent has left no trace of it. */
+  private void giveUpIfPast(ContainerLife container) {
+    boolean isRunning = status == TaskStatus.RUNNING;
+    if (dependants(container).anyMatch(ContainerLife::hasRun)
+        || (isRunning && container.plan().essential())) {
       container.failed("ContainerVanishedError: it was removed while the agent was down");
+    } else if (isRunning) {
+      container.enter(Phase.ENDED); // It may have failed to start, and the manager knows why.
     }
+  }
+
+  private void giveUpIfBlocked(ContainerLife container, long nowMillis) {
     if (!container.is(Phase.WAITING)) {
       return;
     }
@@ -192,7 +201,9 @@ public final class TaskLife {
       return;
     }
     boolean hasFailed =
-        next == TaskStatus.STOPPED && essentials().anyMatch(ContainerLife::hasFailedToStart);
+        status == TaskStatus.PENDING
+            && next == TaskStatus.STOPPED
+            && essentials().anyMatch(ContainerLife::hasFailedToStart);
     TaskTimes times = new TaskTimes(pullStartedAt, pullStoppedAt, stoppingAt, executionStoppedAt);
     status = next;
     reported = parts;

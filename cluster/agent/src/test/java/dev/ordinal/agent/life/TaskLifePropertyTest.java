@@ -140,8 +140,11 @@ class TaskLifePropertyTest {
     /** Actions under way are lost, and the new agent knows only what the machine shows. */
     private void restartAgent() {
       pending.clear();
-      last = null;
       life = new TaskLife(plans);
+      if (last != null && last.status() == TaskStatus.RUNNING && random.nextBoolean()) {
+        life.observe(new LifeEvent.KnownAsRunning());
+      }
+      last = null;
       if (isStopRequested) {
         life.observe(new LifeEvent.StopRequested());
       }

@@ -129,6 +129,15 @@ class TaskLifeTest {
   }
 
   @Test
+  void aRunningTaskWhoseContainersWereRemovedStopsAndHasNotFailedToStart() {
+    life = new TaskLife(List.of(plan("app", true), plan("side", false)));
+    assertThat(after(new LifeEvent.KnownAsRunning())).isEmpty();
+    assertThat(life.isOver()).isTrue();
+    assertThat(reports.getLast().reason()).isNull();
+    assertThat(reported("app").reason()).startsWith("ContainerVanishedError");
+  }
+
+  @Test
   void failuresCountOnlyAfterTheStartPeriodOrTheFirstSuccess() {
     HealthTally tally = new HealthTally(30_000, 60_000, 2);
     assertThat(tally.pauseMillis(0)).isEqualTo(5_000);
