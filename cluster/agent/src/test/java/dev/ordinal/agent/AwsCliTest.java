@@ -74,7 +74,9 @@ class AwsCliTest {
             "{'cluster': 'ecs-demo', 'containerInstances': %s}".formatted(all))
         .path("containerInstances")
         .valueStream()
-        .map(instance -> instance.path("attributes").path(0).path("value").asString())
+        .flatMap(instance -> instance.path("attributes").valueStream())
+        .filter(attribute -> attribute.path("name").asString().equals("ecs.availability-zone"))
+        .map(attribute -> attribute.path("value").asString())
         .map(zone -> zone.substring(zone.length() - 1))
         .sorted()
         .collect(Collectors.joining());
