@@ -9,7 +9,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.Mark;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Applied;
-import dev.ordinal.journal.state.Dues;
+import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.journal.state.Holding;
@@ -53,14 +53,14 @@ public final class Journal implements AutoCloseable {
   /** Guards the state machine. */
   private final ReentrantLock applyLock = new ReentrantLock();
 
-  private volatile Dues dues;
+  private volatile PendingTimers timers;
   private volatile HeapUse heapUse;
   private volatile Runnable reload = () -> {};
 
   private Journal(StateStore store, FlushPolicy policy, Consumer<RuntimeException> failed) {
     this.store = store;
     this.machine = StateMachine.open(store);
-    this.dues = machine.dues();
+    this.timers = machine.timers();
     this.heapUse = machine.heapUse();
     this.reader = new SnapshotReader(store);
     this.feed = new Feed(store);
@@ -85,7 +85,7 @@ public final class Journal implements AutoCloseable {
    * Opens a journal without background threads, for deterministic simulation. The caller must call
    * {@link #flush} and collect the store's garbage.
    */
-  public static Journal openStill(StateStore store) {
+  public static Journal openWithoutThreads(StateStore store) {
     Journal journal = new Journal(store, FlushPolicy.STANDARD, failure -> {});
     journal.upkeep.close();
     return journal;
@@ -117,7 +117,7 @@ public final class Journal implements AutoCloseable {
       long before = machine.head().order().order();
       applied = machine.apply(slot, entryHash, commands);
       store.write(applied.changes());
-      dues = machine.dues();
+      timers = machine.timers();
       heapUse = machine.heapUse();
       rulesChanged = machine.hasChanged(Reserved.RULES, before);
       publishHoldings();
@@ -137,7 +137,7 @@ public final class Journal implements AutoCloseable {
    * log, see {@link StateMachine#precheck}. Returns null if it is not, or if a slot is being
    * applied.
    */
-  public @Nullable Outcome foregone(Transaction transaction) {
+  public @Nullable Outcome precheck(Transaction transaction) {
     if (!applyLock.tryLock()) {
       return null;
     }
@@ -193,8 +193,8 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Returns the expiries and renewals that wait for a tick. Never blocks. */
-  public Dues dues() {
-    return dues;
+  public PendingTimers timers() {
+    return timers;
   }
 
   /** The heap that leases and sessions take after the last slot. Never waits. */

@@ -33,7 +33,7 @@ final class ClaimsTest {
 
   private final MemoryStateStore store =
       new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
-  private Journal journal = Journal.openStill(store);
+  private Journal journal = Journal.openWithoutThreads(store);
 
   @BeforeEach
   void aNodeIsFree() {
@@ -122,7 +122,7 @@ final class ClaimsTest {
   @Test
   void aRestartForgetsNoClaim() {
     commit(claim(-3, LEASE), claim(-4, OTHER));
-    journal = Journal.openStill(store);
+    journal = Journal.openWithoutThreads(store);
     apply(new Command.RevokeLease(LEASE));
 
     assertThat(free()).isEqualTo(4);

@@ -36,7 +36,7 @@ final class ConflictTableTest {
   private static final Bounds CPUS = new Bounds(0, 8);
 
   private final Journal journal =
-      Journal.openStill(new MemoryStateStore(Head.initial(HISTORY, Horizon.Limits.SMALL)));
+      Journal.openWithoutThreads(new MemoryStateStore(Head.initial(HISTORY, Horizon.Limits.SMALL)));
 
   /** Of the client that made the snapshot, and commits the second transaction. */
   private long session;

@@ -33,7 +33,7 @@ class HoldingsTest {
   private static final Key COUNTER = Key.of("counter");
 
   private final RowStateStore store = RowStateStore.inMemory(Head.initial(1, Horizon.Limits.SMALL));
-  private Journal journal = Journal.openStill(store);
+  private Journal journal = Journal.openWithoutThreads(store);
 
   static Stream<String> identities() {
     return Stream.of("ann", "spiffe://example.test/" + "x".repeat(490), "語".repeat(64));
@@ -55,7 +55,7 @@ class HoldingsTest {
     Holding all = new Holding(0, 0, 2, 4, journal.heapUse().leaseBytes());
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
-    journal = Journal.openStill(store);
+    journal = Journal.openWithoutThreads(store);
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
     apply(
@@ -75,7 +75,7 @@ class HoldingsTest {
     Holding all = new Holding(1, journal.heapUse().sessionBytes(), 0, 0, 0);
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
-    journal = Journal.openStill(store);
+    journal = Journal.openWithoutThreads(store);
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
     apply(new Command.CloseSession(1));
@@ -91,7 +91,7 @@ class HoldingsTest {
     apply(submit(Ownership.NOBODY, put(Key.of("timed"), new Tenure.Limited(TTL))));
     assertThat(journal.holdingOf(Ownership.NOBODY)).isEqualTo(all);
 
-    journal = Journal.openStill(store);
+    journal = Journal.openWithoutThreads(store);
     assertThat(journal.holdingOf(Ownership.NOBODY)).isEqualTo(all);
 
     apply(submit(Ownership.NOBODY, put(Ownership.leaseKey("ann", 1), new Tenure.Leased(1))));

@@ -145,11 +145,11 @@ class JournalTest {
   }
 
   @Test
-  void aConflictIsForegoneBeforeItEntersTheLog() {
+  void aConflictIsFoundBeforeItEntersTheLog() {
     try (Journal journal = open(NEVER)) {
       apply(journal, put("a", "1"), put("a", "2"));
-      assertThat(journal.foregone(putHavingRead("a", 1))).isInstanceOf(Outcome.Refused.class);
-      assertThat(journal.foregone(putHavingRead("a", 2))).isNull();
+      assertThat(journal.precheck(putHavingRead("a", 1))).isInstanceOf(Outcome.Refused.class);
+      assertThat(journal.precheck(putHavingRead("a", 2))).isNull();
     }
   }
 

@@ -78,13 +78,13 @@ final class Call implements Asker {
       context.gateway().read(node, this);
       return;
     }
-    Outcome foregone = context.foregone(node, command);
-    if (foregone == null) {
+    Outcome early = context.precheck(node, command);
+    if (early == null) {
       context.gateway().propose(node, Payload.wrap(CommandEncoder.encode(command)), this);
     } else {
       open--;
       context.recorder().saw(RareEvent.FOREGONE);
-      finish(new Answer.Decided(foregone, open == 0));
+      finish(new Answer.Decided(early, open == 0));
     }
   }
 

@@ -43,12 +43,12 @@ record RunContext(
   }
 
   /** What a leader can say of {@code command} before it enters the log; null: nothing. */
-  @Nullable Outcome foregone(int node, Command command) {
+  @Nullable Outcome precheck(int node, Command command) {
     StoreTwin twin = twinAt(node);
     return twin != null
             && gateway.leads(node)
             && command instanceof Command.Submit(var transaction, _, _)
-        ? twin.journal().foregone(transaction)
+        ? twin.journal().precheck(transaction)
         : null;
   }
 

@@ -71,7 +71,7 @@ final class StoreTwin implements Application.State {
     this.initial = initial;
     this.database = formatted();
     this.store = open();
-    this.journal = Journal.openStill(store);
+    this.journal = Journal.openWithoutThreads(store);
   }
 
   private SimulatedDatabase formatted() {
@@ -195,7 +195,7 @@ final class StoreTwin implements Application.State {
     life++;
     database = found;
     store = open();
-    journal = Journal.openStill(store);
+    journal = Journal.openWithoutThreads(store);
   }
 
   /** What there is of {@code reading}, ascending by key, read a page at a time. */

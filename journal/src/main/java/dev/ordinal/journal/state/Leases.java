@@ -6,7 +6,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.Claimed;
-import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.journal.validation.LeaseView;
 import dev.ordinal.journal.validation.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  *
  * <p>A lease is bounded so that its end fits into one transaction, see {@link Capacity.Leasing}.
  */
-final class Leases implements LeasePresence {
+final class Leases implements LeaseView {
   private final Capacity.Leasing capacity;
   private final NavigableMap<Long, Lease> byId = new TreeMap<>();
 
@@ -288,12 +288,12 @@ final class Leases implements LeasePresence {
       adopt(lease, Ownership.ofLeaseKey(key));
     }
     lease.attach(key);
-    count(lease, 0, 1, LeasePresence.bytesOf(key));
+    count(lease, 0, 1, LeaseView.bytesOf(key));
   }
 
   /** Accounts {@code lease} and its keys to {@code owner}. */
   private void adopt(Lease lease, long owner) {
-    long all = LEASE_BYTES + lease.keys().stream().mapToLong(LeasePresence::bytesOf).sum();
+    long all = LEASE_BYTES + lease.keys().stream().mapToLong(LeaseView::bytesOf).sum();
     count(lease, -1, -lease.keys().size(), -all);
     lease.setOwner(owner);
     count(lease, 1, lease.keys().size(), all);
@@ -309,7 +309,7 @@ final class Leases implements LeasePresence {
 
   private void unlink(Lease lease, Key key) {
     lease.detach(key);
-    count(lease, 0, -1, -LeasePresence.bytesOf(key));
+    count(lease, 0, -1, -LeaseView.bytesOf(key));
   }
 
   @Override

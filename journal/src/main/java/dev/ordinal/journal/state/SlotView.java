@@ -6,7 +6,7 @@ import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.validation.CurrentState;
-import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.journal.validation.LeaseView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The state during a slot: the stored state, overlaid with the slot's commits so far. */
 final class SlotView implements CurrentState {
   private final StateView stored;
-  private final LeasePresence leases;
+  private final LeaseView leases;
 
   /** What the slot wrote so far. */
   private final Map<Key, Version> written = new HashMap<>();
@@ -27,13 +27,13 @@ final class SlotView implements CurrentState {
   /** The same entries in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
 
-  SlotView(StateView stored, LeasePresence leases) {
+  SlotView(StateView stored, LeaseView leases) {
     this.stored = stored;
     this.leases = leases;
   }
 
   @Override
-  public LeasePresence leases() {
+  public LeaseView leases() {
     return leases;
   }
 

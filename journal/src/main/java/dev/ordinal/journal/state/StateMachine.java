@@ -132,9 +132,9 @@ public final class StateMachine {
   }
 
   /** The expiries and renewals that wait for a tick. */
-  public Dues dues() {
+  public PendingTimers timers() {
     long next = Math.min(sessions.firstDeadline(), leases.firstDeadline());
-    return new Dues(
+    return new PendingTimers(
         Math.max(next, head.clock().graceUntil()),
         sessions.unsettledCount() + leases.unsettledCount());
   }

@@ -275,8 +275,8 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
    * Limits the size of generations to a share of {@code quotaBytes}. History is dropped in whole
    * generations, so a store that one of them fills could not free a part of it.
    */
-  public final void fitTo(long quotaBytes) {
-    writer.fitTo(quotaBytes);
+  public final void limitGenerations(long quotaBytes) {
+    writer.limitGenerations(quotaBytes);
   }
 
   /** Flushes and closes; after a failed write it only closes. */

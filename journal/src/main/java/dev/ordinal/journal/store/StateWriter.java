@@ -111,8 +111,8 @@ final class StateWriter {
     return generations;
   }
 
-  /** See {@link RowStateStore#fitTo}. */
-  void fitTo(long quotaBytes) {
+  /** See {@link RowStateStore#limitGenerations}. */
+  void limitGenerations(long quotaBytes) {
     generationBytesMax = Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * detaches free no capacity within the same transaction.
  */
 final class Attachments {
-  private final LeasePresence leases;
+  private final LeaseView leases;
   private final Map<Long, Load> loads = new HashMap<>();
   private int keys;
   private int ownLeases;
@@ -22,7 +22,7 @@ final class Attachments {
     private static final Load NONE = new Load(0, 0);
   }
 
-  Attachments(LeasePresence leases) {
+  Attachments(LeaseView leases) {
     this.leases = leases;
   }
 
@@ -31,7 +31,7 @@ final class Attachments {
     return switch (tenure) {
       case Tenure.Forever() -> null;
       case Tenure.Limited limited ->
-          hasRoomFor(key, LeasePresence.LEASE_BYTES) && ownLeases < leases.room().leases()
+          hasRoomFor(key, LeaseView.LEASE_BYTES) && ownLeases < leases.room().leases()
               ? null
               : new Refusal.LeaseFull(0);
       case Tenure.Leased(long lease) -> check(key, lease);
@@ -46,7 +46,7 @@ final class Attachments {
       return null;
     }
     Load load = loads.getOrDefault(lease, Load.NONE);
-    LeasePresence.LeaseRoom room = leases.room(lease);
+    LeaseView.LeaseRoom room = leases.room(lease);
     if (load.keys() >= room.keys() || load.keyBytes() + key.length() > room.keyBytes()) {
       return new Refusal.LeaseFull(lease);
     }
@@ -55,8 +55,8 @@ final class Attachments {
 
   /** Whether all leases together have room for {@code key}, and for {@code moreBytes} beside it. */
   private boolean hasRoomFor(Key key, long moreBytes) {
-    LeasePresence.StoreRoom room = leases.room();
-    return keys < room.keys() && bytes + LeasePresence.bytesOf(key) + moreBytes <= room.bytes();
+    LeaseView.StoreRoom room = leases.room();
+    return keys < room.keys() && bytes + LeaseView.bytesOf(key) + moreBytes <= room.bytes();
   }
 
   /** Counts a write that enters the draft. */
@@ -75,7 +75,7 @@ final class Attachments {
       case Tenure.Limited limited -> {
         keys += sign;
         ownLeases += sign;
-        bytes += sign * (LeasePresence.LEASE_BYTES + LeasePresence.bytesOf(key));
+        bytes += sign * (LeaseView.LEASE_BYTES + LeaseView.bytesOf(key));
       }
       case Tenure.Leased(long lease) -> count(key, lease, sign);
     }
@@ -92,7 +92,7 @@ final class Attachments {
   private void count(Key key, long lease, int sign) {
     if (!leases.isAttached(lease, key)) {
       keys += sign;
-      bytes += sign * LeasePresence.bytesOf(key);
+      bytes += sign * LeaseView.bytesOf(key);
       Load load = loads.getOrDefault(lease, Load.NONE);
       loads.put(lease, new Load(load.keys() + sign, load.keyBytes() + (long) sign * key.length()));
     }

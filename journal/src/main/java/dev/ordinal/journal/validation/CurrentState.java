@@ -10,7 +10,7 @@ public interface CurrentState {
   /** What {@code key} holds; {@link KeyState#DELETED} if it does not exist. */
   KeyState state(Key key);
 
-  LeasePresence leases();
+  LeaseView leases();
 
   /** The first {@code max} existing keys of {@code range}, ascending. */
   List<Key> existing(KeyRange range, int max);

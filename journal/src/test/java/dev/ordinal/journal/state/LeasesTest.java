@@ -180,7 +180,7 @@ final class LeasesTest {
     tick(0);
     tick(1000);
     assertThat(store.leases()).extracting(image -> image.header().id()).containsExactly(1L, 2L);
-    assertThat(machine.dues().nextMillis()).isEqualTo(1000);
+    assertThat(machine.timers().nextMillis()).isEqualTo(1000);
     assertThat(store.head().order().order()).isEqualTo(5);
 
     tick(1);

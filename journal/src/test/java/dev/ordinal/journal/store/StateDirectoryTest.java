@@ -111,7 +111,7 @@ class StateDirectoryTest {
   }
 
   private static int formatAfterRaising(Path dir, FeatureLevel level) throws RocksDBException {
-    try (Journal journal = Journal.openStill(open(dir, RandomSlots.OWNER))) {
+    try (Journal journal = Journal.openWithoutThreads(open(dir, RandomSlots.OWNER))) {
       Command raise = new Command.Configure(new SettingsChange.RaiseLevel(level));
       journal.apply(journal.head().slot().slot() + 1, Digest.START, List.of(raise), 0);
     }

@@ -6,7 +6,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
-import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.journal.validation.LeaseView;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,7 +39,7 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
 
   /** What {@code keys} take, attached to one lease. */
   public static LeaseUse ofLease(Collection<Key> keys) {
-    return new LeaseUse(1, keys.size(), keys.stream().mapToLong(LeasePresence::bytesOf).sum());
+    return new LeaseUse(1, keys.size(), keys.stream().mapToLong(LeaseView::bytesOf).sum());
   }
 
   private static LeaseUse of(
@@ -96,7 +96,7 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
 
     private void count(Key key) {
       keys++;
-      keyBytes += LeasePresence.bytesOf(key);
+      keyBytes += LeaseView.bytesOf(key);
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.state.Holding;
 import dev.ordinal.journal.transaction.Origin;
-import dev.ordinal.journal.validation.LeasePresence;
+import dev.ordinal.journal.validation.LeaseView;
 import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
@@ -76,7 +76,7 @@ public final class IdentityQuotas {
     public static Amounts of(LeaseUse use) {
       return of(Kind.LEASES, use.leases())
           .and(Kind.LEASED_KEYS, use.keys())
-          .and(Kind.LEASE_BYTES, use.leases() * LeasePresence.LEASE_BYTES + use.keyBytes());
+          .and(Kind.LEASE_BYTES, use.leases() * LeaseView.LEASE_BYTES + use.keyBytes());
     }
 
     /** Adds to these amounts, and returns them. */

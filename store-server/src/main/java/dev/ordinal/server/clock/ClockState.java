@@ -4,17 +4,17 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.state.Clock;
-import dev.ordinal.journal.state.Dues;
+import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.state.Head;
 
 /**
  * The input of the {@link Stopwatch} from the applied state.
  *
  * @param order the last order ID
- * @param dues the leases and sessions that wait for a tick
+ * @param timers the leases and sessions that wait for a tick
  * @param retention the retention policy, floor and holds
  */
-record ClockState(Clock clock, long order, Dues dues, Retention retention) {
+record ClockState(Clock clock, long order, PendingTimers timers, Retention retention) {
   /** An idle store ticks this many times within the retention age. */
   private static final long AGE_STEPS = 16;
 
@@ -23,12 +23,12 @@ record ClockState(Clock clock, long order, Dues dues, Retention retention) {
   /** Never blocks, however busy {@code journal} is. */
   static ClockState of(Journal journal) {
     Head head = journal.head();
-    return new ClockState(head.clock(), head.order().order(), journal.dues(), head.retention());
+    return new ClockState(head.clock(), head.order().order(), journal.timers(), head.retention());
   }
 
   /** Whether a lease, a session or a hold has a deadline that the clock has yet to reach. */
   boolean hasDeadline() {
-    return dues.nextMillis() != Long.MAX_VALUE
+    return timers.nextMillis() != Long.MAX_VALUE
         || retention.at(clock.millis()).holds().stream()
             .anyMatch(hold -> hold.untilMillis() != Hold.UNTIL_RELEASED);
   }

@@ -71,13 +71,13 @@ final class Stopwatch {
    * stops.
    */
   private boolean isDue(ClockState now) {
-    boolean ends = now.clock().millis() + measuredMillis() >= now.dues().nextMillis();
-    if (ends || now.dues().unsettled() >= UNSETTLED_MAX) {
+    boolean ends = now.clock().millis() + measuredMillis() >= now.timers().nextMillis();
+    if (ends || now.timers().unsettled() >= UNSETTLED_MAX) {
       return true;
     }
     return measuredNanos >= pace.idle().toNanos()
         && (now.order() != tickedOrder
-            || now.dues().unsettled() > 0
+            || now.timers().unsettled() > 0
             || now.hasDeadline()
             || measuredMillis() >= now.ageStepMillis());
   }

@@ -31,7 +31,7 @@ final class Precheck {
       return null;
     }
     try {
-      Outcome known = replica.journal().foregone(transaction);
+      Outcome known = replica.journal().precheck(transaction);
       if (known != null) {
         count(known, transaction.origin());
       }

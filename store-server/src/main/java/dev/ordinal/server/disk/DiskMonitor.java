@@ -66,7 +66,7 @@ public final class DiskMonitor {
     peers.accept(DiskReports.toReport(own));
     gate.follow(disks(own));
     DiskSpace space = gate.space();
-    folder.state().fitTo(space.quotaBytes());
+    folder.state().limitGenerations(space.quotaBytes());
     announce(space, own);
     relieve(space, own);
   }

@@ -29,7 +29,7 @@ final class BusyStoreTest {
   private static final long SLOT_MILLIS = 70;
   private static final long NEVER_MILLIS = 60_000;
 
-  private final Journal journal = Journal.openStill(slow(emptyStore()));
+  private final Journal journal = Journal.openWithoutThreads(slow(emptyStore()));
   private final Stopwatch stopwatch = new Stopwatch(Pace.DEFAULT, 0);
   private final List<Command> queue = new ArrayList<>();
   private long now;

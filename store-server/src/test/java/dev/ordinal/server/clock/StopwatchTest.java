@@ -7,7 +7,7 @@ import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.state.Clock;
-import dev.ordinal.journal.state.Dues;
+import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.transaction.Command;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,7 +26,7 @@ final class StopwatchTest {
   private long mark = 7;
   private long order = 1;
   private long clock = 40;
-  private Dues dues = new Dues(Long.MAX_VALUE, 0);
+  private PendingTimers timers = new PendingTimers(Long.MAX_VALUE, 0);
   private Retention retention = Retention.initial(new RetentionPolicy(0, 0, 0));
 
   @Test
@@ -49,7 +49,7 @@ final class StopwatchTest {
   @Test
   void aDistantDeadlineKeepsAnIdleStoreTicking() {
     order = 0;
-    dues = new Dues(clock + 3_600_000, 0);
+    timers = new PendingTimers(clock + 3_600_000, 0);
     lookFor(1000);
     count(poll());
     lookFor(900);
@@ -79,7 +79,7 @@ final class StopwatchTest {
   @Test
   void whatEndsIsFollowedByATickAtOnce() {
     order = 0;
-    dues = new Dues(clock + 300, 0);
+    timers = new PendingTimers(clock + 300, 0);
     lookFor(300);
 
     assertThat(poll()).isEqualTo(new Command.Tick(7, 300, 5000));
@@ -88,7 +88,7 @@ final class StopwatchTest {
   @Test
   void whatWasRenewedIsSettledWithinASecond() {
     order = 0;
-    dues = new Dues(Long.MAX_VALUE, 1);
+    timers = new PendingTimers(Long.MAX_VALUE, 1);
     lookFor(1000);
 
     assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
@@ -96,7 +96,7 @@ final class StopwatchTest {
 
   @Test
   void muchThatWasRenewedIsSettledInPortions() {
-    dues = new Dues(Long.MAX_VALUE, 256);
+    timers = new PendingTimers(Long.MAX_VALUE, 256);
     lookFor(100);
 
     assertThat(poll()).isEqualTo(new Command.Tick(7, 100, 5000));
@@ -206,7 +206,7 @@ final class StopwatchTest {
   }
 
   private ClockState situation() {
-    return new ClockState(new Clock(clock, mark, 0), order, dues, retention);
+    return new ClockState(new Clock(clock, mark, 0), order, timers, retention);
   }
 
   private long nanos() {

@@ -238,7 +238,7 @@ class LostRightTest {
     RowStateStore noRules = RowStateStore.inMemory(Head.initial(1, Horizon.Limits.SMALL));
     try (EventLoops loops = new EventLoops("test", 1);
         Outbound outbound = new Outbound(loops.timer(), Outbound.PATIENCE);
-        Journal unruled = Journal.openStill(noRules)) {
+        Journal unruled = Journal.openWithoutThreads(noRules)) {
       RpcCall.Backend backend =
           new RpcCall.Backend(
               server.api(),

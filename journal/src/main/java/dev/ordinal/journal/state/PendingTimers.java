@@ -6,4 +6,4 @@ package dev.ordinal.journal.state;
  * @param nextMillis the replicated time of the next expiry; {@link Long#MAX_VALUE} if there is none
  * @param unsettled the number of leases and sessions renewed since the last tick
  */
-public record Dues(long nextMillis, int unsettled) {}
+public record PendingTimers(long nextMillis, int unsettled) {}

@@ -3,7 +3,7 @@ package dev.ordinal.journal.validation;
 import dev.ordinal.journal.transaction.Key;
 
 /** A read-only view of the leases as they were before the transaction. */
-public interface LeasePresence {
+public interface LeaseView {
   /** What a lease without keys counts towards the bound on the heap. Verdicts depend on it. */
   long LEASE_BYTES = 200;
 
