@@ -13,7 +13,7 @@ x-replica: &replica
     # From the environment; unset, as Dockerfile says.
     args: [ORDINAL_BASE]
   restart: unless-stopped
-  # Docker restarts a replica after every exit code. After one that needs a person (docs/operate/operations.md), this waits until
+  # Docker restarts a replica after every exit code. After one that needs a person (docs/operate/restarts.md), this waits until
   # `docker compose restart`, unhealthy, with the reason at the end of its log.
   entrypoint: [/ordinal/config/supervise]
   # The small profile.

@@ -38,7 +38,8 @@ class LookupDuringCheckpointTest {
   @BeforeEach
   void saveOneLeaseAndSession() {
     RowStateStore.format(disk, 0, Head.initial(1, Horizon.Limits.SMALL));
-    journal = Journal.openWithoutThreads(new RowStateStore(disk, StateMemory.SMALL, CHECKPOINT_BYTES));
+    journal =
+        Journal.openWithoutThreads(new RowStateStore(disk, StateMemory.SMALL, CHECKPOINT_BYTES));
     apply(
         new Command.GrantLease(1, TTL),
         put("saved", "", new Tenure.Leased(1)),

@@ -4,8 +4,8 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.state.Clock;
-import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.PendingTimers;
 
 /**
  * The input of the {@link Stopwatch} from the applied state.
