@@ -77,7 +77,7 @@
     <dnsjava.version>3.7.1</dnsjava.version>
     <dockerjava.version>3.7.1</dockerjava.version>
     <!-- The newest whose parts are all published. -->
-    <awssdk.version>2.41.28</awssdk.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <re2j.version>1.8</re2j.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -438,7 +438,7 @@
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache-client</artifactId>
+            <artifactId>apache5-client</artifactId>
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
