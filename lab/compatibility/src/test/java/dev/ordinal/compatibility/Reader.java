@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
 /** Follows a tutorial in an empty folder, with the real launcher, and checks every output. */
 final class Reader implements AutoCloseable {
   private static final String SHOWN_FOLDER = "/home/you/ordinal";
+
+  /** What programs that keep running log: on a busy machine they warn of elections. */
+  private static final String LOG = "log";
+
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Duration GLANCE = Duration.ofMillis(200);
 
@@ -42,6 +46,7 @@ final class Reader implements AutoCloseable {
     this.folder = folder.toRealPath();
     this.ports = ports;
     Files.createFile(folder.resolve(".env"));
+    Files.createFile(folder.resolve(LOG));
     Program.script(
         folder.resolve("ordinal"), "exec '%s' \"$@\"".formatted(Page.PROJECT.resolve("ordinal")));
   }
@@ -70,7 +75,7 @@ final class Reader implements AutoCloseable {
         break;
       }
       if (Instant.now().isAfter(deadline) || (ended && !LOOKS.matcher(command).find())) {
-        fail("$ %s%nThe page shows:%n%s%nIt printed:%n%s", command, shown.text(), output);
+        fail("$ %s%nThe page shows:%n%s%nIt printed:%n%s%nThe log:%n%s", command, shown.text(), output, Files.readString(folder.resolve(LOG)));
       }
       if (ended) {
         process = start(command);
@@ -83,7 +88,7 @@ final class Reader implements AutoCloseable {
         WORD.matcher(ports.withOptions(command))
             .replaceAll(word -> Matcher.quoteReplacement(idOfThisRun(word.group())));
     // Each command has a shell of its own, so a file carries the variables to the next.
-    String script = STAYS.matcher(command).find() ? "exec " + typed : typed + "\nexport -p >.env";
+    String script = STAYS.matcher(command).find() ? "exec " + typed + " 2>>" + LOG : typed + "\nexport -p >.env";
     ProcessBuilder shell = Program.of(folder, "bash", "-c", ". ./.env\n" + script);
     Map<String, String> environment = shell.environment();
     environment.putAll(ports.variables());

@@ -24,6 +24,7 @@ record Transcript(String text) {
               "\\b(?:\\p{XDigit}{12}|\\p{XDigit}{32})\\b", // a digest, a task
               "(?<=\\()\\p{XDigit}{8,}(?=\\))", // a commit
               "(?<=\\b\\p{XDigit}{12} )\\d+(?=\n)", // the memory of a replica, after its digest
+              "(?<=\\d )(?:leader|follower)(?= \\d)", // a busy machine causes elections
               "(?<=RUNNING )\\d{4,5}(?=\n)", // the port of a task
               "\\d{4}-\\d\\d-\\d\\dT[\\d:.+Z-]+"));
 
