@@ -60,7 +60,7 @@ record Transcript(String text) {
   private static String squeezed(String text) {
     return text.lines()
         .filter(line -> !line.isBlank())
-        .map(line -> line.strip().replaceAll(" +", " ") + "\n")
+        .map(line -> line.strip().replaceAll("\\s+", " ") + "\n")
         .collect(Collectors.joining());
   }
 }
