@@ -75,7 +75,9 @@ final class Reader implements AutoCloseable {
         break;
       }
       if (Instant.now().isAfter(deadline) || (ended && !LOOKS.matcher(command).find())) {
-        fail("$ %s%nThe page shows:%n%s%nIt printed:%n%s%nThe log:%n%s", command, shown.text(), output, Files.readString(folder.resolve(LOG)));
+        fail(
+            "$ %s%nThe page shows:%n%s%nIt printed:%n%s%nThe log:%n%s",
+            command, shown.text(), output, Files.readString(folder.resolve(LOG)));
       }
       if (ended) {
         process = start(command);
@@ -88,7 +90,10 @@ final class Reader implements AutoCloseable {
         WORD.matcher(ports.withOptions(command))
             .replaceAll(word -> Matcher.quoteReplacement(idOfThisRun(word.group())));
     // Each command has a shell of its own, so a file carries the variables to the next.
-    String script = STAYS.matcher(command).find() ? "exec " + typed + " 2>>" + LOG : typed + "\nexport -p >.env";
+    String script =
+        STAYS.matcher(command).find()
+            ? "exec " + typed + " 2>>" + LOG
+            : typed + "\nexport -p >.env";
     ProcessBuilder shell = Program.of(folder, "bash", "-c", ". ./.env\n" + script);
     Map<String, String> environment = shell.environment();
     environment.putAll(ports.variables());
