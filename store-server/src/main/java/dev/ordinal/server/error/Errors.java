@@ -321,7 +321,7 @@ public final class Errors {
   }
 
   public static RequestFailure badToken(String why) {
-    return error(Code.UNAUTHENTICATED, "BAD_TOKEN", "the token does not count: " + why);
+    return error(Code.UNAUTHENTICATED, "BAD_TOKEN", "invalid token: " + why);
   }
 
   /** The request needs {@code level}, and {@code nodes} keep the store below it. */

@@ -501,7 +501,7 @@ class AccessTest {
     }
     assertThat(lines)
         .anyMatch(line -> line.matches("refused.*ann.*Store/Commit.*may not write secret/a.*"))
-        .anyMatch(line -> line.matches("refused.*Store/Commit.*the token does not count.*"))
+        .anyMatch(line -> line.matches("refused.*Store/Commit.*invalid token.*"))
         .anyMatch(line -> line.matches("asked for a change.*admin.*Access/Change.*audrey.*"));
   }
 }

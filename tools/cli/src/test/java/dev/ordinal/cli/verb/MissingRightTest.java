@@ -194,7 +194,7 @@ class MissingRightTest {
   void aRefusedTokenIsMarkedInTheJsonOfStatus() throws IOException {
     Files.writeString(folder.resolve("forger.jwt"), "no.token.at-all");
     assertThat(store.run("forger", "status --json").text())
-        .contains("the token does not count", "\"refused\":true");
+        .contains("invalid token", "\"refused\":true");
     assertThat(store.run("boss", "status --json").text()).doesNotContain("\"refused\":false");
   }
 }
