@@ -1,5 +1,7 @@
 package dev.ordinal.compatibility.reference;
 
+import java.util.TreeMap;
+import java.util.Map;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.LinkedHashMultiset;
@@ -20,7 +22,7 @@ final class CommandReference {
 
   private static final String SERVER = "ordinal server";
 
-  private final SequencedMap<String, CommandSpec> verbs = Commands.byName();
+  private final Map<String, CommandSpec> verbs = new TreeMap<>(Commands.byName());
   private final Set<List<String>> common = new LinkedHashSet<>();
 
   CommandReference() {
