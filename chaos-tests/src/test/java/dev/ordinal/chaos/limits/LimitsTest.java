@@ -31,13 +31,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whoever passes a limit of docs/reference/errors.md, by a little or by far, is told so, and nobody
+ * Whoever passes a limit of docs/reference/limits.md, by a little or by far, is told so, and nobody
  * else notices. Prints how long the commits of another client took meanwhile, at the most.
  */
 class LimitsTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "errors.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "limits.md");
   private static final Pattern ROW =
-      Pattern.compile("^\\| `([a-z ]+)` \\| ([0-9 ]+) \\|", Pattern.MULTILINE);
+      Pattern.compile("^\\| `([a-z ]+)` \\| ([0-9,]+)(| KiB| MiB)<", Pattern.MULTILINE);
   private static final int CROWD = 12;
 
   /** Of a commit, on a machine that does much else. */
@@ -50,7 +50,13 @@ class LimitsTest {
     Map<String, Integer> documented = new TreeMap<>();
     Matcher row = ROW.matcher(Files.readString(DOCUMENT));
     while (row.find()) {
-      documented.put(row.group(1), Integer.valueOf(row.group(2).replace(" ", "")));
+      int unit =
+          switch (row.group(3)) {
+            case " KiB" -> 1 << 10;
+            case " MiB" -> 1 << 20;
+            default -> 1;
+          };
+      documented.put(row.group(1), unit * Integer.parseInt(row.group(2).replace(",", "")));
     }
     Map<String, Integer> tried = new TreeMap<>();
     Limit.all().forEach(limit -> tried.put(limit.what(), limit.allowed()));

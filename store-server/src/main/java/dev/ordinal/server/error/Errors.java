@@ -41,9 +41,6 @@ public final class Errors {
   /** The suggested delay before a retry. */
   public static final long RETRY_AFTER_MILLIS = 50;
 
-  /** The reason of {@link #storeFull}. */
-  public static final String STORE_FULL = "STORE_FULL";
-
   private static final int REFUSALS_MAX = 16;
 
   /**
@@ -61,28 +58,28 @@ public final class Errors {
 
   private Errors() {}
 
-  public static RequestFailure invalid(String reason, String message) {
-    return error(Code.INVALID_ARGUMENT, reason, message);
+  /** An error without a detail of its own. One with the code UNAVAILABLE can be retried soon. */
+  public static RequestFailure of(ErrorReason reason, String message) {
+    return reason.code() == Code.UNAVAILABLE
+        ? error(reason, message, retryInfo())
+        : error(reason, message);
   }
 
   public static RequestFailure limit(String what, long value, long allowed) {
     LimitExceeded detail =
         LimitExceeded.newBuilder().setWhat(what).setValue(value).setAllowed(allowed).build();
     return error(
-        Code.INVALID_ARGUMENT,
-        "LIMIT_EXCEEDED",
-        new Limits.Breach(what, value, allowed).toString(),
-        detail);
+        ErrorReason.LIMIT_EXCEEDED, new Limits.Breach(what, value, allowed).toString(), detail);
   }
 
   /** The request is invalid. It did not enter the log. */
   public static RequestFailure malformed(String reason) {
-    return error(Code.INVALID_ARGUMENT, "MALFORMED", reason);
+    return error(ErrorReason.MALFORMED, reason);
   }
 
   /** The requested order ID is outside the range that can be read. */
   public static RequestFailure notRetained(String message, Retained detail) {
-    return error(Code.OUT_OF_RANGE, "NOT_RETAINED", message, detail);
+    return error(ErrorReason.NOT_RETAINED, message, detail);
   }
 
   public static RequestFailure of(Command.Malformed command) {
@@ -108,8 +105,7 @@ public final class Errors {
     long floor = head.retention().floor();
     long last = head.order().order();
     return error(
-        Code.OUT_OF_RANGE,
-        "BEYOND_HEAD",
+        ErrorReason.BEYOND_HEAD,
         "order ID %d has not been reached: the last one is %d, and %d to %d can be read"
             .formatted(wanted, last, floor, last),
         retained(floor, last, head.history()).toBuilder().setWantedOrder(wanted).build());
@@ -118,8 +114,7 @@ public final class Errors {
   /** This replica did not catch up in time for a read. */
   public static RequestFailure lag(long wanted, long applied, LeaderHint leader) {
     return error(
-        Code.UNAVAILABLE,
-        "REPLICA_BEHIND",
+        ErrorReason.REPLICA_BEHIND,
         "this replica has applied order ID %d and timed out waiting for %s; ask the leader"
             .formatted(applied, wanted > applied ? wanted : "the read index"),
         Lag.newBuilder().setAppliedOrder(applied).setWantedOrder(wanted).setLeader(leader).build());
@@ -132,16 +127,12 @@ public final class Errors {
             : "node %d, the last known leader, did not confirm the".formatted(asked.getNode())
                 + " linearizable read in time, or could not reach a quorum";
     return error(
-        Code.UNAVAILABLE,
-        "NOT_CONFIRMED",
-        message,
-        NotConfirmed.newBuilder().setLeader(asked).build());
+        ErrorReason.NOT_CONFIRMED, message, NotConfirmed.newBuilder().setLeader(asked).build());
   }
 
   public static RequestFailure overloaded(String what, long queued, long queuedMax) {
     return error(
-        Code.RESOURCE_EXHAUSTED,
-        "OVERLOADED",
+        ErrorReason.OVERLOADED,
         "overloaded: %d %s are pending; try again later".formatted(queued, what),
         Overloaded.newBuilder().setQueued(queued).setQueuedMax(queuedMax).build(),
         retryInfo());
@@ -150,7 +141,7 @@ public final class Errors {
   /** Retryable, because a new leader may not have applied the session's creation yet. */
   public static RequestFailure sessionAhead(long session, long opened) {
     return again(
-        "OVERLOADED",
+        ErrorReason.OVERLOADED,
         "session %d is not known here, %d is the last one so far; try again later"
             .formatted(session, opened));
   }
@@ -162,34 +153,23 @@ public final class Errors {
             : "this replica is not the leader; the leader is node %d at %s"
                 .formatted(leader.getNode(), leader.getAddress());
     return error(
-        Code.UNAVAILABLE,
-        "NOT_LEADER",
+        ErrorReason.NOT_LEADER,
         message,
         NotLeader.newBuilder().setLeader(leader).build(),
         retryInfo());
   }
 
-  /** A membership or access change is not allowed; {@code message} says what to do. */
-  public static RequestFailure changeRefused(String reason, String message) {
-    return error(Code.FAILED_PRECONDITION, reason, message);
-  }
-
-  /** A membership change can be retried soon. */
-  public static RequestFailure changeLater(String reason, String message) {
-    return error(Code.UNAVAILABLE, reason, message, retryInfo());
-  }
-
-  static RequestFailure outcomeUnknown(String reason, String message, Origin origin) {
+  static RequestFailure outcomeUnknown(ErrorReason reason, String message, Origin origin) {
     OutcomeUnknown detail =
         OutcomeUnknown.newBuilder()
             .setSession(origin.session())
             .setSequence(origin.sequence())
             .build();
-    return error(Code.FAILED_PRECONDITION, reason, message, detail);
+    return error(reason, message, detail);
   }
 
   public static RequestFailure unexpected(Throwable cause) {
-    return error(Code.INTERNAL, "UNEXPECTED", "unexpected failure in the server: " + cause);
+    return error(ErrorReason.UNEXPECTED, "unexpected failure in the server: " + cause);
   }
 
   /** The error for a command that consensus did not decide, or a read that it did not confirm. */
@@ -201,7 +181,7 @@ public final class Errors {
           limit("command bytes", length, lengthMax);
       case RequestAnswer.Undetermined() ->
           outcomeUnknown(
-              "UNDETERMINED",
+              ErrorReason.UNDETERMINED,
               "leadership was lost while the transaction was in flight; it may or may not"
                   + " commit",
               origin);
@@ -229,26 +209,25 @@ public final class Errors {
               retained(0, currentOrder, present));
       case Outcome.SessionUnknown(long session) ->
           outcomeUnknown(
-              "SESSION_UNKNOWN",
+              ErrorReason.SESSION_UNKNOWN,
               "session %d is not open (any more); read before deciding whether to repeat"
                   .formatted(session),
               origin);
       case Outcome.SequenceForgotten(long sequence, long acknowledgedThrough) ->
           outcomeUnknown(
-              "SEQUENCE_FORGOTTEN",
+              ErrorReason.SEQUENCE_FORGOTTEN,
               ("the outcome of sequence %d was discarded: the client acknowledged everything"
                       + " through %d")
                   .formatted(sequence, acknowledgedThrough),
               origin);
       case Outcome.Malformed(String reason) -> malformed(reason);
       case Outcome.RulesChanged _ -> rulesChanged();
-      case Outcome.SlotFull _ -> again("OVERLOADED", SLOT_FULL);
+      case Outcome.SlotFull _ -> again(ErrorReason.OVERLOADED, SLOT_FULL);
       case Outcome.HoldRefused refused -> holdRefused(refused, history);
       case Outcome.LeaseUnknown(long lease) -> leaseUnknown(lease);
       case Outcome.LeasesFull(int leasesMax) ->
           error(
-              Code.RESOURCE_EXHAUSTED,
-              "LEASES_FULL",
+              ErrorReason.LEASES_FULL,
               ("the store has %d leases, and they or their keys reach its limit; revoke some"
                       + " first")
                   .formatted(leasesMax));
@@ -268,23 +247,20 @@ public final class Errors {
   /** The caller's certificate was not accepted, so it is anonymous, and that is not enough. */
   public static RequestFailure badCertificate(CertificateRefused refusal) {
     return error(
-        Code.UNAUTHENTICATED,
-        refusal.hasExpired() ? "EXPIRED" : "BAD_CERTIFICATE",
+        refusal.hasExpired() ? ErrorReason.EXPIRED : ErrorReason.BAD_CERTIFICATE,
         "the store refuses this caller: " + refusal.getMessage());
   }
 
   public static RequestFailure noIdentity(String why) {
     return error(
-        Code.UNAUTHENTICATED,
-        "NO_IDENTITY",
+        ErrorReason.NO_IDENTITY,
         "this store asks its callers for a certificate or a token, and this call has none: " + why);
   }
 
   /** The caller lacks a right. The error does not reveal whether the target exists. */
   public static RequestFailure denied(String identity, String why) {
     return error(
-        Code.PERMISSION_DENIED,
-        "DENIED",
+        ErrorReason.DENIED,
         "%s is refused: %s; 'ordinal access' shows and gives rights".formatted(identity, why));
   }
 
@@ -295,40 +271,38 @@ public final class Errors {
         "one identity may have %s; %s has %d and asks for %d more: end some first"
             .formatted(share, identity, has, more);
     Message[] details = retryable ? new Message[] {retryInfo()} : new Message[0];
-    return error(Code.RESOURCE_EXHAUSTED, "SHARE_EXHAUSTED", message, details);
+    return error(ErrorReason.SHARE_EXHAUSTED, message, details);
   }
 
   /** The share has no room until the requests of {@code identity} have been answered. */
   public static RequestFailure shareBusy(String identity, String share) {
     return again(
-        "OVERLOADED",
+        ErrorReason.OVERLOADED,
         "one identity may have %s, and pending requests of %s reach this; try again later"
             .formatted(share, identity));
   }
 
   /** The caller can retry with a renewed certificate or token. */
   public static RequestFailure renewalNeeded(String why) {
-    return error(Code.UNAUTHENTICATED, "EXPIRED", why);
+    return error(ErrorReason.EXPIRED, why);
   }
 
   public static RequestFailure storeKeys() {
     return error(
-        Code.PERMISSION_DENIED,
-        "DENIED",
+        ErrorReason.DENIED,
         "the keys under %s belong to the store, and no transaction may write them; 'ordinal access'"
                 .formatted(Reserved.PREFIX)
             + " changes the rules");
   }
 
   public static RequestFailure badToken(String why) {
-    return error(Code.UNAUTHENTICATED, "BAD_TOKEN", "invalid token: " + why);
+    return error(ErrorReason.BAD_TOKEN, "invalid token: " + why);
   }
 
   /** The request needs {@code level}, and {@code nodes} keep the store below it. */
   public static RequestFailure olderNodes(List<Integer> nodes, FeatureLevel level) {
     return error(
-        Code.FAILED_PRECONDITION,
-        "OLDER_NODES",
+        ErrorReason.OLDER_NODES,
         "this needs version %s on all nodes, but these run an older one or have not connected: %s;"
                 .formatted(level.version(), nodes)
             + " upgrade and start them, or remove them");
@@ -336,36 +310,35 @@ public final class Errors {
 
   public static RequestFailure noAdministrator() {
     return error(
-        Code.FAILED_PRECONDITION,
-        "NO_ADMINISTRATOR",
+        ErrorReason.NO_ADMINISTRATOR,
         "nobody would have 'admin' on all keys, and so nobody could change the rules: give it to"
             + " somebody first");
   }
 
   /** The request had no effect, and can be retried soon. */
-  private static RequestFailure again(String reason, String message) {
+  private static RequestFailure again(ErrorReason reason, String message) {
     Overloaded detail = Overloaded.getDefaultInstance();
-    return error(Code.RESOURCE_EXHAUSTED, reason, message, detail, retryInfo());
+    return error(reason, message, detail, retryInfo());
   }
 
   /** Backpressure: the disks have no room until a flush or a compaction ends. */
   public static RequestFailure nearQuota() {
     return again(
-        "OVERLOADED",
+        ErrorReason.OVERLOADED,
         "the store is near its quota and waits for a flush or a compaction; send it again");
   }
 
   public static RequestFailure storeFull(String advice) {
-    return again(STORE_FULL, "the store is full: " + advice);
+    return again(ErrorReason.STORE_FULL, "the store is full: " + advice);
   }
 
   public static RequestFailure rulesChanged() {
-    return again("RULES_CHANGED", RULES_CHANGED);
+    return again(ErrorReason.RULES_CHANGED, RULES_CHANGED);
   }
 
   public static RequestFailure rulesAwaited() {
     return again(
-        "RULES_CHANGED",
+        ErrorReason.RULES_CHANGED,
         "the store is waiting for a leader that was formatted with --administrator to"
             + " create the access rules");
   }
@@ -380,16 +353,14 @@ public final class Errors {
               detail);
       case TOO_MANY ->
           error(
-              Code.FAILED_PRECONDITION,
-              "TOO_MANY_HOLDS",
+              ErrorReason.TOO_MANY_HOLDS,
               "there are %d holds already; release one".formatted(Retention.HOLDS_MAX));
     };
   }
 
   public static RequestFailure leaseUnknown(long lease) {
     return error(
-        Code.NOT_FOUND,
-        "LEASE_UNKNOWN",
+        ErrorReason.LEASE_UNKNOWN,
         "lease %d has expired, was revoked, or never existed".formatted(lease));
   }
 
@@ -416,14 +387,12 @@ public final class Errors {
     List<dev.ordinal.proto.store.v1.Refusal> first = fitting(ordered);
     if (ordered.getFirst() instanceof Refusal.Conflict) {
       return error(
-          Code.ABORTED,
-          "CONFLICT",
+          ErrorReason.CONFLICT,
           "something that was read has changed: " + ordered.getFirst(),
           Conflict.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
     }
     return error(
-        Code.FAILED_PRECONDITION,
-        "VIOLATION",
+        ErrorReason.VIOLATION,
         "a guard or a bound does not hold: " + ordered.getFirst(),
         Violation.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
   }
@@ -453,8 +422,7 @@ public final class Errors {
         .build();
   }
 
-  private static RequestFailure error(
-      Code code, String reason, String message, Message... details) {
-    return new RequestFailure(code, reason, message, List.of(details));
+  private static RequestFailure error(ErrorReason reason, String message, Message... details) {
+    return new RequestFailure(reason, message, List.of(details));
   }
 }

@@ -10,24 +10,22 @@ import java.util.List;
  * an expected result, so it has no stack trace.
  */
 public final class RequestFailure extends RuntimeException {
-  private final Code code;
-  private final String reason;
+  private final ErrorReason reason;
   private final List<Message> details;
 
-  RequestFailure(Code code, String reason, String message, List<Message> details) {
+  RequestFailure(ErrorReason reason, String message, List<Message> details) {
     super(message, null, false, false);
-    this.code = code;
     this.reason = reason;
     this.details = details;
   }
 
   /** The canonical error code, which tells the client how to react. */
   public Code code() {
-    return code;
+    return reason.code();
   }
 
   /** The stable name of the error, such as {@code NOT_LEADER}. */
-  public String reason() {
+  public ErrorReason reason() {
     return reason;
   }
 

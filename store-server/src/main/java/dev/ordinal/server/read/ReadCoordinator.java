@@ -4,6 +4,7 @@ import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.proto.store.v1.LeaderHint;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.replica.AppliedPosition;
@@ -77,8 +78,8 @@ public final class ReadCoordinator {
 
   private OptionalLong applied(long order) {
     if (order < 0) {
-      throw Errors.invalid(
-          "ORDER_ID_OUT_OF_RANGE",
+      throw Errors.of(
+          ErrorReason.ORDER_ID_OUT_OF_RANGE,
           "an order ID is from 0 to 2^63 - 1, was " + Long.toUnsignedString(order));
     }
     return order <= progress.order() ? OptionalLong.of(order) : OptionalLong.empty();

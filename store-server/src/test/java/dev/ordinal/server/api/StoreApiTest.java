@@ -21,6 +21,7 @@ import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
@@ -99,7 +100,8 @@ class StoreApiTest {
 
     assertThat(rejected.value.join())
         .isInstanceOfSatisfying(
-            RequestFailure.class, failure -> assertThat(failure.reason()).isEqualTo("DENIED"));
+            RequestFailure.class,
+            failure -> assertThat(failure.reason()).isEqualTo(ErrorReason.DENIED));
     assertThat(last.order()).isEqualTo(first.order() + 1);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordinal.journal.state.Holding;
 import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class IdentityQuotasTest {
     var _ = quotas.reserve(Principal.NOBODY, large);
     RequestFailure refused =
         catchThrowableOfType(RequestFailure.class, () -> quotas.reserve(Principal.NOBODY, large));
-    assertThat(refused.reason()).isEqualTo("OVERLOADED");
+    assertThat(refused.reason()).isEqualTo(ErrorReason.OVERLOADED);
     first.release();
     quotas.reserve(Principal.NOBODY, large).release();
     assertThat(quotas.refusedCount(IdentityQuotas.Kind.TRANSACTION_BYTES)).isOne();
@@ -48,7 +49,7 @@ class IdentityQuotasTest {
     RequestFailure refused =
         catchThrowableOfType(
             RequestFailure.class, () -> quotas.requireRoomForOutcome(hoarder, unacknowledged));
-    assertThat(refused.reason()).isEqualTo("OVERLOADED");
+    assertThat(refused.reason()).isEqualTo(ErrorReason.OVERLOADED);
     assertExhausted(
         "bytes of sessions", () -> quotas.reserve(hoarder, IdentityQuotas.Amounts.of(kind, 1)));
 
@@ -61,6 +62,6 @@ class IdentityQuotasTest {
   private static void assertExhausted(String what, ThrowingCallable call) {
     RequestFailure refused = catchThrowableOfType(RequestFailure.class, call);
     assertThat(refused).hasMessageContaining(what);
-    assertThat(refused.reason()).isEqualTo("SHARE_EXHAUSTED");
+    assertThat(refused.reason()).isEqualTo(ErrorReason.SHARE_EXHAUSTED);
   }
 }

@@ -19,16 +19,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,15 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What two replicas say of themselves over HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MetricsEndpointTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
-  private static final Pattern ROW =
-      Pattern.compile("^\\| `([a-z0-9_]+)` \\| ([a-z]+) \\| ([^|]*) \\|", Pattern.MULTILINE);
-  private static final Pattern TYPE =
-      Pattern.compile("^# TYPE ([a-z0-9_]+) ([a-z]+)$", Pattern.MULTILINE);
-  private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
-
-  /** Part of the format, not of the metric. */
-  private static final String BUCKET = "le";
 
   private final HttpClient http = HttpClient.newHttpClient();
   private TestCluster cluster;
@@ -60,15 +45,6 @@ class MetricsEndpointTest {
   void stop() {
     cluster.close();
     http.close();
-  }
-
-  @Test
-  void theDocumentListsEveryMetricWithItsTypeAndLabelsAndNoOther() throws IOException {
-    int leader = cluster.awaitLeader();
-    System.gc(); // the JVM counts collections from the first one on
-    await().until(() -> get(leader, "/metrics").body().contains("jvm_gc_pause_seconds_count"));
-    assertThat(shown(get(leader, "/metrics").body()))
-        .isEqualTo(documented(Files.readString(DOCUMENT)));
   }
 
   @Test
@@ -143,37 +119,6 @@ class MetricsEndpointTest {
     HttpResponse<String> answer = get(1, "/metrics/else");
     assertThat(answer.statusCode()).isEqualTo(404);
     assertThat(answer.body()).contains("/metrics, /health or /ready");
-  }
-
-  /** By name: type and labels. */
-  private static Map<String, String> documented(String markdown) {
-    Map<String, String> metrics = new TreeMap<>();
-    Matcher row = ROW.matcher(markdown);
-    while (row.find()) {
-      metrics.put(row.group(1), row.group(2) + " " + row.group(3).strip());
-    }
-    return metrics;
-  }
-
-  private static Map<String, String> shown(String page) {
-    Map<String, String> metrics = new TreeMap<>();
-    Matcher type = TYPE.matcher(page);
-    while (type.find()) {
-      int end = page.indexOf("# HELP", type.end());
-      String samples = page.substring(type.end(), end < 0 ? page.length() : end);
-      metrics.put(type.group(1), type.group(2) + " " + labels(samples));
-    }
-    return metrics;
-  }
-
-  private static String labels(String samples) {
-    TreeSet<String> labels = new TreeSet<>();
-    Matcher label = LABEL.matcher(samples);
-    while (label.find()) {
-      labels.add(label.group(1));
-    }
-    labels.remove(BUCKET);
-    return labels.isEmpty() ? "–" : String.join(", ", labels);
   }
 
   /** 0 where it is not shown. */

@@ -3,6 +3,7 @@ package dev.ordinal.server.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.rpc.call.CurrentCall;
@@ -38,7 +39,7 @@ class ReadCoordinatorTest {
               new ReadCallback(
                   _ -> answer.completeExceptionally(new AssertionError("nothing is there")),
                   answer::complete)));
-      assertThat(answer.get().reason()).isEqualTo("BEYOND_HEAD");
+      assertThat(answer.get().reason()).isEqualTo(ErrorReason.BEYOND_HEAD);
       await().until(() -> timer.getQueue().isEmpty());
     } finally {
       timer.shutdownNow();

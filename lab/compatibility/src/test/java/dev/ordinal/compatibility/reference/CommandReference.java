@@ -1,7 +1,5 @@
 package dev.ordinal.compatibility.reference;
 
-import java.util.TreeMap;
-import java.util.Map;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.collect.LinkedHashMultiset;
@@ -9,9 +7,10 @@ import com.google.common.collect.Multiset;
 import dev.ordinal.compatibility.Commands;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 

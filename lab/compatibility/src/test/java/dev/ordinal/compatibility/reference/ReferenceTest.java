@@ -1,21 +1,79 @@
 package dev.ordinal.compatibility.reference;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.server.error.ErrorReason;
+import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The reference says what the code says. */
 class ReferenceTest {
   @Test
   void commandsAndSettingsAreThoseOfTheHelp() throws IOException {
     CommandReference commands = new CommandReference();
-    GeneratedPart.expect("commands.md", "common options", commands.commonOptions());
-    GeneratedPart.expect("commands.md", "verbs", commands.verbs());
-    GeneratedPart.expect("settings.md", "settings", commands.settings());
+    new ReferencePage("commands.md").expect("common options", commands.commonOptions());
+    new ReferencePage("commands.md").expect("verbs", commands.verbs());
+    new ReferencePage("settings.md").expect("settings", commands.settings());
   }
 
   @Test
   void servicesAndMessagesAreThoseOfTheProtoFiles() throws IOException {
-    GeneratedPart.expect("grpc.md", "services", GrpcReference.services());
-    GeneratedPart.expect("grpc.md", "messages", GrpcReference.types());
+    new ReferencePage("grpc.md").expect("services", GrpcReference.services());
+    new ReferencePage("grpc.md").expect("messages", GrpcReference.types());
+  }
+
+  @Test
+  void errorsAreThoseOfTheServer() throws IOException {
+    String table =
+        Markdown.table(
+            List.of("reason", "code", "meaning", "what to do", "details"),
+            Stream.of(ErrorReason.values())
+                .map(each ->
+                    List.of(
+                        Markdown.code(each),
+                        Markdown.code(each.code()),
+                        Markdown.text(each.meaning()),
+                        Markdown.text(each.remedy()),
+                        each.details())));
+    new ReferencePage("errors.md").expect("reasons", table);
+  }
+
+  @Test
+  void limitsAreTheConstantsOfTheStore() throws IOException {
+    ReferencePage page = new ReferencePage("limits.md");
+    page.expect(new LimitNumbers().fill(page.text()));
+  }
+
+  @Test
+  void metricsAreThoseOfALeader(@TempDir Path folder) throws IOException {
+    try (TestCluster store = TestCluster.start(folder, 2);
+        HttpClient http = HttpClient.newHttpClient()) {
+      URI uri =
+          URI.create(
+              "http://%s/metrics".formatted(store.server(store.awaitLeader()).metricsAddress()));
+      System.gc(); // the JVM counts collections from the first one on
+      String scrape =
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(
+                  () ->
+                      http.send(
+                              HttpRequest.newBuilder(uri).build(),
+                              HttpResponse.BodyHandlers.ofString())
+                          .body(),
+                  body -> body.contains("jvm_gc_pause_seconds_count"));
+      ReferencePage page = new ReferencePage("metrics.md");
+      page.expect(MetricRows.fill(page.text(), scrape));
+    }
   }
 }

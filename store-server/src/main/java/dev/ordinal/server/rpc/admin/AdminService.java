@@ -12,6 +12,7 @@ import dev.ordinal.proto.admin.v1.TransferLeadershipReply;
 import dev.ordinal.proto.admin.v1.TransferLeadershipRequest;
 import dev.ordinal.server.auth.AuditLog;
 import dev.ordinal.server.commit.CommitPipeline;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.error.RequestFailure;
@@ -93,8 +94,8 @@ public final class AdminService {
     }
     Roster next = peers.policy().roster().admitting(applicant.claim());
     if (next.guests().size() > Roster.GUESTS_MAX) {
-      throw Errors.changeRefused(
-          "TOO_MANY_GUESTS",
+      throw Errors.of(
+          ErrorReason.TOO_MANY_GUESTS,
           "%d guests are admitted already: 'member remove NODE' withdraws an admission"
               .formatted(Roster.GUESTS_MAX));
     }
@@ -164,8 +165,8 @@ public final class AdminService {
     MemberPlan plan = plan(new MemberPlanner(members), request);
     int newcomer = JoiningNode.of(request).node();
     if (waitsForNode(plan) && peers.policy().roster().guests().containsKey(newcomer)) {
-      throw Errors.changeLater(
-          "NODE_CATCHING_UP",
+      throw Errors.of(
+          ErrorReason.NODE_CATCHING_UP,
           "node %d is admitted, and has not caught up; ask again when 'member list' shows it ready"
               .formatted(newcomer));
     }
@@ -185,9 +186,18 @@ public final class AdminService {
   }
 
   private static RequestFailure error(MemberPlan.Refused refused) {
-    return refused.reason() == MemberPlan.Reason.LEADER_IS_NEW
-        ? Errors.changeLater(refused.reason().name(), refused.message())
-        : Errors.changeRefused(refused.reason().name(), refused.message());
+    ErrorReason reason =
+        switch (refused.reason()) {
+          case LEADER_IS_NEW -> ErrorReason.LEADER_IS_NEW;
+          case NODE_NOT_CONNECTED -> ErrorReason.NODE_NOT_CONNECTED;
+          case NOT_A_MEMBER -> ErrorReason.NOT_A_MEMBER;
+          case WRONG_ROLE -> ErrorReason.WRONG_ROLE;
+          case OTHER_DISK -> ErrorReason.OTHER_DISK;
+          case NODE_NOT_READY -> ErrorReason.NODE_NOT_READY;
+          case LAST_VOTER -> ErrorReason.LAST_VOTER;
+          case TOO_MANY_MEMBERS -> ErrorReason.TOO_MANY_MEMBERS;
+        };
+    return Errors.of(reason, refused.message());
   }
 
   private static ChangeMembersReply.Builder described(
@@ -234,32 +244,32 @@ public final class AdminService {
           RequestAnswer.Permitted _,
           RequestAnswer.Transferred _ -> {}
       case RequestAnswer.NotReady(List<Integer> lacking) when members.isEarly(next, lacking) ->
-          throw Errors.changeLater(
-              MemberPlan.Reason.LEADER_IS_NEW.name(),
+          throw Errors.of(
+              ErrorReason.LEADER_IS_NEW,
               "nodes %s have not reported their progress to the leader, node %d; try again"
                   .formatted(lacking, members.leader()));
       case RequestAnswer.NotReady(List<Integer> lacking) ->
-          throw Errors.changeRefused(
-              "NO_QUORUM_LEFT",
+          throw Errors.of(
+              ErrorReason.NO_QUORUM_LEFT,
               "of the voters %s that would be left, %s are silent or behind; %d are needed, node"
                       .formatted(next.voters(), lacking, next.quorums().deciding())
                   + " %d among them: bring them back, or wait until 'member list' shows them ready"
                       .formatted(next.firstLeader()));
       case RequestAnswer.OutOfTurn _, RequestAnswer.ChangeInProgress _ ->
-          throw Errors.changeLater(
-              "CHANGE_IN_PROGRESS",
+          throw Errors.of(
+              ErrorReason.CHANGE_IN_PROGRESS,
               "configuration %d, or its leader, is being changed already; ask again"
                   .formatted(members.now().number()));
       case RequestAnswer.NotTransferred(int target) ->
-          throw Errors.changeRefused(
-              "NOT_TRANSFERRED",
+          throw Errors.of(
+              ErrorReason.NOT_TRANSFERRED,
               ("node %d did not take over in time; node %d is still the leader: see whether"
                           + " 'member list' shows")
                       .formatted(target, members.leader())
                   + " it ready");
       case RequestAnswer.Undetermined() ->
-          throw Errors.changeLater(
-              "CHANGE_UNDETERMINED",
+          throw Errors.of(
+              ErrorReason.CHANGE_UNDETERMINED,
               "leadership was lost while the change was in flight: it may or may not take"
                   + " effect; try again, a repeated change is harmless");
       case RequestAnswer.NotLeader _,

@@ -4,6 +4,7 @@ import dev.ordinal.client.Printable;
 import dev.ordinal.proto.admin.v1.Add;
 import dev.ordinal.proto.admin.v1.ChangeMembersRequest;
 import dev.ordinal.proto.admin.v1.Replace;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.MembershipView;
@@ -42,8 +43,8 @@ record JoiningNode(int node, @Nullable String name) {
             .filter(each -> name == null || name.equals(each.name()))
             .toList();
     if (matching.size() > 1) {
-      throw Errors.changeRefused(
-          "SEVERAL_APPLICANTS",
+      throw Errors.of(
+          ErrorReason.SEVERAL_APPLICANTS,
           "%d nodes wait under the number %d: 'member list' shows them; %s"
               .formatted(
                   matching.size(),
@@ -81,8 +82,8 @@ record JoiningNode(int node, @Nullable String name) {
       return;
     }
     String wanted = Printable.of(name);
-    throw Errors.changeRefused(
-        "OTHER_NAME",
+    throw Errors.of(
+        ErrorReason.OTHER_NAME,
         holder == null
             ? "no node with the certificate name '%s' waits under the number %d: see 'member list'"
                 .formatted(wanted, node)

@@ -20,6 +20,7 @@ import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.auth.TrustedKey;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.rpc.call.RpcCall;
@@ -112,8 +113,8 @@ public final class AccessService {
     }
     String renamed = renamed(caller, change);
     if (renamed != null && !next.of(renamed).allow(RequiredRight.ADMINISTRATOR)) {
-      throw Errors.changeRefused(
-          "NO_ADMINISTRATOR",
+      throw Errors.of(
+          ErrorReason.NO_ADMINISTRATOR,
           "this would make your identity %s, which is no administrator: give it your role first"
               .formatted(Names.quoted(renamed)));
     }
@@ -140,8 +141,8 @@ public final class AccessService {
     }
     String all = String.join("; ", remaining);
     boolean fits = all.getBytes(StandardCharsets.UTF_8).length <= REMAINING_BYTES_MAX;
-    throw Errors.changeRefused(
-        "RIGHT_REMAINS",
+    throw Errors.of(
+        ErrorReason.RIGHT_REMAINS,
         "nothing was revoked: %s; remove that too, or use 'access revoke --force'"
             .formatted(fits ? all : remaining.getFirst()));
   }
@@ -153,8 +154,8 @@ public final class AccessService {
     Set<Rule> rules = change.after().keySet();
     long bytes = rules.stream().mapToLong(rule -> rule.key().length()).sum();
     if (rules.size() > DELEGATED_RULES_MAX || bytes > DELEGATED_RULE_BYTES_MAX) {
-      throw Errors.changeRefused(
-          "TOO_MANY_RULES",
+      throw Errors.of(
+          ErrorReason.TOO_MANY_RULES,
           ("the store would have %d rules of %d bytes; beyond %d rules or %d bytes only an"
                   + " administrator of all keys adds more: revoke some first")
               .formatted(rules.size(), bytes, DELEGATED_RULES_MAX, DELEGATED_RULE_BYTES_MAX));

@@ -47,7 +47,7 @@ public final class Replies {
   /** Encodes {@code failure} in the rich error model of gRPC. */
   public static StatusRuntimeException toGrpc(RequestFailure failure) {
     ErrorInfo info =
-        ErrorInfo.newBuilder().setDomain(ERROR_DOMAIN).setReason(failure.reason()).build();
+        ErrorInfo.newBuilder().setDomain(ERROR_DOMAIN).setReason(failure.reason().name()).build();
     Status.Builder status =
         Status.newBuilder()
             .setCode(failure.code().getNumber())

@@ -15,6 +15,7 @@ import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.error.RequestFailure;
@@ -129,7 +130,7 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
       return invalid(tag, why.getMessage());
     }
     TaggedOutcome.Builder retry = later(tag, why.getMessage());
-    retry.getNotAcceptedBuilder().setStoreFull(why.reason().equals(Errors.STORE_FULL));
+    retry.getNotAcceptedBuilder().setStoreFull(why.reason() == ErrorReason.STORE_FULL);
     return retry;
   }
 

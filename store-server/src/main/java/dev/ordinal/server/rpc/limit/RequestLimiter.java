@@ -36,7 +36,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the request limits in docs/reference/errors.md. It measures each request while it
+ * Enforces the request limits in docs/reference/limits.md. It measures each request while it
  * arrives, and counts its elements before it is decoded.
  */
 public final class RequestLimiter extends ServerStreamTracer.Factory {

@@ -4,6 +4,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.HotKeyQueue;
@@ -51,8 +52,8 @@ public final class ReadCalls {
   private void readInTurn(ReadRequest request, ReadQuery query, RpcCall<ReadReply> call) {
     Key key = ReadQuery.key(request.getTurn().getKey());
     if (request.hasAt() || !query.isSmall() || !query.keys().contains(key)) {
-      throw Errors.invalid(
-          "TURN_WITHOUT_KEY",
+      throw Errors.of(
+          ErrorReason.TURN_WITHOUT_KEY,
           "a read that queues for a contended key must include that key, name at most"
               + " 16 keys, and not set 'at'; the key was "
               + key);

@@ -6,6 +6,7 @@ import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.store.v1.Range;
 import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.ArrayList;
@@ -44,8 +45,8 @@ public record ReadQuery(
   /** Throws {@link RequestFailure} if the request is invalid. */
   public static ReadQuery of(ReadRequest request) {
     if (request.hasRange() == (request.getKeysCount() > 0)) {
-      throw Errors.invalid(
-          "KEYS_OR_RANGE",
+      throw Errors.of(
+          ErrorReason.KEYS_OR_RANGE,
           "exactly one of keys and range must be given, was "
               + (request.hasRange() ? "both" : "neither"));
     }
@@ -53,8 +54,8 @@ public record ReadQuery(
     if (!request.getContinuation().isEmpty()) {
       resumeAt = key(request.getContinuation());
       if (!request.hasAt()) {
-        throw Errors.invalid(
-            "CONTINUATION_WITHOUT_AT",
+        throw Errors.of(
+            ErrorReason.CONTINUATION_WITHOUT_AT,
             "a continuation needs the order ID of the page before in at");
       }
     }
@@ -101,7 +102,7 @@ public record ReadQuery(
     TreeSet<Key> keys = new TreeSet<>();
     for (ByteString key : request.getKeysList()) {
       if (key.isEmpty()) {
-        throw Errors.invalid("EMPTY_KEY", "a key must have at least 1 byte");
+        throw Errors.of(ErrorReason.EMPTY_KEY, "a key must have at least 1 byte");
       }
       keys.add(key(key));
     }
@@ -112,8 +113,8 @@ public record ReadQuery(
     Key start = key(range.getStart());
     Key end = range.getEnd().isEmpty() ? null : key(range.getEnd());
     if (end != null && end.compareTo(start) < 0) {
-      throw Errors.invalid(
-          "RANGE_INVERTED",
+      throw Errors.of(
+          ErrorReason.RANGE_INVERTED,
           "a range must not end before its start: start %s, end %s".formatted(start, end));
     }
     return new KeyRange(start, end);

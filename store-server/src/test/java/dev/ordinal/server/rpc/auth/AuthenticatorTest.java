@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -24,7 +25,7 @@ class AuthenticatorTest {
                     RequestFailure.class,
                     () -> Authenticator.requireSecrecy(plaintextFrom("10.0.0.9")))
                 .reason())
-        .isEqualTo("BAD_TOKEN");
+        .isEqualTo(ErrorReason.BAD_TOKEN);
     for (String here : new String[] {"127.0.0.1", "::1"}) {
       assertThatNoException().isThrownBy(() -> Authenticator.requireSecrecy(plaintextFrom(here)));
     }

@@ -33,6 +33,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
 import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.Requests;
@@ -414,7 +415,7 @@ class QuotasTest {
         catchThrowableOfType(
             RequestFailure.class, () -> ConnectionQuota.requireRoom(oneMore, greedy));
     assertThat(refused).hasMessageContaining("1024 connections");
-    assertThat(refused.reason()).isEqualTo("SHARE_EXHAUSTED");
+    assertThat(refused.reason()).isEqualTo(ErrorReason.SHARE_EXHAUSTED);
     Principal modest = new Principal("modest", Long.MAX_VALUE, null);
     ConnectionQuota.requireRoom(arrivals.transportReady(Attributes.EMPTY), modest);
 
