@@ -79,6 +79,8 @@
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
+    <commonscompress.version>1.28.0</commonscompress.version>
+    <immutables.version>2.10.1</immutables.version>
     <re2j.version>1.8</re2j.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
@@ -455,6 +457,16 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${awssdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commonscompress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.immutables</groupId>
+        <artifactId>value-annotations</artifactId>
+        <version>${immutables.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -36,13 +36,11 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-      <version>1.28.0</version>
     </dependency>
     <dependency>
       <!-- The classes of docker-java's transport carry its annotations; javac warns without them. -->
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>
-      <version>2.10.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
