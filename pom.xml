@@ -518,6 +518,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -560,6 +565,11 @@
             <!-- Most test JVMs end before a better compiler has paid for itself. What javac has just written need not be verified. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading ${surefire.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <!-- The console gets totals, failures and skips. The rest goes to target/surefire-reports. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
             </systemPropertyVariables>
@@ -599,6 +609,47 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Adds lab/test-report to the tests of a module. It prints why a test is skipped, and where a failed one's output is. -->
+      <id>test-report</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.report>${maven.multiModuleProjectDirectory}/lab/test-report/src/test</test.report>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                    <compileSourceRoot>${test.report}/java</compileSourceRoot>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <additionalClasspathElements>
+                <additionalClasspathElement>${test.report}/resources</additionalClasspathElement>
+              </additionalClasspathElements>
+              <systemPropertyVariables>
+                <test.reports>${project.build.directory}/surefire-reports</test.reports>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Maven may itself run on an older JDK: it then finds an installed JDK 25. -->
       <id>toolchain</id>

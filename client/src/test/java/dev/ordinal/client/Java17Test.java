@@ -22,10 +22,7 @@ class Java17Test {
   @Test
   void aProgramCompilesAndRunsOnAJdk17() throws IOException, InterruptedException {
     Optional<Path> jdk = jdk17();
-    if (jdk.isEmpty()) {
-      System.out.println("skipped: no JDK 17 in JAVA17_HOME or /usr/lib/jvm");
-    }
-    assumeTrue(jdk.isPresent());
+    assumeTrue(jdk.isPresent(), "skipped: no JDK 17 in JAVA17_HOME or /usr/lib/jvm");
     Path bin = jdk.orElseThrow().resolve("bin");
     String classes = System.getProperty("java.class.path");
     run(bin.resolve("javac"), "-cp", classes, "-d", work.toString(), PROGRAM.toString());
