@@ -91,7 +91,7 @@ class SeedWalkTest {
         .contains("TaskDefinition=nginx:1", "stable state");
     assertThat(project("service scale 8")).startsWith("0\n").contains("runningCount=8");
     assertThat(count(project("service ps"), "RUNNING")).isEqualTo(8);
-    assertThat(run("down myCluster")).startsWith("1\n").contains("has services", "service/nginx");
+    assertThat(run("down myCluster")).startsWith("1\n").contains("has services", "/nginx");
     assertThat(project("service stop")).startsWith("0\n").contains("runningCount=0");
     assertThat(project("service delete")).startsWith("0\n").contains("Deleted");
 

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.launch.TaskTemplate;
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
@@ -78,15 +79,16 @@ record Registration(ApiContext site) {
    * sent again.
    */
   InstanceCalls.One register(Register asked, ApiRequest request) {
-    String newId = request.newId(0);
     String cluster = Cluster.nameIn(asked.cluster());
+    Catalog seen = site.store().current();
+    String newId = newId(asked, request, seen);
     Identity identity = identity(asked.instanceIdentityDocument());
     List<Attribute> attributes = new ArrayList<>(identity.attributes());
     ApiRequest.orEmpty(asked.attributes())
         .forEach(attribute -> attributes.add(attribute.checked()));
     ContainerInstance fresh =
         new ContainerInstance(
-                site.store().current().arnFormat(site.realm()).instance(cluster, newId),
+                seen.arnFormat(site.realm()).instance(cluster, newId),
                 identity.instanceId(),
                 Status.ACTIVE,
                 asked.versionInfo(),
@@ -105,6 +107,17 @@ record Registration(ApiContext site) {
     Catalog now = site.store().latest();
     return new InstanceCalls.One(
         DescribedInstance.of(now.instanceState(cluster, id).orElseThrow(), now, List.of("TAGS")));
+  }
+
+  /** Requests with the same token get the same ID, until that instance is deregistered. */
+  private static String newId(Register asked, ApiRequest request, Catalog seen) {
+    if (Strings.isNullOrEmpty(asked.clientToken())) {
+      return request.newId(0);
+    }
+    String cluster = Cluster.nameIn(asked.cluster());
+    String id = TaskTemplate.id("instance/%s/%s".formatted(cluster, asked.clientToken()), 0);
+    boolean isSpent = seen.instance(cluster, id).filter(each -> !each.isRegistered()).isPresent();
+    return isSpent ? request.newId(0) : id;
   }
 
   /** Returns the ID of the instance. */

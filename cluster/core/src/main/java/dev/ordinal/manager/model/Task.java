@@ -91,6 +91,8 @@ public record Task(
       @Nullable Kept ephemeralStorage) {
     public Overrides {
       containerOverrides = Lists.copyOrEmpty(containerOverrides);
+      cpu = cpu == null || cpu.isEmpty() ? null : cpu;
+      memory = memory == null || memory.isEmpty() ? null : memory;
     }
 
     /** With the execution role and the storage as defined. */
@@ -122,6 +124,12 @@ public record Task(
         @Nullable Integer memoryReservation,
         @Nullable List<ContainerDefinition.EnvironmentFile> environmentFiles,
         @Nullable List<ContainerDefinition.ResourceRequirement> resourceRequirements) {
+      /** Terraform sends 0 for an amount of memory that is not set. */
+      public OfContainer {
+        memory = Objects.equals(memory, 0) ? null : memory;
+        memoryReservation = Objects.equals(memoryReservation, 0) ? null : memoryReservation;
+      }
+
       /** With the environment files and GPUs as defined. */
       public OfContainer(
           @Nullable String name,

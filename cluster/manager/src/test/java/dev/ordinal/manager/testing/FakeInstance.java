@@ -22,7 +22,7 @@ public final class FakeInstance implements AutoCloseable {
         ecs.call(
                 "RegisterContainerInstance",
                 """
-                {'cluster': '%s', 'containerInstanceArn': '%s', 'clientToken': 'start',
+                {'cluster': '%s', 'containerInstanceArn': '%s',
                  'totalResources': [{'name': 'CPU', 'integerValue': 4096},
                                     {'name': 'MEMORY', 'integerValue': 4096}],
                  'attributes': [{'name': 'ecs.availability-zone', 'value': 'rack-1'},
