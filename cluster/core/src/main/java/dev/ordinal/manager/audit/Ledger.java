@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The state of all clusters, built from the rows in the journal (docs/containers/cluster-manager.md
+ * The state of all clusters, built from the rows in the journal (docs/containers/keys.md
  * lists the keys).
  */
 final class Ledger {
