@@ -1,5 +1,7 @@
 package dev.ordinal.manager.model;
 
+import java.util.TreeSet;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -10,7 +12,7 @@ import java.util.Set;
  */
 public record ArnFormat(Realm realm, Set<AccountSetting> longForms) {
   public ArnFormat {
-    longForms = Set.copyOf(longForms);
+    longForms = Collections.unmodifiableSortedSet(new TreeSet<>(longForms));
   }
 
   public String service(String cluster, String name) {
