@@ -297,7 +297,7 @@ class EcsApiTest {
     JsonNode services =
         ecs.call("DescribeServices", "{'cluster': 'past', 'services': ['old', 'again']}");
     assertThat(services.path("services").size()).isEqualTo(1);
-    assertThat(services.path("failures").path(0).path("arn").asString()).endsWith("service/old");
+    assertThat(services.path("failures").path(0).path("arn").asString()).endsWith("past/old");
     assertThat(
             ecs.call(
                     "DescribeContainerInstances",

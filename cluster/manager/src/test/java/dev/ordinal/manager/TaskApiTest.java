@@ -281,15 +281,20 @@ class TaskApiTest {
     String register = "{'cluster': 'tokens', 'totalResources': [], 'clientToken': 't'}";
     ecs.call("RegisterContainerInstance", register);
     ecs.call("RegisterContainerInstance", register);
-    assertThat(ecs.call("ListContainerInstances", "{'cluster': 'tokens'}").path("containerInstanceArns")).hasSize(1);
+    assertThat(
+            ecs.call("ListContainerInstances", "{'cluster': 'tokens'}")
+                .path("containerInstanceArns"))
+        .hasSize(1);
   }
 
   @Test
   void emptyOverridesOfTerraformLeaveTheSizeAsDefined() {
-    String arn = ecs.run("""
-        {'taskDefinition': 'job', 'overrides': {'cpu': '', 'memory': '', 'containerOverrides': [
-          {'name': 'main', 'cpu': 0, 'memory': 0, 'memoryReservation': 0}]}}
-        """);
+    String arn =
+        ecs.run(
+            """
+            {'taskDefinition': 'job', 'overrides': {'cpu': '', 'memory': '', 'containerOverrides': [
+              {'name': 'main', 'cpu': 0, 'memory': 0, 'memoryReservation': 0}]}}
+            """);
     assertThat(task(arn).path("memory").asString()).isEqualTo("8");
   }
 

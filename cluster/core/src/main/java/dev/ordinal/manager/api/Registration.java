@@ -1,10 +1,10 @@
 package dev.ordinal.manager.api;
 
-import dev.ordinal.manager.launch.TaskTemplate;
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;

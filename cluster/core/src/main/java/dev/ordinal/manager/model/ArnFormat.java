@@ -1,8 +1,8 @@
 package dev.ordinal.manager.model;
 
-import java.util.TreeSet;
 import java.util.Collections;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Makes the ARNs of new resources, in the long or short form as the account settings say. A
