@@ -69,8 +69,10 @@ class TaskDefinitionApiTest {
     assertWithin(EcsClient.json(FullDefinition.text()), described, "");
     assertThat(described.path("compatibilities")).hasToString("[\"EC2\",\"FARGATE\"]");
     assertThat(described.path("registeredAt").asLong()).isPositive();
-    JsonNode again = ecs.call("RegisterTaskDefinition", described.toString()).path("taskDefinition");
-    assertThat(again.path("containerDefinitions")).isEqualTo(described.path("containerDefinitions"));
+    JsonNode again =
+        ecs.call("RegisterTaskDefinition", described.toString()).path("taskDefinition");
+    assertThat(again.path("containerDefinitions"))
+        .isEqualTo(described.path("containerDefinitions"));
   }
 
   private static void assertWithin(JsonNode sent, JsonNode got, String path) {
@@ -94,8 +96,10 @@ class TaskDefinitionApiTest {
     boolean waits = ofContainer != null && ofContainer.contains("volumesFrom");
     String body =
         """
-        {'family': 'bad', %s 'memory': '64', 'containerDefinitions': [{%s 'name': 'a', 'image': 'i'},
-          {%s 'name': 'b', 'image': 'i', 'portMappings': [{'containerPort': 8080, 'name': 'web'}]}]}
+        {'family': 'bad', %s 'memory': '64', 'containerDefinitions': [
+          {%s 'name': 'a', 'image': 'i'},
+          {%s 'name': 'b', 'image': 'i',
+           'portMappings': [{'containerPort': 8080, 'name': 'web'}]}]}
         """
             .formatted(
                 ofTask == null ? "" : ofTask + ",",
@@ -156,18 +160,35 @@ class TaskDefinitionApiTest {
   @Test
   void everyKeptFieldOfTheTableComesBack() {
     register("kept", "");
-    send("RegisterTaskDefinition", FullDefinition.text(), "DescribeTaskDefinition", "{'taskDefinition': 'full'}");
+    send(
+        "RegisterTaskDefinition",
+        FullDefinition.text(),
+        "DescribeTaskDefinition",
+        "{'taskDefinition': 'full'}");
     String cluster = "{'clusters': ['kept'], 'include': ['SETTINGS', 'CONFIGURATIONS']}";
-    send("CreateCluster", "{'clusterName': 'kept', %s}".formatted(ofCluster("enabled")), "DescribeClusters", cluster);
-    send("UpdateCluster", "{'cluster': 'kept', %s}".formatted(ofCluster("enhanced")), "DescribeClusters", cluster);
+    send(
+        "CreateCluster",
+        "{'clusterName': 'kept', %s}".formatted(ofCluster("enabled")),
+        "DescribeClusters",
+        cluster);
+    send(
+        "UpdateCluster",
+        "{'cluster': 'kept', %s}".formatted(ofCluster("enhanced")),
+        "DescribeClusters",
+        cluster);
     send(
         "UpdateClusterSettings",
         "{'cluster': 'kept', 'settings': [{'name': 'containerInsights', 'value': 'disabled'}]}",
         "DescribeClusters",
         cluster);
     String provider = "{'name': 'kept', 'autoScalingGroupProvider': {'managedDraining': '%s'}}";
-    send("CreateCapacityProvider", provider.formatted("ENABLED"), "DescribeCapacityProviders", "{}");
-    send("UpdateCapacityProvider", provider.formatted("DISABLED"), "DescribeCapacityProviders", "{}");
+    send(
+        "CreateCapacityProvider", provider.formatted("ENABLED"), "DescribeCapacityProviders", "{}");
+    send(
+        "UpdateCapacityProvider",
+        provider.formatted("DISABLED"),
+        "DescribeCapacityProviders",
+        "{}");
     sendTasks();
     sendServices();
     assertThat(returned)
@@ -192,23 +213,24 @@ class TaskDefinitionApiTest {
   private static String ofLaunch(String word) {
     return """
     'taskDefinition': 'kept', 'enableExecuteCommand': true, 'networkConfiguration':
-      {'awsvpcConfiguration': {'subnets': ['%1$s'], 'securityGroups': ['g'], 'assignPublicIp': 'DISABLED'}}
+      {'awsvpcConfiguration': {'subnets': ['%1$s'], 'securityGroups': ['g'],
+        'assignPublicIp': 'DISABLED'}}
     """
         .formatted(word);
   }
 
   private void sendTasks() {
-    String task =
-        """
-        {%s, %s, 'referenceId': 'r', 'overrides':
-          {'taskRoleArn': 'a', 'executionRoleArn': 'b', 'ephemeralStorage': {'sizeInGiB': 21}}}
-        """;
     for (String operation : List.of("RunTask", "StartTask")) {
       String own =
           operation.equals("RunTask")
               ? "'launchType': 'FARGATE', 'platformVersion': '1.4.0'"
               : "'containerInstances': ['%s']".formatted(instance.arn());
-      String body = task.formatted(ofLaunch(operation), own);
+      String body =
+          """
+          {%s, %s, 'referenceId': 'r', 'overrides':
+            {'taskRoleArn': 'a', 'executionRoleArn': 'b', 'ephemeralStorage': {'sizeInGiB': 21}}}
+          """
+              .formatted(ofLaunch(operation), own);
       String arn = ecs.call(operation, body).at("/tasks/0/taskArn").asString();
       look(operation, body, ecs.call("DescribeTasks", "{'tasks': ['%s']}".formatted(arn)));
     }
@@ -228,9 +250,19 @@ class TaskDefinitionApiTest {
            'earlySuccessCriteria': {'enable': false}}}
         """;
     String created = "'serviceName': 'kept', 'launchType': 'EXTERNAL', 'role': 'role'";
-    String named = "{'services': ['kept']}";
-    send("CreateService", service.formatted("a", ofLaunch("a"), created), "DescribeServices", named);
-    send("UpdateService", service.formatted("b", ofLaunch("b"), "'service': 'kept'"), "DescribeServices", named);
+    sendService("CreateService", service.formatted("a", ofLaunch("a"), created));
+    sendService("UpdateService", service.formatted("b", ofLaunch("b"), "'service': 'kept'"));
+  }
+
+  /** As in ECS, some fields are described only with the service's revision. */
+  private void sendService(String operation, String body) {
+    send(operation, body, "DescribeServices", "{'services': ['kept']}");
+    String revision =
+        ecs.call("ListServiceDeployments", "{'service': 'kept'}")
+            .at("/serviceDeployments/0/targetServiceRevisionArn")
+            .asString();
+    String query = "{'serviceRevisionArns': ['%s']}".formatted(revision);
+    look(operation, body, ecs.call("DescribeServiceRevisions", query));
   }
 
   private void send(String operation, String body, String describing, String query) {

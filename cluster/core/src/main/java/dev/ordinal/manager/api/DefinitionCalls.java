@@ -44,6 +44,7 @@ record DefinitionCalls(ApiContext site) {
       @Nullable RuntimePlatform runtimePlatform,
       @Nullable Kept ephemeralStorage,
       @Nullable Boolean enableFaultInjection,
+      @Nullable Kept inferenceAccelerators,
       @Nullable List<Tag> tags) {}
 
   record One(JsonNode taskDefinition, @Nullable List<Tag> tags) {
@@ -106,6 +107,7 @@ record DefinitionCalls(ApiContext site) {
         asked.runtimePlatform(),
         asked.ephemeralStorage(),
         asked.enableFaultInjection(),
+        asked.inferenceAccelerators(),
         site.now(),
         null,
         null);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cpu units for the whole task, 1,024 a core; null: those of its containers
  * @param memory MiB for the whole task, likewise
+ * @param inferenceAccelerators null or empty, as it was sent; requests with any are refused
  * @param registeredAt null if an older version registered it
  * @param deleteRequestedAt if set, it is inactive, and is removed once nothing uses it
  */
@@ -38,6 +39,7 @@ public record TaskDefinition(
     @Nullable RuntimePlatform runtimePlatform,
     @Nullable Kept ephemeralStorage,
     @Nullable Boolean enableFaultInjection,
+    @Nullable Kept inferenceAccelerators,
     @Nullable Moment registeredAt,
     @Nullable Moment deregisteredAt,
     @Nullable Moment deleteRequestedAt) {
@@ -91,6 +93,7 @@ public record TaskDefinition(
         memory,
         executionRoleArn,
         requiresCompatibilities,
+        null,
         null,
         null,
         null,
@@ -288,6 +291,7 @@ public record TaskDefinition(
         runtimePlatform,
         ephemeralStorage,
         enableFaultInjection,
+        inferenceAccelerators,
         registeredAt,
         life.deregisteredAt(),
         life.deleteRequestedAt());

@@ -21,7 +21,6 @@ import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -223,7 +222,8 @@ class DefinitionPlacementTest {
     assertJson(sent.at("/associations/1"), "{'name': 'b/1', 'type': 'gpu', 'containers': ['app']}");
     JsonNode app = sent.at("/containers/0");
     assertThat(app.path("healthCheckType").asString()).isEqualTo("docker");
-    assertJson(app.at("/portMappings/0"), "{'containerPort': 80, 'hostPort': 0, 'protocol': 'tcp'}");
+    assertJson(
+        app.at("/portMappings/0"), "{'containerPort': 80, 'hostPort': 0, 'protocol': 'tcp'}");
     assertJson(
         EcsClient.json(app.at("/dockerConfig/config").asString()),
         """
