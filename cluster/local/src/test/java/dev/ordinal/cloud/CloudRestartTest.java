@@ -41,11 +41,9 @@ class CloudRestartTest {
 
   @AutoClose private final TestEngine engine = new TestEngine();
 
-  @AutoClose("shutdownNow")
-  private final HttpClient http = HttpClient.newHttpClient();
-
   /** Everything but the store. */
   private final class Running implements AutoCloseable {
+    private final HttpClient http = HttpClient.newHttpClient();
     private final Manager manager;
     private final EcsClient ecs;
     private final ServiceScheduler scheduler;
@@ -77,7 +75,7 @@ class CloudRestartTest {
     /** Waits until the only task that is to run is healthy and meets the condition. */
     JsonNode awaitTask(Predicate<JsonNode> condition) {
       return await()
-          .atMost(Duration.ofMinutes(3))
+          .atMost(Duration.ofMinutes(2))
           .until(
               this::tasks,
               tasks ->
@@ -99,6 +97,7 @@ class CloudRestartTest {
       agent.close();
       scheduler.close();
       manager.close();
+      http.shutdownNow();
     }
   }
 
