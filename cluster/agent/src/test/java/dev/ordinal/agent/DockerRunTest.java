@@ -270,7 +270,9 @@ class DockerRunTest {
       ObjectNode main = SamplePayloads.container("{}").put("image", registry.image());
       registry.push(1);
       assertThat(new Run(task("{}", main), pulling).ended().last("main").reason())
-          .startsWith("CannotPullContainerError");
+          .startsWith("CannotPullContainerError")
+          .containsIgnoringCase("auth")
+          .doesNotContain("Exception");
       main.putObject("registryAuthentication").put("username", "me").put("password", "pw");
       for (int code : new int[] {1, 2}) {
         String digest = registry.push(code);

@@ -64,7 +64,7 @@ final class DockerImages {
     if (given != null) {
       login.put("username", given.username()).put("password", given.password());
     } else {
-      AuthConfig stored = engine.login(container.image());
+      AuthConfig stored = engine.login(container.image()).orElseGet(AuthConfig::new);
       login
           .put("username", stored.getUsername())
           .put("password", stored.getPassword())

@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.core.exception.InvalidRepositoryNameException;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
@@ -80,8 +81,12 @@ final class Engine implements AutoCloseable {
   }
 
   /** The login for the registry of {@code image} in the agent's Docker configuration. */
-  AuthConfig login(String image) {
-    return config.effectiveAuthConfig(image);
+  Optional<AuthConfig> login(String image) {
+    try {
+      return Optional.ofNullable(config.effectiveAuthConfig(image));
+    } catch (InvalidRepositoryNameException judgedByTheEngine) {
+      return Optional.empty();
+    }
   }
 
   /** Describes an object; empty: there is none at {@code path}. */
