@@ -50,10 +50,12 @@ class DockerDeploymentTest {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (TestEngine engine = new TestEngine();
         TestManager manager = TestManager.start(folder);
-        ServiceScheduler scheduler = ServiceScheduler.start(manager.storeAddresses(), manager.realm(), PACE);
+        ServiceScheduler scheduler =
+            ServiceScheduler.start(manager.storeAddresses(), manager.realm(), PACE);
         DnsServer names = DnsServer.start(anyPort, "ordinal.internal", scheduler::latest);
         HaProxy proxy = HaProxy.start(folder, names.port())) {
-      Site site = new Site(new EcsClient(manager.port()), HttpClient.newHttpClient(), proxy.front());
+      Site site =
+          new Site(new EcsClient(manager.port()), HttpClient.newHttpClient(), proxy.front());
       site.ecs().call("CreateCluster", "{}");
       try (Agent one = site.agent(manager, engine);
           Agent other = site.agent(manager, engine)) {
@@ -72,7 +74,8 @@ class DockerDeploymentTest {
     Agent agent(TestManager manager, TestEngine engine) {
       return new Agent(
           new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
-          new Agent.Machine("default", 1_024, 1_024, List.of(Attribute.of(Traffic.ADDRESS, "127.0.0.1"))),
+          new Agent.Machine(
+              "default", 1_024, 1_024, List.of(Attribute.of(Traffic.ADDRESS, "127.0.0.1"))),
           engine.runtime(ImagePull.NEVER),
           Optional.empty());
     }
@@ -83,10 +86,12 @@ class DockerDeploymentTest {
               "RegisterTaskDefinition",
               """
               {'family': '%s', 'networkMode': 'awsvpc', 'containerDefinitions': [
-                {'name': 'web', 'image': '%s', 'memory': 32, 'portMappings': [{'containerPort': 80}],
+                {'name': 'web', 'image': '%s', 'memory': 32,
+                 'portMappings': [{'containerPort': 80}],
                  'entryPoint': ['busybox', 'sh', '-c'],
                  'command': ['echo %s > /index.html; exec busybox httpd -f -h /'],
-                 'healthCheck': {'command': ['CMD', 'busybox', '%s'], 'interval': 5, 'retries': 1}}]}
+                 'healthCheck': {'command': ['CMD', 'busybox', '%s'],
+                   'interval': 5, 'retries': 1}}]}
               """
                   .formatted(engine.name(), TestEngine.IMAGE, text, check))
           .at("/taskDefinition/taskDefinitionArn")
@@ -98,17 +103,22 @@ class DockerDeploymentTest {
           "CreateService",
           """
           {'serviceName': 'site', 'taskDefinition': '%s', 'desiredCount': 2,
-           'deploymentConfiguration': {'deploymentCircuitBreaker': {'enable': true, 'rollback': true,
+           'deploymentConfiguration': {'deploymentCircuitBreaker': {
+             'enable': true, 'rollback': true,
              'thresholdConfiguration': {'type': 'COUNT', 'value': 2}}},
-           'loadBalancers': [{'targetGroupArn': 'web', 'containerName': 'web', 'containerPort': 80}]}
+           'loadBalancers': [
+             {'targetGroupArn': 'web', 'containerName': 'web', 'containerPort': 80}]}
           """
               .formatted(definition));
-      await().atMost(PATIENCE).until(() -> status().equals("SUCCESSFUL") && get().statusCode() == 200);
+      await()
+          .atMost(PATIENCE)
+          .until(() -> status().equals("SUCCESSFUL") && get().statusCode() == 200);
     }
 
     void rollBack(String definition) {
       JsonNode before = tasks("{}");
-      ecs.call("UpdateService", "{'service': 'site', 'taskDefinition': '%s'}".formatted(definition));
+      ecs.call(
+          "UpdateService", "{'service': 'site', 'taskDefinition': '%s'}".formatted(definition));
       requestUntil(() -> status().equals("ROLLBACK_SUCCESSFUL"));
       assertThat(tasks("{}")).isEqualTo(before);
     }
@@ -116,8 +126,11 @@ class DockerDeploymentTest {
     void drain() {
       String task = tasks("{}").path(0).asString();
       String describe = "{'tasks': ['%s']}".formatted(task);
-      String instance = ecs.call("DescribeTasks", describe).at("/tasks/0/containerInstanceArn").asString();
-      ecs.call("UpdateContainerInstancesState", "{'containerInstances': ['%s'], 'status': 'DRAINING'}".formatted(instance));
+      String instance =
+          ecs.call("DescribeTasks", describe).at("/tasks/0/containerInstanceArn").asString();
+      ecs.call(
+          "UpdateContainerInstancesState",
+          "{'containerInstances': ['%s'], 'status': 'DRAINING'}".formatted(instance));
       requestUntil(() ->
           ecs.call("DescribeTasks", describe).at("/tasks/0/lastStatus").asString().equals("STOPPED")
               && tasks("{'containerInstance': '%s'}".formatted(instance)).isEmpty());
@@ -129,7 +142,9 @@ class DockerDeploymentTest {
     }
 
     private String status() {
-      return ecs.call("ListServiceDeployments", "{'service': 'site'}").at("/serviceDeployments/0/status").asString();
+      return ecs.call("ListServiceDeployments", "{'service': 'site'}")
+          .at("/serviceDeployments/0/status")
+          .asString();
     }
 
     /** Each request must be answered by the good revision. */

@@ -73,7 +73,8 @@ class ServiceDeploymentTest {
   }
 
   private static JsonNode update(String name, String fields) {
-    return ecs.call("UpdateService", "{'service': '%s', %s}".formatted(name, fields)).path("service");
+    return ecs.call("UpdateService", "{'service': '%s', %s}".formatted(name, fields))
+        .path("service");
   }
 
   private static JsonNode service(String name) {
@@ -81,14 +82,16 @@ class ServiceDeploymentTest {
   }
 
   private static JsonNode history(String name) {
-    return ecs.call("ListServiceDeployments", "{'service': '%s', 'maxResults': 100}".formatted(name))
+    return ecs.call(
+            "ListServiceDeployments", "{'service': '%s', 'maxResults': 100}".formatted(name))
         .path("serviceDeployments");
   }
 
   private static void awaitStatus(String name, String status) {
     await()
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() -> assertThat(history(name).at("/0/status").asString()).isEqualTo(status));
+        .untilAsserted(
+            () -> assertThat(history(name).at("/0/status").asString()).isEqualTo(status));
   }
 
   private static JsonNode tasks(String name) {
@@ -97,7 +100,11 @@ class ServiceDeploymentTest {
 
   @Test
   void anUnhealthyRevisionIsRolledBackOnceAndTheGoodTasksStay() {
-    create("back", 2, "'deploymentConfiguration': {'deploymentCircuitBreaker': {'enable': true, 'rollback': true}}");
+    create(
+        "back",
+        2,
+        "'deploymentConfiguration':"
+            + " {'deploymentCircuitBreaker': {'enable': true, 'rollback': true}}");
     JsonNode good = tasks("back");
     String id = update("back", "'taskDefinition': 'bad'").at("/deployments/0/id").asString();
     awaitStatus("back", "ROLLBACK_SUCCESSFUL");
@@ -110,7 +117,9 @@ class ServiceDeploymentTest {
     String revision = history("back").at("/0/targetServiceRevisionArn").asString();
     assertThat(revision).endsWith(id.substring(id.indexOf('/')));
     assertThat(
-            ecs.call("DescribeServiceRevisions", "{'serviceRevisionArns': ['%s']}".formatted(revision))
+            ecs.call(
+                    "DescribeServiceRevisions",
+                    "{'serviceRevisionArns': ['%s']}".formatted(revision))
                 .at("/serviceRevisions/0/taskDefinition")
                 .asString())
         .endsWith("/bad:1");
@@ -127,27 +136,40 @@ class ServiceDeploymentTest {
     create("user", 1, "'healthCheckGracePeriodSeconds': 3600");
     String stop = "{'serviceDeploymentArn': '%s', 'stopType': 'ROLLBACK'}";
     String first = service("user").path("currentServiceDeployment").asString();
-    assertThat(ecs.error("StopServiceDeployment", stop.formatted(first))).contains("ConflictException", "SUCCESSFUL");
-    String second = update("user", "'taskDefinition': 'bad'").path("currentServiceDeployment").asString();
+    assertThat(ecs.error("StopServiceDeployment", stop.formatted(first)))
+        .contains("ConflictException", "SUCCESSFUL");
+    String second =
+        update("user", "'taskDefinition': 'bad'").path("currentServiceDeployment").asString();
     ecs.call("StopServiceDeployment", stop.formatted(second));
     ecs.call("StopServiceDeployment", stop.formatted(second));
     awaitStatus("user", "ROLLBACK_SUCCESSFUL");
-    assertThat(ecs.error("StopServiceDeployment", stop.formatted(second + "0"))).contains("ServiceDeploymentNotFoundException");
+    assertThat(ecs.error("StopServiceDeployment", stop.formatted(second + "0")))
+        .contains("ServiceDeploymentNotFoundException");
   }
 
   @Test
   void tasksGetTheLaunchTypeAndTagsAndObeyProtection() {
-    create("work", 2, "'launchType': 'EXTERNAL', 'propagateTags': 'SERVICE', 'tags': [{'key': 'team', 'value': 'a'}]");
+    create(
+        "work",
+        2,
+        "'launchType': 'EXTERNAL', 'propagateTags': 'SERVICE',"
+            + " 'tags': [{'key': 'team', 'value': 'a'}]");
     String kept = tasks("work").path(0).asString();
     JsonNode task =
-        ecs.call("DescribeTasks", "{'tasks': ['%s'], 'include': ['TAGS']}".formatted(kept)).at("/tasks/0");
+        ecs.call("DescribeTasks", "{'tasks': ['%s'], 'include': ['TAGS']}".formatted(kept))
+            .at("/tasks/0");
     assertThat(task.path("launchType").asString()).isEqualTo("EXTERNAL");
     assertThat(task.at("/tags/0/key").asString()).isEqualTo("team");
-    assertThat(ecs.call("ListServices", "{'launchType': 'EXTERNAL'}").path("serviceArns")).hasSize(1);
+    assertThat(ecs.call("ListServices", "{'launchType': 'EXTERNAL'}").path("serviceArns"))
+        .hasSize(1);
 
-    ecs.call("UpdateTaskProtection", "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': true}".formatted(kept));
+    ecs.call(
+        "UpdateTaskProtection",
+        "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': true}".formatted(kept));
     update("work", "'desiredCount': 0");
-    await().atMost(Duration.ofMinutes(2)).until(() -> service("work").path("events").toString().contains("under protection"));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> service("work").path("events").toString().contains("under protection"));
     assertThat(tasks("work")).extracting(JsonNode::asString).containsExactly(kept);
   }
 
@@ -165,7 +187,10 @@ class ServiceDeploymentTest {
     awaitStatus("many", "SUCCESSFUL");
     assertThat(history("many")).hasSize(25);
     assertThat(service("many").path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
-    assertThat(ecs.error("UpdateService", "{'service': 'many', 'deploymentController': {'type': 'CODE_DEPLOY'}}"))
+    assertThat(
+            ecs.error(
+                "UpdateService",
+                "{'service': 'many', 'deploymentController': {'type': 'CODE_DEPLOY'}}"))
         .contains("deploymentController CODE_DEPLOY is not supported");
   }
 
@@ -177,7 +202,9 @@ class ServiceDeploymentTest {
       var _ = store.current();
       store.update(draft -> {
         Service old = draft.service("default", "old").orElseThrow();
-        draft.put("default", old.deploying(old.taskDefinition(), new Moment(old.createdAt().millis() + 1)));
+        draft.put(
+            "default",
+            old.deploying(old.taskDefinition(), new Moment(old.createdAt().millis() + 1)));
       });
     }
     awaitStatus("old", "SUCCESSFUL");

@@ -38,7 +38,8 @@ class DeploymentPropertiesTest {
       } catch (AssertionError | RuntimeException failure) {
         throw new AssertionError(
             "repeat with: mvn test -pl cluster/schedulers -am -Dtest=DeploymentPropertiesTest"
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed,
+                + " -Dsurefire.failIfNoSpecifiedTests=false -Dseed="
+                + seed,
             failure);
       }
     }
@@ -76,7 +77,8 @@ class DeploymentPropertiesTest {
         time,
         () -> {
           assertThat(world.serving()).isGreaterThanOrEqualTo(limits.least(service.desiredCount()));
-          assertThat((long) world.live().size()).isLessThanOrEqualTo(limits.most(service.desiredCount()));
+          assertThat((long) world.live().size())
+              .isLessThanOrEqualTo(limits.most(service.desiredCount()));
         });
   }
 
@@ -88,7 +90,9 @@ class DeploymentPropertiesTest {
       // Longer than stopped tasks are remembered.
       runWithinLimits(world, Duration.ofMinutes(25));
       assertThat(world.service().latest().status()).isEqualTo(Status.IN_PROGRESS);
-      assertThat(world.service().latest().failures().total()).isPositive().isEqualTo(world.failed.size());
+      assertThat(world.service().latest().failures().total())
+          .isPositive()
+          .isEqualTo(world.failed.size());
     });
   }
 
@@ -139,7 +143,9 @@ class DeploymentPropertiesTest {
     SimulatedService world = two(Service.REPLICA, 200, 100);
     world.deploy(Behavior.UNHEALTHY, ROLLBACK, 600);
     runWithinLimits(world, Duration.ofMinutes(9));
-    assertThat(world.live()).filteredOn(task -> task.progress().healthStatus() == HealthStatus.UNHEALTHY).hasSize(2);
+    assertThat(world.live())
+        .filteredOn(task -> task.progress().healthStatus() == HealthStatus.UNHEALTHY)
+        .hasSize(2);
     assertThat(world.failed).isEmpty();
     runWithinLimits(world, SETTLED);
     assertThat(world.failed).hasSize(2);
@@ -153,7 +159,9 @@ class DeploymentPropertiesTest {
     world.protectedTasks.add(worker.id());
     world.deploy(Behavior.GOOD_WITH_CHECK, ROLLBACK, 0);
     runWithinLimits(world, SETTLED);
-    assertThat(world.live()).filteredOn(task -> !world.service().service().isOfNewest(task)).containsExactly(worker);
+    assertThat(world.live())
+        .filteredOn(task -> !world.service().service().isOfNewest(task))
+        .containsExactly(worker);
     assertThat(world.service().latest().status()).isEqualTo(Status.IN_PROGRESS);
     world.protectedTasks.clear();
     assertThat(steady(world).live()).doesNotContain(worker);

@@ -1,6 +1,7 @@
 package dev.ordinal.services.plan;
 
 import dev.ordinal.manager.model.CircuitBreaker;
+import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
@@ -45,6 +46,10 @@ final class SimulatedService {
           new Need(1, 1, List.of(), List.of()),
           new Rules("service:site", List.of(), false, List.of()));
 
+  /** It never reports an exit code of 0. */
+  private static final Container CONTAINER =
+      new Container("arn", "arn", "site", TaskStatus.PENDING, null, null, List.of());
+
   private static final Duration HEALTHY_AFTER = Duration.ofSeconds(20);
 
   final SortedSet<String> protectedTasks = new TreeSet<>();
@@ -68,7 +73,12 @@ final class SimulatedService {
   private record View(ManagedService service, List<Task> tasks, Map<String, Long> versions) {}
 
   /** A daemon has {@code count} instances. */
-  SimulatedService(long seed, String strategy, int count, Service.DeploymentConfiguration limits, Behavior first) {
+  SimulatedService(
+      long seed,
+      String strategy,
+      int count,
+      Service.DeploymentConfiguration limits,
+      Behavior first) {
     this.random = new Random(seed);
     this.count = count;
     for (int i = 0; i < count; i++) {
@@ -76,10 +86,23 @@ final class SimulatedService {
     }
     Service plain =
         new Service(
-            "arn:service", "site", "default", Service.Status.ACTIVE, count, first.name(), limits,
-            Service.firstDeployment(first.name(), count, now()), List.of(), List.of(), null, now(),
-            List.of(), List.of(), strategy);
-    this.service = ManagedService.created(plain, ServiceSettings.DEFAULTS, Template.of(first.name()));
+            "arn:service",
+            "site",
+            "default",
+            Service.Status.ACTIVE,
+            count,
+            first.name(),
+            limits,
+            Service.firstDeployment(first.name(), count, now()),
+            List.of(),
+            List.of(),
+            null,
+            now(),
+            List.of(),
+            List.of(),
+            strategy);
+    this.service =
+        ManagedService.created(plain, ServiceSettings.DEFAULTS, Template.of(first.name()));
   }
 
   void setInstance(String id, boolean takesTasks) {
@@ -98,7 +121,14 @@ final class SimulatedService {
 
   void deploy(Behavior behavior, CircuitBreaker breaker, int graceSeconds) {
     ServiceSettings settings =
-        new ServiceSettings(breaker, graceSeconds, false, Tags.Propagation.NONE, false, ServiceSettings.DEFAULTS.inert(), null);
+        new ServiceSettings(
+            breaker,
+            graceSeconds,
+            false,
+            Tags.Propagation.NONE,
+            false,
+            ServiceSettings.DEFAULTS.inert(),
+            null);
     service = service.deploying(Template.of(behavior.name()), now()).with(settings);
   }
 
@@ -184,8 +214,9 @@ final class SimulatedService {
     for (int copy = 0; copy < 2 && service.latest().isInProgress(); copy++) {
       boolean _ = review(past.get(Math.max(0, past.size() - 1 - random.nextInt(6))));
     }
-    if (view.service().equals(service) && !review(view)) {
-      act(view);
+    View present = new View(service, view.tasks(), view.versions());
+    if (!review(present)) {
+      act(present);
     }
   }
 
@@ -215,8 +246,10 @@ final class SimulatedService {
 
   private void act(View view) {
     Situation situation =
-        new Situation(instances, new TreeSet<>(), health(), busy, task -> protectedTasks.contains(task.id()));
-    ServicePlan plan = ServicePlanner.plan(service, DEMAND, view.tasks(), _ -> DEMAND.need(), situation);
+        new Situation(
+            instances, new TreeSet<>(), health(), busy, task -> protectedTasks.contains(task.id()));
+    ServicePlan plan =
+        ServicePlanner.plan(service, DEMAND, view.tasks(), _ -> DEMAND.need(), situation);
     plan.starts().forEach(this::start);
     new Traffic(service, List.of(), Duration.ZERO, _ -> false)
         .plan(view.tasks(), plan.stops(), situation)
@@ -234,10 +267,17 @@ final class SimulatedService {
               : "i" + random.nextInt(count);
       put(
           new Task(
-              "t" + versions.size(), "default",
-              service.revision(starts.deployment()).template().taskDefinition(), instance,
-              new Task.Overrides(List.of(), null), starts.deployment(), "service:site", now(), null, null,
-              Task.Progress.begun(List.of())));
+              "t" + versions.size(),
+              "default",
+              service.revision(starts.deployment()).template().taskDefinition(),
+              instance,
+              new Task.Overrides(List.of(), null),
+              starts.deployment(),
+              "service:site",
+              now(),
+              null,
+              null,
+              Task.Progress.begun(List.of(CONTAINER))));
     }
   }
 }
