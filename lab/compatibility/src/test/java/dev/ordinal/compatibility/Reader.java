@@ -23,6 +23,7 @@ final class Reader implements AutoCloseable {
   /** What programs that keep running log: on a busy machine they warn of elections. */
   private static final String LOG = "log";
 
+  private static final int NO_ANSWER = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Duration GLANCE = Duration.ofMillis(200);
 
@@ -74,7 +75,7 @@ final class Reader implements AutoCloseable {
         ids.putAll(found.get());
         break;
       }
-      if (Instant.now().isAfter(deadline) || (ended && !LOOKS.matcher(command).find())) {
+      if (Instant.now().isAfter(deadline) || (ended && !mayRepeat(command, process))) {
         fail(
             "$ %s%nThe page shows:%n%s%nIt printed:%n%s%nThe log:%n%s",
             command, shown.text(), output, Files.readString(folder.resolve(LOG)));
@@ -85,6 +86,12 @@ final class Reader implements AutoCloseable {
     }
   }
 
+  /** On a busy machine a verb can run out of time. Its exit code then says that nothing changed. */
+  private static boolean mayRepeat(String command, Process ended) {
+    return LOOKS.matcher(command).find()
+        || (command.startsWith("./ordinal ") && ended.exitValue() == NO_ANSWER);
+  }
+
   private Process start(String command) throws IOException {
     String typed =
         WORD.matcher(ports.withOptions(command))
@@ -93,7 +100,7 @@ final class Reader implements AutoCloseable {
     String script =
         STAYS.matcher(command).find()
             ? "exec " + typed + " 2>>" + LOG
-            : typed + "\nexport -p >.env";
+            : typed + "\ncode=$?; export -p >.env; exit $code";
     ProcessBuilder shell = Program.of(folder, "bash", "-c", ". ./.env\n" + script);
     Map<String, String> environment = shell.environment();
     environment.putAll(ports.variables());
