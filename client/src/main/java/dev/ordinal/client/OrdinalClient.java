@@ -36,6 +36,9 @@ public interface OrdinalClient extends AutoCloseable {
    * Commits, and returns when the outcome is known or the commit timeout has passed. An interrupt
    * ends the waiting only: the outcome is then {@link Outcome.Unknown}, the thread's interrupt flag
    * stays set.
+   *
+   * <p>{@link Outcome.Committed} means that a quorum of the replicas has synced the transaction to
+   * disk, and that the leader has applied it. Other replicas may apply it later.
    */
   Outcome commit(Transaction transaction);
 

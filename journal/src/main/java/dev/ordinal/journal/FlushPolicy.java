@@ -3,9 +3,9 @@ package dev.ordinal.journal;
 import java.time.Duration;
 
 /**
- * The configurable limits on unflushed state, see {@link
- * dev.ordinal.journal.saving.SavePolicy#isFlushDue}. The consensus log must keep a slot until it is
- * flushed.
+ * The limits on unflushed state, see {@link dev.ordinal.journal.saving.SavePolicy#isFlushDue}. The
+ * consensus log must keep a slot until it is flushed. The server always uses {@link #STANDARD};
+ * only tests choose other limits.
  *
  * @param bytesMax the most bytes of applied commands
  * @param ageMax the longest time that a slot stays unflushed

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state machine of one replica, with its storage. One thread applies slots. Any
- * thread may call the other methods.
+ * The journal is the state machine and its MVCC store. It is not the write-ahead log, which is
+ * {@code consensus.log}. One thread at a time applies slots. Any thread may call the other methods.
  *
  * <p>The changes of a slot are visible to readers and subscribers when {@link #apply} returns. They
  * are durable in the state once {@link #durableSlot} has reached the slot, and until then only in
@@ -236,7 +236,9 @@ public final class Journal implements AutoCloseable {
     return store.lease(lease);
   }
 
-  /** Every lease that is alive, ascending by number. Waits for a checkpoint. */
+  /**
+   * Returns all live leases, ascending by number. It first saves the write buffer, and so blocks.
+   */
   public List<LeaseImage> leases() {
     return store.leases();
   }
@@ -249,7 +251,7 @@ public final class Journal implements AutoCloseable {
     return feed;
   }
 
-  /** Returns the last slot that is known to be flushed. The log may be truncated up to it. */
+  /** Returns the last slot that is known to be flushed. The log may be compacted up to it. */
   public long durableSlot() {
     return upkeep.durableSlot();
   }

@@ -15,8 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs saves, flushes and garbage collection on background threads, so that the apply thread does
- * not wait for them. {@link SavePolicy} decides when they are due.
+ * Runs saves, flushes and garbage collection on background threads. {@link SavePolicy} decides when
+ * they are due. The apply thread waits only if they fall behind and the write buffer is full
+ * (backpressure).
+ *
+ * <p>A save starts in three places: in {@link #applied} after enough commands, in the periodic
+ * {@link #saveAndCollect}, and as the first step of a {@link #flush}.
  */
 final class Upkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
@@ -142,12 +146,17 @@ final class Upkeep implements AutoCloseable {
       long slot = flush();
       LOG.atDebug().addKeyValue("slot", slot).log("state flushed");
     }
-    if (store.collect(collectableThrough(System.nanoTime()))) {
-      changed(); // so that even an idle store flushes, which deletes the files
-    }
+    saveAndCollect();
     if (compactionWanted) {
       store.compact();
       compactionWanted = false;
+    }
+  }
+
+  /** The periodic save or checkpoint, if one is due, and then garbage collection. */
+  private void saveAndCollect() {
+    if (store.collect(collectableThrough(System.nanoTime()))) {
+      changed(); // so that even an idle store flushes, which deletes the files
     }
   }
 

@@ -55,10 +55,10 @@ final class UnsafeRecoverCommand implements Runnable {
         found.identity().nodeId(),
         found.identity().clusterId(),
         found.identity().historyId(),
-        found.image().stretch().configuration().voters(),
-        found.image().accepted(),
+        found.recovered().stretch().configuration().voters(),
+        found.recovered().accepted(),
         found.accepted(),
-        found.image().decided());
+        found.recovered().decided());
   }
 
   private static void instruct(UnsafeRecovery.Survivor alone, UUID history) {

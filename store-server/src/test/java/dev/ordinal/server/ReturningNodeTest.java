@@ -7,7 +7,7 @@ import static dev.ordinal.server.testing.Requests.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.consensus.log.Opened;
@@ -124,7 +124,7 @@ class ReturningNodeTest {
 
   /** As a start does that comes no further: it counts. */
   private static void openLog(Path dir) {
-    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, Image _)) {
+    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, RecoveredState _)) {
       log.close();
     }
   }

@@ -9,32 +9,32 @@ import java.util.List;
  * The Paxos acceptor: this replica's promised and accepted ballots, and its log. Every change goes
  * to disk through {@link GroupCommit}. {@link #durable} is the part that is already on disk.
  *
- * <p>Invariants: accepted ≤ promised, and promised never decreases (I4, I5); verified ≤ length;
- * within one accepted ballot, the log is truncated only where a decided entry differs (I5).
+ * <p>Invariants: accepted ≤ promised, and promised never decreases (I4, I5); matched ≤ length;
+ * within one accepted ballot, the tail is truncated only where a decided entry differs (I5).
  */
 final class Acceptor {
   /** The log has not been compared with any leader's since this replica started. */
-  static final long UNVERIFIED = -1;
+  static final long UNMATCHED = -1;
 
   private final Local local;
   private final LogWindow log;
-  private final Truncation truncation;
+  private final LogCompaction compaction;
   private Ballot promised;
   private Ballot accepted;
 
-  /** The log matches that of the leader of {@code accepted} through this slot. */
-  private long verified = UNVERIFIED;
+  /** The match index: the log equals that of the leader of {@code accepted} through this slot. */
+  private long matched = UNMATCHED;
 
   private Durable durable;
 
-  Acceptor(Local local, Truncation truncation, Image image) {
+  Acceptor(Local local, LogCompaction compaction, RecoveredState recovered) {
     this.local = local;
-    this.truncation = truncation;
-    this.log = new LogWindow(image.decided(), image.decidedHash());
-    this.promised = image.promised();
-    this.accepted = image.accepted();
-    image.tail().forEach(this::enter);
-    this.durable = mark(image.decided());
+    this.compaction = compaction;
+    this.log = new LogWindow(recovered.decided(), recovered.decidedHash());
+    this.promised = recovered.promised();
+    this.accepted = recovered.accepted();
+    recovered.tail().forEach(this::enter);
+    this.durable = durableAfterWrites(recovered.decided());
   }
 
   Ballot promised() {
@@ -45,8 +45,8 @@ final class Acceptor {
     return accepted;
   }
 
-  long verified() {
-    return verified;
+  long matched() {
+    return matched;
   }
 
   LogWindow log() {
@@ -58,27 +58,29 @@ final class Acceptor {
   }
 
   /** The durable state once all changes so far are written. */
-  Durable mark(long decided) {
-    return new Durable(promised, accepted, verified, decided);
+  Durable durableAfterWrites(long decided) {
+    return new Durable(promised, accepted, matched, decided);
   }
 
-  void settle(Durable reached) {
+  /** Records what the completed writes have made durable. */
+  void onDurable(Durable reached) {
     durable = reached;
   }
 
   /**
    * The last slot through which the durable log is known to match that of {@code ballot}'s leader.
    */
-  long durablyVerified(Ballot ballot) {
+  long durablyMatched(Ballot ballot) {
     boolean inBallot = accepted.equals(ballot) && durable.accepted().equals(ballot);
-    return inBallot ? Math.min(durable.verified(), verified) : UNVERIFIED;
+    return inBallot ? Math.min(durable.matched(), matched) : UNMATCHED;
   }
 
   /**
-   * Whether this log is synced with {@code ballot}'s leader and may accept its entries (rule R4).
+   * Whether this log is known to match a prefix of the log of {@code ballot}'s leader, and so may
+   * accept its entries (rule R4). The match need not be on disk yet: see {@link #durablyMatched}.
    */
-  boolean isSynced(Ballot ballot) {
-    return promised.equals(ballot) && accepted.equals(ballot) && verified != UNVERIFIED;
+  boolean matchesLeader(Ballot ballot) {
+    return promised.equals(ballot) && accepted.equals(ballot) && matched != UNMATCHED;
   }
 
   /** Rule R1: promises to reject every ballot below {@code ballot}. */
@@ -104,7 +106,7 @@ final class Acceptor {
       }
     }
     cutFrom(length + 1);
-    verified = log.length();
+    matched = log.length();
   }
 
   /**
@@ -116,10 +118,10 @@ final class Acceptor {
         take(entry);
       }
     }
-    verified = Math.max(verified, length);
+    matched = Math.max(matched, length);
   }
 
-  /** Rule R4: accepts the leader's entry for slot verified + 1, or one that is verified already. */
+  /** Rule R4: accepts the leader's entry for slot matched + 1, or one that is matched already. */
   void take(LoggedEntry entry) {
     if (entry.slot() > log.length()) {
       enterNew(entry);
@@ -127,7 +129,7 @@ final class Acceptor {
       throw new InvariantViolation(
           "I3: one ballot proposes one value for a slot", accepted, entry, log.get(entry.slot()));
     }
-    verified = Math.max(verified, entry.slot());
+    matched = Math.max(matched, entry.slot());
   }
 
   /** Appends a leader's own entry at the next slot, and computes its hash. */
@@ -137,7 +139,7 @@ final class Acceptor {
     LoggedEntry logged = LoggedEntry.after(log.hash(log.length()), slot, entry);
     log.append(logged);
     local.groups().add(new LogChange.Append(logged));
-    verified = slot;
+    matched = slot;
     return logged;
   }
 
@@ -160,7 +162,7 @@ final class Acceptor {
     local.membership().enter(next);
     setBallots(next.firstBallot(), next.firstBallot());
     local.groups().add(new LogChange.SetStretch(next));
-    verified = next.since();
+    matched = next.since();
   }
 
   /** Whether {@link #learn} would change the log. */
@@ -175,12 +177,12 @@ final class Acceptor {
     return point.slot() <= log.length() && log.hash(point.slot()).equals(point.hash());
   }
 
-  /** Compacts the log: drops its prefix, if {@link Truncation} allows it. */
-  void truncate() {
-    LogPoint base = truncation.raise();
+  /** Compacts the log: drops its prefix, if {@link LogCompaction} allows it. */
+  void compact() {
+    LogPoint base = compaction.raise();
     if (base != null) {
       local.groups().add(new LogChange.RaiseBase(base));
-      local.outbox().observe(new Observation.Truncated(base.slot()));
+      local.outbox().observe(new Observation.Compacted(base.slot()));
     }
   }
 
@@ -199,8 +201,8 @@ final class Acceptor {
    * tells it that they were compacted.
    */
   void serveDecided(int member, long after) {
-    if (after < truncation.base().slot()) {
-      local.outbox().send(member, new Message.Behind(truncation.base()));
+    if (after < compaction.base().slot()) {
+      local.outbox().send(member, new Message.Behind(compaction.base()));
     } else if (after < durable.decided()) {
       local.outbox().sendDecided(member, after + 1, durable.decided());
     }
@@ -218,7 +220,7 @@ final class Acceptor {
         configuration);
     InvariantViolation.check(
         decided <= log.length(), "I4: decided ≤ length", decided, log.length());
-    InvariantViolation.check(verified <= log.length(), "verified ≤ length", verified, log.length());
+    InvariantViolation.check(matched <= log.length(), "matched ≤ length", matched, log.length());
     InvariantViolation.check(log.base() <= decided, "base ≤ decided", log.base(), decided);
   }
 
@@ -247,8 +249,8 @@ final class Acceptor {
     log.truncateFrom(slot);
     local.groups().add(new LogChange.TruncateFrom(slot));
     local.outbox().observe(new Observation.TailReplaced(slot));
-    if (verified >= slot) {
-      verified = UNVERIFIED;
+    if (matched >= slot) {
+      matched = UNMATCHED;
     }
   }
 

@@ -9,25 +9,26 @@ import java.util.List;
  * {@link Persist} of a step comes last, so even a driver that writes synchronously sends its
  * messages first.
  *
- * <p>A <em>group</em> is one atomic write of group commit. Actions wait for groups because <em>a
- * message may claim only what is already durable</em>.
+ * <p>A <em>write group</em>, or group for short, is one atomic write of group commit. It is
+ * unrelated to the {@code Group} of a transaction. Actions wait for groups because <em>a message
+ * may claim only what is already durable</em>.
  */
 public sealed interface Action {
   /** No write has to be awaited. Real groups start at 1. */
-  long NO_GROUP = 0;
+  long NO_WRITE = 0;
 
   /**
    * Starts one atomic, synced write; {@link Event.Persisted} reports its completion. Groups are
    * numbered consecutively, and at most {@link Settings#GROUPS_MAX} are in flight.
    */
-  record Persist(long group, List<LogChange> changes) implements Action {
+  record Persist(long writeGroup, List<LogChange> changes) implements Action {
     public Persist {
       changes = List.copyOf(changes);
     }
   }
 
   /**
-   * Sends a message once group {@code after} is durable, or at once for {@link #NO_GROUP}. That
+   * Sends a message once group {@code after} is durable, or at once for {@link #NO_WRITE}. That
    * group's {@link Persist} may come later in this step, or in a later step.
    */
   record Send(int to, Message message, long after) implements Action {}
@@ -47,8 +48,8 @@ public sealed interface Action {
 
   /**
    * Applies a decided entry. Slots come in order and without gaps; after a start, the first is the
-   * one after {@link Image#decided}. {@code tickets} identifies the entry's proposals in order, and
-   * is empty if this replica did not propose it.
+   * one after {@link RecoveredState#decided}. {@code tickets} identifies the entry's proposals in
+   * order, and is empty if this replica did not propose it.
    *
    * <p>The state machine gets the entry once group {@code after}, which contains it, is durable
    * here. So after a crash the state is never ahead of the log, even if a quorum of others decided

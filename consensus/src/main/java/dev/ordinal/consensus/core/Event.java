@@ -93,5 +93,5 @@ public sealed interface Event {
    * The log may be compacted through {@code slot}: the state machine is durable that far, and no
    * outgoing snapshot needs those entries.
    */
-  record Droppable(long slot) implements Event {}
+  record Compactable(long slot) implements Event {}
 }

@@ -18,7 +18,7 @@ final class Follower {
   private Ballot told = Ballot.NONE;
 
   /** That leader's highest commit index. It can arrive before the entries that it covers. */
-  private long toldCommit;
+  private long toldDecided;
 
   Follower(Local local, Acceptor acceptor, Learner learner) {
     this.local = local;
@@ -30,7 +30,7 @@ final class Follower {
     switch (message) {
       case Message.Sync sync -> onSync(from, sync);
       case Message.Accept accept -> onAccept(from, accept);
-      case Message.Commit(Ballot ballot, long commit) -> onCommit(ballot, commit);
+      case Message.Commit(Ballot ballot, long leaderDecided) -> onCommit(ballot, leaderDecided);
       case Message.Heartbeat heartbeat -> onHeartbeat(from, heartbeat);
     }
   }
@@ -38,42 +38,41 @@ final class Follower {
   /** Rule R3. */
   private void onSync(int from, Message.Sync sync) {
     if (learner.isBacklogged() || sync.decided() > learner.decided()) {
-      want(from, sync.ballot(), sync.commit());
+      want(from, sync.ballot(), sync.leaderDecided());
     } else if (sync.length() < learner.decided() || contradicts(sync)) {
-      acceptor.serveDecided(from, sync.commit());
+      acceptor.serveDecided(from, sync.leaderDecided());
     } else if (acceptor.accepted().equals(sync.ballot())) {
       acceptor.extendTail(learner.decided(), sync.length(), sync.entries());
-      take(sync.commit());
+      take(sync.leaderDecided());
     } else {
       acceptor.replaceTail(sync.ballot(), learner.decided(), sync.length(), sync.entries());
-      take(sync.commit());
+      take(sync.leaderDecided());
     }
   }
 
   /** Rule R4. */
   private void onAccept(int from, Message.Accept accept) {
     LoggedEntry logged = accept.logged();
-    boolean gap = !acceptor.isSynced(accept.ballot()) || logged.slot() > acceptor.verified() + 1;
+    boolean gap =
+        !acceptor.matchesLeader(accept.ballot()) || logged.slot() > acceptor.matched() + 1;
     if (gap || learner.isBacklogged()) {
-      want(from, accept.ballot(), accept.commit());
+      want(from, accept.ballot(), accept.leaderDecided());
     } else if (contradicts(logged)) {
-      acceptor.serveDecided(from, accept.commit());
+      acceptor.serveDecided(from, accept.leaderDecided());
     } else {
       if (logged.slot() > acceptor.log().base()) {
         acceptor.take(logged);
       }
-      take(accept.commit());
+      take(accept.leaderDecided());
     }
   }
 
-  /**
-   * Rule R6: decides up to the leader's commit index, as far as the log is verified in its ballot.
-   */
-  private void onCommit(Ballot ballot, long commit) {
-    learner.hear(commit);
-    long known = mostTold(ballot, commit);
-    if (acceptor.isSynced(ballot)) {
-      learner.decideThrough(Math.min(known, acceptor.verified()));
+  /** Rule R6: decides up to the leader's commit index, as far as the log matches that leader's. */
+  private void onCommit(Ballot ballot, long leaderDecided) {
+    learner.hear(leaderDecided);
+    long known = mostTold(ballot, leaderDecided);
+    if (acceptor.matchesLeader(ballot)) {
+      learner.decideThrough(Math.min(known, acceptor.matched()));
     }
   }
 
@@ -81,26 +80,26 @@ final class Follower {
    * The highest commit index from the leader of {@code ballot}. A later leader's index does not
    * count for this ballot, because their logs may differ.
    */
-  private long mostTold(Ballot ballot, long commit) {
+  private long mostTold(Ballot ballot, long leaderDecided) {
     int order = ballot.compareTo(told);
     if (order < 0) {
-      return commit;
+      return leaderDecided;
     }
-    toldCommit = order > 0 ? commit : Math.max(toldCommit, commit);
+    toldDecided = order > 0 ? leaderDecided : Math.max(toldDecided, leaderDecided);
     told = ballot;
-    return toldCommit;
+    return toldDecided;
   }
 
   private void onHeartbeat(int from, Message.Heartbeat heartbeat) {
     learner.onHeldByAll(heartbeat.heldByAll());
     Ballot ballot = heartbeat.ballot();
-    onCommit(ballot, heartbeat.commit());
+    onCommit(ballot, heartbeat.leaderDecided());
     Message reply =
         new Message.HeartbeatReply(
             ballot,
             heartbeat.readSequence(),
             heartbeat.sentTick(),
-            acceptor.durablyVerified(ballot),
+            acceptor.durablyMatched(ballot),
             learner.decided(),
             learner.applied(),
             local.timing().heldMicros());
@@ -111,22 +110,22 @@ final class Follower {
   void finish(int leader) {
     Ballot ballot = acceptor.accepted();
     boolean votes = local.membership().votes();
-    if (votes && acknowledgementDue && leader == ballot.node() && acceptor.isSynced(ballot)) {
-      Message accepted = new Message.Accepted(ballot, acceptor.verified(), learner.applied());
+    if (votes && acknowledgementDue && leader == ballot.node() && acceptor.matchesLeader(ballot)) {
+      Message accepted = new Message.Accepted(ballot, acceptor.matched(), learner.applied());
       local.outbox().sendAfter(local.groups().current(), leader, accepted);
     }
     acknowledgementDue = false;
   }
 
   /** Asks for missing entries, and decides those that are already here. */
-  private void want(int from, Ballot ballot, long commit) {
-    onCommit(ballot, commit);
+  private void want(int from, Ballot ballot, long leaderDecided) {
+    onCommit(ballot, leaderDecided);
     learner.want(from);
   }
 
-  private void take(long commit) {
+  private void take(long leaderDecided) {
     acknowledgementDue = true;
-    onCommit(acceptor.accepted(), commit);
+    onCommit(acceptor.accepted(), leaderDecided);
   }
 
   /** Whether the sender's log conflicts with a decided entry, which means that it was deposed. */

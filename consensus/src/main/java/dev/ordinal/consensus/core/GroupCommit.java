@@ -34,7 +34,7 @@ final class GroupCommit {
    * records it. The slot found at the start may have come from the state machine, which can be
    * lost, and the bound on the tail (rule R7) must hold without it.
    */
-  private long hint;
+  private long recordedDecided;
 
   /** Continues after group {@code durable}. */
   GroupCommit(Outbox outbox, Ticks ticks, long durable) {
@@ -55,15 +55,15 @@ final class GroupCommit {
     if (!gathered.isEmpty()) {
       return started + 1;
     }
-    return open.isEmpty() ? Action.NO_GROUP : started;
+    return open.isEmpty() ? Action.NO_WRITE : started;
   }
 
-  /** The group that writes the current entry at {@code slot}; NO_GROUP if the entry is durable. */
+  /** The group that writes the current entry at {@code slot}; NO_WRITE if the entry is durable. */
   long holding(long slot) {
     if (gatheredFrom <= slot) {
       return started + 1;
     }
-    long group = Action.NO_GROUP;
+    long group = Action.NO_WRITE;
     for (Open write : open) {
       if (write.from() <= slot) {
         group = write.group();
@@ -77,7 +77,7 @@ final class GroupCommit {
   }
 
   /** Whether everything so far is durable. */
-  boolean isSettled() {
+  boolean isAllDurable() {
     return gathered.isEmpty() && open.isEmpty();
   }
 
@@ -97,8 +97,8 @@ final class GroupCommit {
     if (gathered.isEmpty() || !mayStart()) {
       return;
     }
-    if (decided > hint) {
-      hint = decided;
+    if (decided > recordedDecided) {
+      recordedDecided = decided;
       gathered.add(new LogChange.SetDecided(decided));
     }
     started++;

@@ -27,40 +27,41 @@ public sealed interface Installation {
   /**
    * Returns the next step.
    *
-   * @param image what the log holds now
+   * @param recovered what the log holds now
    * @param applied the state machine's applied slot; 0 if there is no usable state
    * @param snapshot the last slot in the snapshot, with the hash of the log through it
    * @param stretch the configuration in force after the snapshot
    */
-  static Installation of(Image image, long applied, LogPoint snapshot, Stretch stretch) {
-    if (image.decided() >= snapshot.slot()) {
-      long base = image.extent().base().slot();
+  static Installation of(
+      RecoveredState recovered, long applied, LogPoint snapshot, Stretch stretch) {
+    if (recovered.decided() >= snapshot.slot()) {
+      long base = recovered.extent().base().slot();
       return applied < base && base <= snapshot.slot() ? new StateNext() : new Needless();
     }
     List<LogChange> changes = new ArrayList<>();
-    long length = image.decided() + image.tail().size();
-    if (length >= snapshot.slot() && !holds(image, snapshot)) {
-      changes.add(new LogChange.TruncateFrom(image.decided() + 1));
+    long length = recovered.decided() + recovered.tail().size();
+    if (length >= snapshot.slot() && !holds(recovered, snapshot)) {
+      changes.add(new LogChange.TruncateFrom(recovered.decided() + 1));
     }
     changes.add(new LogChange.RaiseBase(snapshot));
-    if (stretch.isAfter(image.stretch())) {
+    if (stretch.isAfter(recovered.stretch())) {
       changes.add(new LogChange.SetStretch(stretch));
-      changes.add(atLeast(stretch.firstBallot(), image));
+      changes.add(atLeast(stretch.firstBallot(), recovered));
     }
     return new LogFirst(changes);
   }
 
   /** Raises both ballots to {@code first}, as deciding the stop-sign would have done. */
-  private static LogChange atLeast(Ballot first, Image image) {
-    Ballot promised = image.promised().compareTo(first) >= 0 ? image.promised() : first;
-    Ballot accepted = image.accepted().compareTo(first) >= 0 ? image.accepted() : first;
+  private static LogChange atLeast(Ballot first, RecoveredState recovered) {
+    Ballot promised = recovered.promised().compareTo(first) >= 0 ? recovered.promised() : first;
+    Ballot accepted = recovered.accepted().compareTo(first) >= 0 ? recovered.accepted() : first;
     return new LogChange.SetBallots(promised, accepted);
   }
 
   /** Whether the tail matches the snapshot. Only then are the entries after the snapshot kept. */
-  private static boolean holds(Image image, LogPoint snapshot) {
-    long index = snapshot.slot() - image.decided() - 1;
-    LoggedEntry logged = image.tail().get(Math.toIntExact(index));
+  private static boolean holds(RecoveredState recovered, LogPoint snapshot) {
+    long index = snapshot.slot() - recovered.decided() - 1;
+    LoggedEntry logged = recovered.tail().get(Math.toIntExact(index));
     return logged.hash().equals(snapshot.hash());
   }
 }

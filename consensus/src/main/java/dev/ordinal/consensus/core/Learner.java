@@ -24,7 +24,7 @@ final class Learner {
   private final Local local;
   private final Acceptor acceptor;
   private final LogWindow log;
-  private final Truncation truncation;
+  private final LogCompaction compaction;
   private final ArrayDeque<Awaited> awaited = new ArrayDeque<>();
   private long decided;
   private long applied;
@@ -42,9 +42,9 @@ final class Learner {
   /** A peer's log base that this log does not reach; 0 if none is known. */
   private long lackedBase;
 
-  Learner(Local local, Acceptor acceptor, Truncation truncation, long decided) {
+  Learner(Local local, Acceptor acceptor, LogCompaction compaction, long decided) {
     this.local = local;
-    this.truncation = truncation;
+    this.compaction = compaction;
     this.acceptor = acceptor;
     this.log = acceptor.log();
     this.decided = decided;
@@ -118,7 +118,7 @@ final class Learner {
       boolean own = !awaited.isEmpty() && awaited.getFirst().slot() == decided;
       List<Long> tickets = own ? awaited.removeFirst().tickets() : List.of();
       LoggedEntry logged = log.get(decided);
-      truncation.onDecided(logged);
+      compaction.onDecided(logged);
       if (logged.entry().kind() == Entry.Kind.STOP_SIGN) {
         enterNext(logged, tickets);
       } else {
@@ -148,7 +148,7 @@ final class Learner {
     InvariantViolation.check(slot <= decided, "I11: applied ≤ decided", slot, decided);
     long group = local.groups().holding(slot);
     InvariantViolation.check(
-        group == Action.NO_GROUP, "I22: what is applied is durable here", slot, group);
+        group == Action.NO_WRITE, "I22: what is applied is durable here", slot, group);
     applied = Math.max(applied, slot);
     if (deferredMember != NOBODY && unappliedBytes() <= local.settings().unappliedBytesMax() / 2) {
       ask(deferredMember, true);
@@ -157,16 +157,16 @@ final class Learner {
   }
 
   /** The log through {@code slot} is not needed here any more. */
-  void onDroppable(long slot) {
-    truncation.onDroppable(Math.min(slot, applied));
+  void onCompactable(long slot) {
+    compaction.onCompactable(Math.min(slot, applied));
   }
 
   void onHeldByAll(long slot) {
-    truncation.onHeldByAll(slot);
+    compaction.onHeldByAll(slot);
   }
 
   long heldByAll() {
-    return truncation.heldByAll();
+    return compaction.heldByAll();
   }
 
   /**

@@ -30,8 +30,8 @@ public sealed interface Message {
 
   /** A replication message from the leader of a ballot. */
   sealed interface FromLeader extends InBallot {
-    /** The commit index: everything through this slot is decided. */
-    long commit();
+    /** The leader's decided slot, or commit index: everything through it is decided. */
+    long leaderDecided();
   }
 
   /** Phase 2a: the leader of a ballot proposes entries. */
@@ -97,7 +97,11 @@ public sealed interface Message {
    * else knows that the sender is deposed.
    */
   record Sync(
-      Ballot ballot, long decided, EntryHash decidedHash, List<LoggedEntry> entries, long commit)
+      Ballot ballot,
+      long decided,
+      EntryHash decidedHash,
+      List<LoggedEntry> entries,
+      long leaderDecided)
       implements Proposal {
     public Sync {
       entries = LoggedEntry.copyOfRun(decided + 1, entries);
@@ -120,7 +124,7 @@ public sealed interface Message {
   }
 
   /** Phase 2a for one slot, only to a replica that was sent a Sync in this ballot. */
-  record Accept(Ballot ballot, LoggedEntry logged, long commit) implements Proposal {
+  record Accept(Ballot ballot, LoggedEntry logged, long leaderDecided) implements Proposal {
     @Override
     public List<LoggedEntry> entries() {
       return List.of(logged);
@@ -129,23 +133,24 @@ public sealed interface Message {
 
   /**
    * Phase 2b, cumulative: the sender's durable log matches that of {@code ballot}'s leader through
-   * {@code verified}.
+   * {@code matched}.
    */
-  record Accepted(Ballot ballot, long verified, long applied) implements InBallot {}
+  record Accepted(Ballot ballot, long matched, long applied) implements InBallot {}
 
   /** Announces the commit index when there is no Accept to carry it. */
-  record Commit(Ballot ballot, long commit) implements FromLeader {}
+  record Commit(Ballot ballot, long leaderDecided) implements FromLeader {}
 
   /**
    * The leader's heartbeat, with its commit index. Echoing {@code readSequence} confirms the
    * leadership for reads. Every member has decided the slots through {@code heldByAll}.
    */
-  record Heartbeat(Ballot ballot, long commit, long readSequence, long sentTick, long heldByAll)
+  record Heartbeat(
+      Ballot ballot, long leaderDecided, long readSequence, long sentTick, long heldByAll)
       implements FromLeader {}
 
   /**
    * Echoes a heartbeat, which confirms that the sender has promised nothing above {@code ballot}.
-   * {@code verified} is its durable match index in {@code ballot}, or -1 if it needs a Sync. {@code
+   * {@code matched} is its durable match index in {@code ballot}, or -1 if it needs a Sync. {@code
    * decided} is its decided slot. It will elect no other leader for {@code heldMicros} after
    * receiving the heartbeat.
    */
@@ -153,7 +158,7 @@ public sealed interface Message {
       Ballot ballot,
       long readSequence,
       long sentTick,
-      long verified,
+      long matched,
       long decided,
       long applied,
       long heldMicros)

@@ -26,7 +26,7 @@ final class NonVoters {
 
   private static final class Progress {
     private @Nullable Incarnation incarnation;
-    private long decided = Acceptor.UNVERIFIED;
+    private long decided = Acceptor.UNMATCHED;
     private long applied;
     private long reportTick;
 

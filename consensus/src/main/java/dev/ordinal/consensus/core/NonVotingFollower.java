@@ -37,7 +37,7 @@ final class NonVotingFollower {
 
   void onHeartbeat(int from, Message.Heartbeat heartbeat) {
     report(from, heartbeat);
-    onCommit(from, heartbeat.commit());
+    onCommit(from, heartbeat.leaderDecided());
   }
 
   void report(int from, Message.Heartbeat heartbeat) {
@@ -58,9 +58,9 @@ final class NonVotingFollower {
     learner.want(from);
   }
 
-  void onCommit(int from, long commit) {
-    learner.hear(commit);
-    if (commit > learner.decided()) {
+  void onCommit(int from, long leaderDecided) {
+    learner.hear(leaderDecided);
+    if (leaderDecided > learner.decided()) {
       learner.want(from);
     }
   }

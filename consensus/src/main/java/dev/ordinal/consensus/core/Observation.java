@@ -35,7 +35,7 @@ public sealed interface Observation {
   record FellBehind(int member, long decided) implements Observation {}
 
   /** The log was compacted through {@code slot}. */
-  record Truncated(long slot) implements Observation {}
+  record Compacted(long slot) implements Observation {}
 
   /** This replica needs a snapshot, because a peer has compacted entries that it lacks. */
   record OutOfLog(int from, long base) implements Observation {}

@@ -11,7 +11,7 @@ final class Outbox {
 
   /** For messages that claim nothing about the disk. */
   void send(int to, Message message) {
-    sendAfter(Action.NO_GROUP, to, message);
+    sendAfter(Action.NO_WRITE, to, message);
   }
 
   void sendAfter(long group, int to, Message message) {

@@ -21,7 +21,7 @@ final class Peer {
   private final int member;
 
   /** The match index: the follower's log is durable in this ballot through this slot. */
-  private long matched = Acceptor.UNVERIFIED;
+  private long matched = Acceptor.UNMATCHED;
 
   private long applied;
 
@@ -34,7 +34,7 @@ final class Peer {
   /** The entries that it lacks are no longer in memory, so it catches up from the log. */
   private boolean behind;
 
-  private long toldCommit;
+  private long toldDecided;
   private long echoedTick;
   private long echoedRound;
 
@@ -83,7 +83,7 @@ final class Peer {
   /** Whether it is live and has the log through {@code least} in this ballot. */
   boolean isReady(long least) {
     long silent = local.ticks().now() - echoedTick;
-    return matched != Acceptor.UNVERIFIED
+    return matched != Acceptor.UNMATCHED
         && matched >= least
         && silent <= local.timing().electionTicksMax();
   }
@@ -93,45 +93,45 @@ final class Peer {
         member, Configuration.Role.VOTER, matched, applied, local.ticks().now() - echoedTick);
   }
 
-  void onAccepted(long verified, long othersApplied) {
+  void onAccepted(long reported, long othersApplied) {
     InvariantViolation.check(
-        verified <= log.length(), "accepted ≤ own length", verified, log.length());
+        reported <= log.length(), "accepted ≤ own length", reported, log.length());
     applied = Math.max(applied, othersApplied);
-    if (verified > matched) {
-      matched = verified;
+    if (reported > matched) {
+      matched = reported;
       progressTick = local.ticks().now();
       fedAfter = NEVER;
       feedDelay = local.timing().retryTicks();
     }
   }
 
-  void onEcho(Message.HeartbeatReply reply, long commit) {
+  void onEcho(Message.HeartbeatReply reply, long leaderDecided) {
     echoedTick = Math.max(echoedTick, reply.sentTick());
     echoedRound = Math.max(echoedRound, reply.readSequence());
     decided = reply.decided();
     if (reply.heldMicros() >= local.timing().heldMicros()) {
       heldTick = Math.max(heldTick, reply.sentTick());
     }
-    onAccepted(reply.verified(), reply.applied());
+    onAccepted(reply.matched(), reply.applied());
     boolean stalled = local.ticks().now() - progressTick >= local.timing().retryTicks();
     boolean gap = matched < next - 1 && stalled;
-    if (next == 0 || reply.verified() == Acceptor.UNVERIFIED || gap) {
-      feed(reply.decided(), commit);
+    if (next == 0 || reply.matched() == Acceptor.UNMATCHED || gap) {
+      feed(reply.decided(), leaderDecided);
     }
   }
 
   /** The follower requests the entries after {@code want.decided}. */
-  void onWant(Message.Want want, long commit) {
+  void onWant(Message.Want want, long leaderDecided) {
     if (want.resumes()) {
       fedAfter = NEVER;
     }
-    feed(want.decided(), commit);
+    feed(want.decided(), leaderDecided);
   }
 
   /**
    * Sends the entries after {@code decided}, unless the backoff for the same request still runs.
    */
-  void feed(long decided, long commit) {
+  void feed(long decided, long leaderDecided) {
     long now = local.ticks().now();
     boolean again = decided == fedAfter;
     if (again && now - fedTick < feedDelay) {
@@ -145,7 +145,7 @@ final class Peer {
     fedTick = now;
     progressTick = now;
     if (decided >= log.base()) {
-      sync(Math.min(decided, log.length()), commit);
+      sync(Math.min(decided, log.length()), leaderDecided);
     } else {
       next = 0;
       if (!behind) {
@@ -156,20 +156,20 @@ final class Peer {
     }
   }
 
-  private void sync(long after, long commit) {
-    if (matched != Acceptor.UNVERIFIED && !behind) {
+  private void sync(long after, long leaderDecided) {
+    if (matched != Acceptor.UNMATCHED && !behind) {
       local.outbox().observe(new Observation.Resynced(member));
     }
     behind = false;
     var entries = log.entries(after + 1, log.length());
-    var sync = new Message.Sync(ballot, after, log.hash(after), entries, commit);
+    var sync = new Message.Sync(ballot, after, log.hash(after), entries, leaderDecided);
     local.outbox().send(member, sync);
     next = log.length() + 1;
-    toldCommit = commit;
+    toldDecided = leaderDecided;
   }
 
   /** Sends new entries, up to the pipeline limit. */
-  void stream(long commit) {
+  void stream(long leaderDecided) {
     if (next <= log.base()) {
       next = 0;
       return;
@@ -180,13 +180,13 @@ final class Peer {
         progressTick = local.ticks().now();
       }
       LoggedEntry entry = log.get(next);
-      local.outbox().send(member, new Message.Accept(ballot, entry, commit));
-      toldCommit = commit;
+      local.outbox().send(member, new Message.Accept(ballot, entry, leaderDecided));
+      toldDecided = leaderDecided;
       next++;
     }
-    if (toldCommit < commit) {
-      local.outbox().send(member, new Message.Commit(ballot, commit));
-      toldCommit = commit;
+    if (toldDecided < leaderDecided) {
+      local.outbox().send(member, new Message.Commit(ballot, leaderDecided));
+      toldDecided = leaderDecided;
     }
   }
 

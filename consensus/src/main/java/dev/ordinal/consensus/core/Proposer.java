@@ -198,7 +198,7 @@ final class Proposer {
 
   void onAccepted(int from, Message.Accepted accepted) {
     if (accepted.ballot().equals(ballot)) {
-      peer(from).onAccepted(accepted.verified(), accepted.applied());
+      peer(from).onAccepted(accepted.matched(), accepted.applied());
       decide();
     }
   }
@@ -310,7 +310,7 @@ final class Proposer {
     if (acceptor.log().length() == learner.decided()) {
       return;
     }
-    long accepted = quorumValue(Peer::matched, acceptor.durablyVerified(ballot));
+    long accepted = quorumValue(Peer::matched, acceptor.durablyMatched(ballot));
     if (accepted > learner.decided()) {
       learner.decideThrough(accepted);
     }
@@ -398,7 +398,7 @@ final class Proposer {
 
   void checkInvariants() {
     boolean own = acceptor.accepted().equals(ballot) && acceptor.promised().equals(ballot);
-    if (!own || acceptor.verified() != acceptor.log().length()) {
+    if (!own || acceptor.matched() != acceptor.log().length()) {
       throw new InvariantViolation(
           "a leader's log is its own", ballot, acceptor.promised(), acceptor.accepted());
     }

@@ -45,7 +45,7 @@ public final class Replica {
    * @param self the number of this node
    * @param incarnation the ID of its disk; it has no vote if the configuration lists another one
    * @param boot how often that disk was started, this time included
-   * @param image what the disk holds, the configuration included
+   * @param recovered what the disk holds, the configuration included
    * @param random randomises election timeouts; the only source of randomness
    */
   public Replica(
@@ -53,16 +53,16 @@ public final class Replica {
       Incarnation incarnation,
       long boot,
       Settings settings,
-      Image image,
+      RecoveredState recovered,
       RandomGenerator random) {
     Ticks ticks = new Ticks();
     outbox = new Outbox();
-    GroupCommit groups = new GroupCommit(outbox, ticks, image.group());
-    membership = new Membership(self, incarnation, image.stretch());
+    GroupCommit groups = new GroupCommit(outbox, ticks, recovered.writeGroup());
+    membership = new Membership(self, incarnation, recovered.stretch());
     local = new Local(self, membership, settings, ticks, outbox, groups);
-    Truncation truncation = new Truncation(settings, image);
-    acceptor = new Acceptor(local, truncation, image);
-    learner = new Learner(local, acceptor, truncation, image.decided());
+    LogCompaction compaction = new LogCompaction(settings, recovered);
+    acceptor = new Acceptor(local, compaction, recovered);
+    learner = new Learner(local, acceptor, compaction, recovered.decided());
     follower = new Follower(local, acceptor, learner);
     nonVoter = new NonVotingFollower(local, learner);
     election = new Election(settings.timing(), ticks, random);
@@ -98,7 +98,7 @@ public final class Replica {
         learner.decided(),
         learner.heard(),
         acceptor.log().length(),
-        acceptor.verified(),
+        acceptor.matched(),
         roles.now() instanceof Role.Leading(Proposer proposer) ? proposer.queuedCommands() : 0,
         local.groups().openCount(),
         roles.now() instanceof Role.Leading(Proposer proposer) ? proposer.peers() : List.of(),
@@ -127,7 +127,7 @@ public final class Replica {
           atLeader(ticket, proposer -> proposer.onTransferRequested(ticket, target));
       case Event.Persisted(long group) -> onPersisted(group);
       case Event.Applied(long slot) -> learner.onApplied(slot);
-      case Event.Droppable(long slot) -> learner.onDroppable(slot);
+      case Event.Compactable(long slot) -> learner.onCompactable(slot);
     }
   }
 
@@ -204,7 +204,7 @@ public final class Replica {
       }
       case Message.FromLeader said -> {
         if (nonVoter.hears(said.ballot())) {
-          nonVoter.onCommit(from, said.commit());
+          nonVoter.onCommit(from, said.leaderDecided());
         }
       }
       case Message.Resigned(Ballot ballot) -> roles.onResigned(ballot);
@@ -229,7 +229,7 @@ public final class Replica {
         }
       }
     }
-    acceptor.truncate();
+    acceptor.compact();
   }
 
   private void onElectionTimeout() {
@@ -359,7 +359,7 @@ public final class Replica {
     if (reached == null) {
       return;
     }
-    acceptor.settle(reached);
+    acceptor.onDurable(reached);
     roles.onDurable();
   }
 
@@ -371,9 +371,9 @@ public final class Replica {
     if (roles.now() instanceof Role.Following(int leader)) {
       follower.finish(leader);
     }
-    local.groups().start(acceptor.mark(learner.decided()), learner.decided());
-    if (local.groups().isSettled()) {
-      acceptor.settle(acceptor.mark(learner.decided()));
+    local.groups().start(acceptor.durableAfterWrites(learner.decided()), learner.decided());
+    if (local.groups().isAllDurable()) {
+      acceptor.onDurable(acceptor.durableAfterWrites(learner.decided()));
     }
     if (roles.now() instanceof Role.Leading(Proposer proposer)) {
       proposer.serveNonVoters();

@@ -16,7 +16,7 @@ import java.util.List;
  * @param decided everything through this slot is known to be decided
  * @param heard the highest decided slot that any peer has announced
  * @param length the last slot in the log
- * @param verified the log equals that of the leader of {@code accepted} through here; -1 before its
+ * @param matched the log equals that of the leader of {@code accepted} through here; -1 before its
  *     first Sync
  * @param queuedCommands commands that wait to be logged, 0 unless leading
  * @param openGroups writes in flight
@@ -34,7 +34,7 @@ public record ReplicaView(
     long decided,
     long heard,
     long length,
-    long verified,
+    long matched,
     int queuedCommands,
     int openGroups,
     List<Peer> peers,

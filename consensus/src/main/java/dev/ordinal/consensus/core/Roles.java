@@ -107,8 +107,8 @@ final class Roles {
   }
 
   void onTransfer(Ballot ballot, long length) {
-    boolean latest = acceptor.isSynced(ballot) && election.isLatest(ballot);
-    boolean able = latest && acceptor.verified() >= length && !election.abstains();
+    boolean latest = acceptor.matchesLeader(ballot) && election.isLatest(ballot);
+    boolean able = latest && acceptor.matched() >= length && !election.abstains();
     if (able && role instanceof Role.Following) {
       follow(NOBODY);
       campaign(ballot);

@@ -26,16 +26,16 @@ public final class SoleSurvivor {
    * @param disk the ID of its disk, which need not be a voter's
    * @throws IllegalArgumentException if the disk knows no configuration
    */
-  public static List<LogChange> changes(Image image, int node, Incarnation disk) {
-    Configuration last = image.stretch().configuration();
+  public static List<LogChange> changes(RecoveredState recovered, int node, Incarnation disk) {
+    Configuration last = recovered.stretch().configuration();
     if (last.number() == 0) {
       throw new IllegalArgumentException(
           "this disk has not received any data from its cluster yet");
     }
     List<LogChange> changes = new ArrayList<>();
-    EntryHash hash = image.decidedHash();
-    long slot = image.decided();
-    for (LoggedEntry accepted : image.tail()) {
+    EntryHash hash = recovered.decidedHash();
+    long slot = recovered.decided();
+    for (LoggedEntry accepted : recovered.tail()) {
       if (accepted.entry().kind() == Entry.Kind.STOP_SIGN) {
         changes.add(new LogChange.TruncateFrom(accepted.slot()));
         break;

@@ -5,8 +5,11 @@ import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.List;
 
 /**
- * The state machine, as the driver sees it. All calls but {@link #applied} come from one thread,
- * after those of {@link ReplicaDriver#start}. What it throws halts the process.
+ * The state machine, as the driver sees it. What it throws halts the process.
+ *
+ * <p>Calls of {@link #apply} never overlap, and each sees the effects of the one before. They come
+ * from different threads: first from the caller of {@link ReplicaDriver#start}, which replays the
+ * log, and then from the apply thread or the consensus thread (see {@link ApplyRunner}).
  */
 public interface Applier {
   /** What the state machine has applied when the driver starts. */
@@ -21,8 +24,9 @@ public interface Applier {
   void apply(LoggedEntry logged, List<Long> tickets);
 
   /**
-   * The state machine's position by its own count, comparable between members. It covers every
-   * acknowledged command. Thread-safe.
+   * The state machine's current revision (the journal's order ID), which is comparable between
+   * members. It covers every command that this replica has acknowledged. The consensus thread calls
+   * it, possibly during an {@link #apply}.
    */
   long reached();
 }

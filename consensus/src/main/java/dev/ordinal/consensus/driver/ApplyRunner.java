@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.driver;
 
 import dev.ordinal.consensus.core.Action;
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -12,44 +12,48 @@ import org.jspecify.annotations.Nullable;
  * never ahead of the log. Delaying explicit flushes would not be enough, because RocksDB also
  * flushes when its memtables are full.
  *
- * <p>A dedicated thread applies entries. If it is idle, a small entry is applied on the driver's
- * thread instead, which is faster than waking it. All methods run on the driver's thread.
+ * <p>The thread {@code consensus-apply} applies entries. There is one exception, if consensus runs
+ * on an event loop ({@link StepLoop}; the server's {@code --threads peer_fused}): while the apply
+ * thread is idle, the consensus thread applies a small entry itself, which is faster than waking
+ * it. All methods are called on the consensus thread.
  */
 final class ApplyRunner {
   private static final int SMALL_BYTES_MAX = 1_024;
 
   private final Applier applier;
   private final Inbox inbox;
-  private final @Nullable Executor driver;
+  private final @Nullable Executor consensusThread;
   private final Worker worker;
   private final ArrayDeque<Action.Apply> held = new ArrayDeque<>();
   private long durable;
-  private long handed;
+  private long dispatched;
 
   /**
-   * An entry to apply on this thread: when the step ends, or after the write if no caller waits.
+   * An entry to apply on the consensus thread: when the step ends, or after the write if no caller
+   * waits.
    */
   private Action.@Nullable Apply small;
 
   private volatile long applied;
 
   /**
-   * @param image supplies the applied slot and the last durable group
-   * @param driver runs tasks on the driver's thread; null if entries must not be applied there
+   * @param recovered supplies the applied slot and the last durable group
+   * @param consensusThread runs tasks on the consensus thread; null if entries must not be applied
+   *     there
    */
   ApplyRunner(
       Applier applier,
       Inbox inbox,
-      Image image,
-      @Nullable Executor driver,
+      RecoveredState recovered,
+      @Nullable Executor consensusThread,
       Consumer<Throwable> failed) {
     this.applier = applier;
     this.inbox = inbox;
-    this.driver = driver;
+    this.consensusThread = consensusThread;
     this.worker = new Worker("consensus-apply", failed);
-    this.durable = image.group();
-    this.handed = image.decided();
-    this.applied = image.decided();
+    this.durable = recovered.writeGroup();
+    this.dispatched = recovered.decided();
+    this.applied = recovered.decided();
   }
 
   void start() {
@@ -57,9 +61,9 @@ final class ApplyRunner {
   }
 
   /** Queues an entry behind all earlier ones that still wait for their write. */
-  void give(Action.Apply apply) {
+  void submit(Action.Apply apply) {
     if (held.isEmpty() && apply.after() <= durable) {
-      hand(apply);
+      dispatch(apply);
     } else {
       held.addLast(apply);
     }
@@ -69,19 +73,21 @@ final class ApplyRunner {
   void release(long group) {
     durable = group;
     while (!held.isEmpty() && held.getFirst().after() <= group) {
-      hand(held.removeFirst());
+      dispatch(held.removeFirst());
     }
   }
 
   /** The number of slots that are ready but not yet applied. */
   long slotsBehind() {
-    return handed - applied;
+    return dispatched - applied;
   }
 
-  private void hand(Action.Apply apply) {
+  private void dispatch(Action.Apply apply) {
     boolean alone = slotsBehind() == 0;
-    handed = apply.logged().slot();
-    if (alone && driver != null && apply.logged().entry().payload().length() <= SMALL_BYTES_MAX) {
+    dispatched = apply.logged().slot();
+    if (alone
+        && consensusThread != null
+        && apply.logged().entry().payload().length() <= SMALL_BYTES_MAX) {
       small = apply;
       return;
     }
@@ -97,14 +103,14 @@ final class ApplyRunner {
    * Ends a step. An entry that callers wait for is applied at once. Any other is applied after the
    * write and the messages that the write releases.
    *
-   * @param writing whether the driver's thread is about to write to the log
+   * @param writing whether the consensus thread is about to write to the log
    */
   void stepEnded(boolean writing) {
-    if (small != null && driver != null) {
+    if (small != null && consensusThread != null) {
       if (!small.tickets().isEmpty()) {
         runSmall();
       } else if (!writing) {
-        driver.execute(this::runSmall);
+        consensusThread.execute(this::runSmall);
       }
     }
   }

@@ -62,13 +62,13 @@ final class Coalescer {
 
   void send(Message message, long nowNanos) {
     if (message instanceof Message.Commit next) {
-      decided(next.commit());
+      decided(next.leaderDecided());
       if (isEmpty()) {
         dueNanos = nowNanos + COMMIT_NANOS_MAX;
       }
       commit = next;
     } else if (message instanceof Message.Accept accept) {
-      decided(accept.commit());
+      decided(accept.leaderDecided());
       sendAccept(accept, nowNanos);
     } else {
       flush();
@@ -101,7 +101,8 @@ final class Coalescer {
   }
 
   private static boolean repeats(Message.Accept accept, Message.Commit commit) {
-    return accept.ballot().equals(commit.ballot()) && accept.commit() >= commit.commit();
+    return accept.ballot().equals(commit.ballot())
+        && accept.leaderDecided() >= commit.leaderDecided();
   }
 
   private boolean isEmpty() {

@@ -33,7 +33,7 @@ final class DecidedReader {
   }
 
   /** Drops the request if the queue is full; the peer retries. */
-  void give(Action.SendDecided request) {
+  void submit(Action.SendDecided request) {
     if (worker.waiting() < WAITING_MAX) {
       worker.execute(() -> read(request));
     }

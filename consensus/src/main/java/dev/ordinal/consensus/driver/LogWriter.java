@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes groups in order and reports them durable. It writes on the driver's thread if that is
- * allowed and the disk is fast, and otherwise on a dedicated thread. All methods run on the
- * driver's thread.
+ * Writes groups in order and reports them durable. The thread {@code consensus-log} writes them.
+ * Only if consensus runs on an event loop ({@link StepLoop}) and the disk is fast does the
+ * consensus thread write them itself. All methods are called on the consensus thread.
  */
 final class LogWriter {
-  /** Slower writes would block the other work of the driver's thread. */
+  /** Slower writes would block the other work of the consensus thread. */
   private static final long QUICK_NANOS_MAX = 2_000_000;
 
   /** The window of the moving average, so that one preempted write has little effect. */
@@ -22,67 +22,70 @@ final class LogWriter {
   private final LogStore log;
   private final Inbox inbox;
   private final Outbox outbox;
-  private final @Nullable Executor driver;
+  private final @Nullable Executor consensusThread;
   private final Worker worker;
 
   /** The executor of all pending work. It changes only when nothing is pending. */
-  private Executor place;
+  private Executor executor;
 
-  private long given;
+  private long submitted;
   private volatile long done;
   private volatile long averageNanos;
 
-  /** {@code driver} runs tasks on the driver's thread; null if that thread must not write. */
+  /**
+   * {@code consensusThread} runs tasks on the consensus thread; null if that thread must not write.
+   */
   LogWriter(
       LogStore log,
       Inbox inbox,
       Outbox outbox,
-      @Nullable Executor driver,
+      @Nullable Executor consensusThread,
       Consumer<Throwable> failed) {
     this.outbox = outbox;
     this.log = log;
     this.inbox = inbox;
-    this.driver = driver;
+    this.consensusThread = consensusThread;
     this.worker = new Worker("consensus-log", failed);
-    this.place = worker;
+    this.executor = worker;
   }
 
   void start() {
     worker.start();
   }
 
-  void give(Action.Persist persist) {
-    choosePlace();
-    boolean here = Objects.equals(place, driver);
+  void submit(Action.Persist persist) {
+    chooseExecutor();
+    boolean inline = Objects.equals(executor, consensusThread);
     execute(() -> {
       write(persist);
-      if (here) {
-        outbox.release(persist.group()); // one step sooner than through the inbox
+      if (inline) {
+        outbox.release(persist.writeGroup()); // one step sooner than through the inbox
       }
-      inbox.persisted(persist.group());
+      inbox.persisted(persist.writeGroup());
     });
   }
 
-  /** To be called about once a second. */
-  void second() {
-    choosePlace();
-    execute(log::settle);
+  /** Queues a {@link LogStore#syncMetadata}. To be called about once a second. */
+  void syncMetadata() {
+    chooseExecutor();
+    execute(log::syncMetadata);
   }
 
-  /** Whether a write is pending on the driver's thread. */
-  boolean isWritingHere() {
-    return done != given && Objects.equals(place, driver);
+  /** Whether a write is pending on the consensus thread. */
+  boolean isWritingInline() {
+    return done != submitted && Objects.equals(executor, consensusThread);
   }
 
-  private void choosePlace() {
-    if (done == given) {
-      place = driver != null && averageNanos <= QUICK_NANOS_MAX ? driver : worker;
+  private void chooseExecutor() {
+    if (done == submitted) {
+      executor =
+          consensusThread != null && averageNanos <= QUICK_NANOS_MAX ? consensusThread : worker;
     }
   }
 
   private void execute(Runnable work) {
-    long number = ++given;
-    place.execute(() -> {
+    long number = ++submitted;
+    executor.execute(() -> {
       work.run();
       done = number;
     });
@@ -90,7 +93,7 @@ final class LogWriter {
 
   private void write(Action.Persist persist) {
     long began = System.nanoTime();
-    log.write(persist.group(), persist.changes());
+    log.write(persist.writeGroup(), persist.changes());
     long before = averageNanos;
     averageNanos = before + (System.nanoTime() - began - before) / AVERAGED_WRITES;
   }

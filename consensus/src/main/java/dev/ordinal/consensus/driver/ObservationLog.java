@@ -43,7 +43,7 @@ final class ObservationLog {
               .addKeyValue("member", member)
               .addKeyValue("decided", decided)
               .log("a lagging member is catching up from the log");
-      case Observation.Truncated(long slot) ->
+      case Observation.Compacted(long slot) ->
           at(Level.DEBUG, replica).addKeyValue("slot", slot).log("compacted the log");
       case Observation.OutOfLog(int from, long base) ->
           at(Level.DEBUG, replica)

@@ -1,6 +1,6 @@
 package dev.ordinal.consensus.driver;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -25,24 +25,26 @@ public final class Recovery {
   }
 
   /**
-   * Replays the log and returns the image to start from, with all decided slots applied.
+   * Replays the log and returns the state to start from. It replays only through the decided slot
+   * recorded on disk, which lags. Later entries stay in the tail, even if clients got their
+   * outcomes, and are applied once a leader decides them again.
    *
    * @throws StateMismatch if log and state machine do not belong together
    */
-  public Image run(Image image) {
+  public RecoveredState run(RecoveredState recovered) {
     LogPoint applied = applier.applied();
-    requireSameHistory(applied, image);
-    if (applied.slot() > image.decided()) {
-      return decidedThrough(applied, image);
+    requireSameHistory(applied, recovered);
+    if (applied.slot() > recovered.decided()) {
+      return decidedThrough(applied, recovered);
     }
-    replay(applied, image);
-    return image;
+    replay(applied, recovered);
+    return recovered;
   }
 
-  private void replay(LogPoint applied, Image image) {
+  private void replay(LogPoint applied, RecoveredState recovered) {
     long next = applied.slot() + 1;
-    while (next <= image.decided()) {
-      List<LoggedEntry> chunk = log.read(next, image.decided(), CHUNK_BYTES);
+    while (next <= recovered.decided()) {
+      List<LoggedEntry> chunk = log.read(next, recovered.decided(), CHUNK_BYTES);
       for (LoggedEntry logged : chunk) {
         applier.apply(logged, List.of());
       }
@@ -50,9 +52,9 @@ public final class Recovery {
     }
   }
 
-  private void requireSameHistory(LogPoint applied, Image image) {
+  private void requireSameHistory(LogPoint applied, RecoveredState recovered) {
     long base = log.base().slot();
-    long last = image.decided() + image.tail().size();
+    long last = recovered.decided() + recovered.tail().size();
     if (applied.slot() < base) {
       throw new StateMismatch(
           StateMismatch.Lost.STATE,
@@ -65,7 +67,7 @@ public final class Recovery {
           "the state machine is at slot %d, the log ends at slot %d: it has lost what was durable"
               .formatted(applied.slot(), last));
     }
-    EntryHash logged = hashThrough(applied.slot(), image);
+    EntryHash logged = hashThrough(applied.slot(), recovered);
     if (!logged.equals(applied.hash())) {
       throw new StateMismatch(
           StateMismatch.Lost.LOG,
@@ -74,27 +76,27 @@ public final class Recovery {
     }
   }
 
-  private EntryHash hashThrough(long slot, Image image) {
-    if (slot > image.decided()) {
-      return image.tail().get(Math.toIntExact(slot - image.decided() - 1)).hash();
+  private EntryHash hashThrough(long slot, RecoveredState recovered) {
+    if (slot > recovered.decided()) {
+      return recovered.tail().get(Math.toIntExact(slot - recovered.decided() - 1)).hash();
     }
-    if (slot == image.decided()) {
-      return image.decidedHash();
+    if (slot == recovered.decided()) {
+      return recovered.decidedHash();
     }
     LogPoint base = log.base();
     return slot == base.slot() ? base.hash() : log.read(slot, slot, 0).getFirst().hash();
   }
 
   /** Applied slots are decided, even if the decided slot on disk is lower. */
-  private static Image decidedThrough(LogPoint applied, Image image) {
+  private static RecoveredState decidedThrough(LogPoint applied, RecoveredState recovered) {
     List<LoggedEntry> tail =
-        image.tail().stream().filter(logged -> logged.slot() > applied.slot()).toList();
-    return new Image(
-        image.group(),
-        image.promised(),
-        image.accepted(),
-        image.stretch(),
-        image.extent(),
+        recovered.tail().stream().filter(logged -> logged.slot() > applied.slot()).toList();
+    return new RecoveredState(
+        recovered.writeGroup(),
+        recovered.promised(),
+        recovered.accepted(),
+        recovered.stretch(),
+        recovered.extent(),
         applied.slot(),
         applied.hash(),
         tail);

@@ -2,9 +2,9 @@ package dev.ordinal.consensus.driver;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Nonce;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Replica;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
@@ -47,7 +47,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private final @Nullable LeaseClock lease;
   private final Ticker ticker;
   private final Ticker seconds;
-  private long droppable;
+  private long compactableThrough;
 
   /** The size of a deciding quorum, without this replica. */
   private int peersNeeded;
@@ -64,21 +64,26 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private volatile ReplicaView view;
 
   private ReplicaDriver(
-      Member member, Image image, Surroundings surroundings, DriverSettings settings) {
+      Member member, RecoveredState recovered, Surroundings surroundings, DriverSettings settings) {
     this.member = member;
     this.surroundings = surroundings;
     RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
     long boot = surroundings.log().boot();
     replica =
-        new Replica(member.self(), member.incarnation(), boot, member.settings(), image, random);
+        new Replica(
+            member.self(), member.incarnation(), boot, member.settings(), recovered, random);
     runner = runnerOf(surroundings.transport(), settings);
     inbox =
         new Inbox(
-            settings.messages(), settings.requests(), image.group(), image.decided(), runner::wake);
-    outbox = new Outbox(surroundings.transport(), image.group(), System::nanoTime);
+            settings.messages(),
+            settings.requests(),
+            recovered.writeGroup(),
+            recovered.decided(),
+            runner::wake);
+    outbox = new Outbox(surroundings.transport(), recovered.writeGroup(), System::nanoTime);
     StepLoop loop = runner instanceof StepLoop fused ? fused : null;
     writer = new LogWriter(surroundings.log(), inbox, outbox, loop, this::fail);
-    applying = new ApplyRunner(surroundings.applier(), inbox, image, loop, this::fail);
+    applying = new ApplyRunner(surroundings.applier(), inbox, recovered, loop, this::fail);
     reader =
         new DecidedReader(
             surroundings.log(), surroundings.transport(), settings.catchUpBytesMax(), this::fail);
@@ -104,13 +109,13 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   /**
    * Replays what the state machine lacks, on the calling thread, then starts.
    *
-   * @param image what opening the log found
+   * @param recovered what opening the log found
    * @throws dev.ordinal.consensus.log.LogFailure if the log cannot be read
    * @throws StateMismatch if log and state machine do not belong together
    */
   public static ReplicaDriver start(
-      Member member, Image image, Surroundings surroundings, DriverSettings settings) {
-    Image start = new Recovery(surroundings.log(), surroundings.applier()).run(image);
+      Member member, RecoveredState recovered, Surroundings surroundings, DriverSettings settings) {
+    RecoveredState start = new Recovery(surroundings.log(), surroundings.applier()).run(recovered);
     ReplicaDriver driver = new ReplicaDriver(member, start, surroundings, settings);
     driver.writer.start();
     driver.applying.start();
@@ -210,7 +215,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
       if (ticker.due()) {
         taken.add(new Event.Tick());
         taken.add(new Event.DeadlinesCame(nanosSinceStart()));
-        noteDroppable();
+        noteCompactable();
       }
       inbox.take(taken, STEP_EVENTS_MAX);
       if (taken.isEmpty()) {
@@ -240,11 +245,11 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
   }
 
-  private void noteDroppable() {
-    long slot = surroundings.snapshots().droppable();
-    if (slot > droppable) {
-      droppable = slot;
-      taken.add(new Event.Droppable(slot));
+  private void noteCompactable() {
+    long slot = surroundings.snapshots().compactableThrough();
+    if (slot > compactableThrough) {
+      compactableThrough = slot;
+      taken.add(new Event.Compactable(slot));
     }
   }
 
@@ -256,7 +261,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
         outbox.release(group);
         applying.release(group);
       } else if (event instanceof Event.Received(int from, Message.Accepted accepted)) {
-        outbox.acknowledged(from, accepted.verified(), peersNeeded);
+        outbox.acknowledged(from, accepted.matched(), peersNeeded);
       }
       ticked |= event instanceof Event.Tick;
     }
@@ -267,10 +272,10 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
     effects.forEach(this::perform);
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);
-    applying.stepEnded(writer.isWritingHere());
+    applying.stepEnded(writer.isWritingInline());
     inbox.awaitApplied(applying.slotsBehind() > APPLY_BEHIND_SLOTS);
     if (ticked && seconds.due()) {
-      writer.second();
+      writer.syncMetadata();
     }
     stepsTaken.lazySet(stepsTaken.get() + 1);
     events.lazySet(events.get() + taken.size());
@@ -288,9 +293,9 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private void perform(Action effect) {
     switch (effect) {
       case Action.Send send -> outbox.send(send);
-      case Action.Persist persist -> writer.give(persist);
-      case Action.Apply apply -> applying.give(apply);
-      case Action.SendDecided request -> reader.give(request);
+      case Action.Persist persist -> writer.submit(persist);
+      case Action.Apply apply -> applying.submit(apply);
+      case Action.SendDecided request -> reader.submit(request);
       case Action.FetchSnapshot(int from, long slot) -> surroundings.snapshots().fetch(from, slot);
       case Action.SendReadAnswer(int to, Nonce nonce, long slot) ->
           outbox.sendNow(to, new Message.ReadAnswer(nonce, slot, surroundings.applier().reached()));

@@ -48,8 +48,11 @@ public interface LogStore extends AutoCloseable {
   /** The approximate disk usage of the entries, including compacted ones not yet deleted. */
   long bytes();
 
-  /** Syncs the metadata that only serves to detect damage. Called about once a second. */
-  void settle();
+  /**
+   * Syncs the record of the last write, which only serves to detect lost writes. No commit depends
+   * on it. Called about once a second.
+   */
+  void syncMetadata();
 
   /** How often this directory was opened, including this time. A stale copy has a lower count. */
   long boot();

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.log;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -30,7 +30,7 @@ public final class MemoryLog implements LogStore {
   /** Opens this log again, as a restarted process would. */
   public synchronized Opened open() {
     boot++;
-    return new Opened.Clean(this, image());
+    return new Opened.Clean(this, recovered());
   }
 
   @Override
@@ -74,13 +74,13 @@ public final class MemoryLog implements LogStore {
     return logged == null ? base.hash() : logged.hash();
   }
 
-  private Image image() {
-    return new Image(
+  private RecoveredState recovered() {
+    return new RecoveredState(
         state.group(),
         state.promised(),
         state.accepted(),
         state.stretch(),
-        new Image.Extent(state.base(), bytes()),
+        new RecoveredState.Extent(state.base(), bytes()),
         state.decided(),
         hashThrough(state.decided()),
         new ArrayList<>(entries.tailMap(state.decided(), false).values()));
@@ -102,7 +102,7 @@ public final class MemoryLog implements LogStore {
   }
 
   @Override
-  public void settle() {}
+  public void syncMetadata() {}
 
   @Override
   public synchronized long boot() {

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.log;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -126,10 +126,10 @@ public final class RocksLog implements LogStore {
       throws IOException, RocksDBException {
     Mark mark = marks.mark();
     RocksLog log;
-    Image image;
+    RecoveredState recovered;
     try {
       log = new RocksLog(database, marks, EntryCodec.decodeHard(database.hard()));
-      image = log.image();
+      recovered = log.recovered();
     } catch (LogFailure e) {
       marks.close();
       if (e.kind() != LogFailure.Kind.CORRUPT) {
@@ -137,22 +137,24 @@ public final class RocksLog implements LogStore {
       }
       return damaged(dir, e.getMessage());
     }
-    if (image.group() < mark.synced()) {
+    if (recovered.writeGroup() < mark.synced()) {
       marks.close();
       return damaged(
-          dir, "group %d was durable, the log ends at %d".formatted(mark.synced(), image.group()));
+          dir,
+          "group %d was durable, the log ends at %d"
+              .formatted(mark.synced(), recovered.writeGroup()));
     }
-    if (image.promised().compareTo(mark.promised()) < 0) {
+    if (recovered.promised().compareTo(mark.promised()) < 0) {
       marks.close();
       return damaged(
-          dir, "%s was promised, the log says %s".formatted(mark.promised(), image.promised()));
+          dir, "%s was promised, the log says %s".formatted(mark.promised(), recovered.promised()));
     }
-    marks.write(mark.nextBoot().synced(image.group(), image.promised()));
+    marks.write(mark.nextBoot().synced(recovered.writeGroup(), recovered.promised()));
     marks.sync();
     log.cleaner.start(log.base().slot());
-    return mark.begun() > image.group()
-        ? new Opened.Torn(log, image, mark.begun())
-        : new Opened.Clean(log, image);
+    return mark.begun() > recovered.writeGroup()
+        ? new Opened.Torn(log, recovered, mark.begun())
+        : new Opened.Clean(log, recovered);
   }
 
   private static Opened damaged(Path dir, @Nullable String what) {
@@ -275,19 +277,19 @@ public final class RocksLog implements LogStore {
     }
   }
 
-  private Image image() throws RocksDBException {
+  private RecoveredState recovered() throws RocksDBException {
     HardState now = state;
     EntryHash decidedHash = hashThrough(now.decided(), now.base());
     List<LoggedEntry> tail =
         now.last() == now.decided()
             ? List.of()
             : read(now.decided() + 1, now.last(), decidedHash, Long.MAX_VALUE);
-    return new Image(
+    return new RecoveredState(
         now.group(),
         now.promised(),
         now.accepted(),
         now.stretch(),
-        new Image.Extent(now.base(), bytes()),
+        new RecoveredState.Extent(now.base(), bytes()),
         now.decided(),
         decidedHash,
         tail);
@@ -313,7 +315,7 @@ public final class RocksLog implements LogStore {
   }
 
   @Override
-  public void settle() {
+  public void syncMetadata() {
     checkUsable();
     try {
       syncMark();

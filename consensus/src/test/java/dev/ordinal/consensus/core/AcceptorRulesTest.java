@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.core;
 
 import static dev.ordinal.consensus.core.Subject.ballot;
-import static dev.ordinal.consensus.core.Subject.image;
 import static dev.ordinal.consensus.core.Subject.log;
+import static dev.ordinal.consensus.core.Subject.recovered;
 import static dev.ordinal.consensus.core.Subject.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +21,7 @@ class AcceptorRulesTest {
 
   @Test
   void aPromiseLeavesOnceItIsDurable() {
-    Subject subject = Subject.awake(image(OLD, OLD, 0, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 0, ABC));
     assertThat(subject.receive(3, new Message.Prepare(NEW, 0, Ballot.NONE)))
         .containsExactly(
             new Action.Send(3, new Message.Promise(NEW, OLD, 0, ABC), 8),
@@ -30,17 +30,17 @@ class AcceptorRulesTest {
 
   @Test
   void theSamePrepareIsAnsweredAgain() {
-    Subject subject = Subject.awake(image(NEW, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(NEW, OLD, 1, ABC));
     assertThat(subject.receive(3, new Message.Prepare(NEW, 0, Ballot.NONE)))
         .containsExactly(
             new Action.Send(
-                3, new Message.Promise(NEW, OLD, 1, ABC.subList(1, 3)), Action.NO_GROUP));
+                3, new Message.Promise(NEW, OLD, 1, ABC.subList(1, 3)), Action.NO_WRITE));
   }
 
   @Test
   void aLowerBallotIsRejectedWithThePromise() {
-    Subject subject = Subject.awake(image(NEW, OLD, 1, ABC));
-    Action rejected = new Action.Send(2, new Message.Reject(OLD, NEW), Action.NO_GROUP);
+    Subject subject = Subject.awake(recovered(NEW, OLD, 1, ABC));
+    Action rejected = new Action.Send(2, new Message.Reject(OLD, NEW), Action.NO_WRITE);
     assertThat(subject.receive(2, new Message.Prepare(OLD, 0, Ballot.NONE)))
         .containsExactly(rejected);
     assertThat(subject.receive(2, new Message.Heartbeat(OLD, 3, 1, 1, 0)))
@@ -64,7 +64,7 @@ class AcceptorRulesTest {
 
   @Test
   void aSyncReplacesTheTailInOneGroup() {
-    Subject subject = Subject.awake(image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, ABC));
     List<LoggedEntry> theirs = log("a", "b", "x", "y");
     assertThat(subject.receive(3, sync(NEW, 1, theirs, 1)))
         .containsExactly(
@@ -83,34 +83,34 @@ class AcceptorRulesTest {
 
   @Test
   void aShorterSyncOfANewLeaderCutsTheTail() {
-    Subject subject = Subject.awake(image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, ABC));
     subject.receive(3, sync(NEW, 1, ABC.subList(0, 2), 1));
     assertThat(subject.replica.view().length()).isEqualTo(2);
-    assertThat(subject.replica.view().verified()).isEqualTo(2);
+    assertThat(subject.replica.view().matched()).isEqualTo(2);
   }
 
   @Test
   void aSyncOfTheSameBallotNeverShrinksTheLog() {
-    Subject subject = Subject.awake(image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, ABC));
     assertThat(subject.receive(2, sync(OLD, 1, ABC.subList(0, 2), 1)))
         .containsExactly(
             new Action.Observe(new Observation.LeaderChanged(2)),
-            new Action.Send(2, new Message.Accepted(OLD, 2, 1), Action.NO_GROUP));
+            new Action.Send(2, new Message.Accepted(OLD, 2, 1), Action.NO_WRITE));
     assertThat(subject.replica.view().length()).isEqualTo(3);
   }
 
   @Test
   void aSyncWithAGapIsAnsweredWithWant() {
-    Subject subject = Subject.awake(image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, ABC));
     List<LoggedEntry> theirs = log("a", "b", "c", "d");
     assertThat(subject.receive(3, sync(NEW, 3, theirs, 3)))
-        .contains(new Action.Send(3, new Message.Want(1, false, 1), Action.NO_GROUP));
+        .contains(new Action.Send(3, new Message.Want(1, false, 1), Action.NO_WRITE));
     assertThat(subject.replica.view().promised()).isEqualTo(OLD);
   }
 
   @Test
   void aSyncShorterThanWhatIsDecidedShowsItsSenderTheDecidedEntries() {
-    Subject subject = Subject.awake(image(OLD, OLD, 3, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 3, ABC));
     assertThat(subject.receive(3, sync(NEW, 1, ABC.subList(0, 2), 1)))
         .containsExactly(
             new Action.Observe(new Observation.LeaderChanged(3)), new Action.SendDecided(3, 2, 3));
@@ -120,12 +120,12 @@ class AcceptorRulesTest {
   void aSyncThatDiffersBelowTheBeginningOfMemoryShowsItsSenderTheDecidedEntries() {
     List<LoggedEntry> theirs = log("a", "x", "y");
     for (Ballot ballot : List.of(OLD, NEW)) {
-      Subject subject = Subject.awake(image(OLD, OLD, 2, ABC.subList(0, 2)));
+      Subject subject = Subject.awake(recovered(OLD, OLD, 2, ABC.subList(0, 2)));
       assertThat(subject.receive(2, sync(ballot, 2, theirs, 1)))
           .contains(new Action.SendDecided(2, 2, 2));
       assertThat(subject.receive(2, sync(ballot, 2, theirs.subList(0, 2), 1)))
           .containsExactly(new Action.SendDecided(2, 2, 2));
-      assertThat(subject.replica.view().verified()).isEqualTo(-1);
+      assertThat(subject.replica.view().matched()).isEqualTo(-1);
     }
   }
 
@@ -164,7 +164,7 @@ class AcceptorRulesTest {
 
   @Test
   void theFirstWriteOfAProcessSaysOnceMoreWhatIsDecided() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, ABC));
     assertThat(subject.receive(3, new Message.Prepare(new Ballot(1, 9, 3), 2, Ballot.NONE)))
         .contains(
             new Action.Persist(
@@ -195,13 +195,13 @@ class AcceptorRulesTest {
     subject.receive(2, sync(OLD, 0, ABC, 0));
     subject.persisted();
     assertThat(subject.receive(2, new Message.Accept(OLD, ABC.getFirst(), 0)))
-        .containsExactly(new Action.Send(2, new Message.Accepted(OLD, 3, 0), Action.NO_GROUP));
+        .containsExactly(new Action.Send(2, new Message.Accepted(OLD, 3, 0), Action.NO_WRITE));
   }
 
   @Test
   void anAcceptWithAGapOrWithoutASyncIsAnsweredWithWant() {
     Subject subject = Subject.awake(Subject.empty());
-    Action want = new Action.Send(2, new Message.Want(0, false, 1), Action.NO_GROUP);
+    Action want = new Action.Send(2, new Message.Want(0, false, 1), Action.NO_WRITE);
     assertThat(subject.receive(2, new Message.Accept(OLD, ABC.getFirst(), 0))).contains(want);
     subject.tick(Subject.PATIENT.retryTicks());
     subject.receive(2, sync(OLD, 0, List.of(), 0));
@@ -229,14 +229,14 @@ class AcceptorRulesTest {
     assertThat(subject.receive(2, next)).isEmpty();
     assertThat(subject.step(new Event.Applied(1)))
         .as("what was left is asked for at once")
-        .containsExactly(new Action.Send(2, new Message.Want(2, true, 1), Action.NO_GROUP));
+        .containsExactly(new Action.Send(2, new Message.Want(2, true, 1), Action.NO_WRITE));
     assertThat(subject.receive(2, next))
         .contains(new Action.Send(2, new Message.Accepted(OLD, 5, 1), 2));
   }
 
   @Test
   void aFullWindowOfUndecidedEntriesIsNoReasonToRefuseASync() {
-    Subject subject = Subject.awake(narrow(), image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(narrow(), recovered(OLD, OLD, 1, ABC));
     assertThat(subject.receive(3, sync(NEW, 1, ABC, 1)))
         .contains(new Action.Send(3, new Message.Accepted(NEW, 3, 1), 8));
   }
@@ -259,8 +259,8 @@ class AcceptorRulesTest {
   // R6: learn.
 
   @Test
-  void aCommitDecidesNoMoreThanIsVerified() {
-    Subject subject = Subject.awake(image(OLD, OLD, 0, ABC));
+  void aCommitDecidesNoMoreThanIsMatched() {
+    Subject subject = Subject.awake(recovered(OLD, OLD, 0, ABC));
     subject.receive(2, sync(OLD, 0, ABC.subList(0, 2), 0));
     subject.receive(2, new Message.Commit(OLD, 3));
     assertThat(subject.replica.view().decided()).isEqualTo(2);
@@ -268,7 +268,7 @@ class AcceptorRulesTest {
 
   @Test
   void aCommitMeansNothingBeforeASync() {
-    Subject subject = Subject.awake(image(OLD, OLD, 0, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 0, ABC));
     subject.receive(2, new Message.Commit(OLD, 3));
     assertThat(subject.replica.view().decided()).isZero();
   }
@@ -287,7 +287,7 @@ class AcceptorRulesTest {
 
   @Test
   void aCommitThatOvertakesASyncCountsOnceThatIsHere() {
-    Subject subject = Subject.awake(image(OLD, OLD, 0, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 0, ABC));
     subject.receive(3, new Message.Commit(NEW, 2));
     subject.receive(3, sync(NEW, 0, ABC, 1));
     assertThat(subject.replica.view().decided()).isEqualTo(2);
@@ -314,7 +314,7 @@ class AcceptorRulesTest {
 
   @Test
   void aTailThatDiffersFromWhatIsDecidedGivesWay() {
-    Subject subject = Subject.awake(image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, ABC));
     LoggedEntry decided = log("a", "other").getLast();
     assertThat(subject.receive(3, new Message.CatchUp(List.of(decided), 2)))
         .containsExactly(
@@ -339,11 +339,11 @@ class AcceptorRulesTest {
 
   @Test
   void aMemberThatJustStartedNeitherVotesNorCampaigns() {
-    Subject subject = new Subject(Subject.SETTINGS, image(OLD, OLD, 1, ABC));
+    Subject subject = new Subject(Subject.SETTINGS, recovered(OLD, OLD, 1, ABC));
     assertThat(subject.receive(3, new Message.Prepare(NEW, 0, Ballot.NONE))).isEmpty();
     assertThat(subject.receive(3, new Message.Probe(1, 2)))
         .containsExactly(
-            new Action.Send(3, new Message.ProbeReply(1, 2, false, OLD), Action.NO_GROUP));
+            new Action.Send(3, new Message.ProbeReply(1, 2, false, OLD), Action.NO_WRITE));
     assertThat(subject.step(new Event.PeerLost(2))).isEmpty();
     assertThat(subject.tick(Subject.PATIENT.electionTicksMin() - 1)).isEmpty();
   }
@@ -351,9 +351,9 @@ class AcceptorRulesTest {
   @Test
   void aLeaderThatRestartsDoesNotLead() {
     Ballot own = ballot(1, 1);
-    Subject subject = Subject.awake(image(own, own, 1, ABC));
+    Subject subject = Subject.awake(recovered(own, own, 1, ABC));
     assertThat(subject.replica.view().role()).isEqualTo(ReplicaView.Role.FOLLOWER);
-    assertThat(subject.replica.view().verified()).isEqualTo(-1);
+    assertThat(subject.replica.view().matched()).isEqualTo(-1);
     assertThat(subject.receive(2, new Message.Accepted(own, 3, 1))).isEmpty();
   }
 
@@ -383,7 +383,7 @@ class AcceptorRulesTest {
     Quota two = new Quota(2, 1_024);
     Settings tight =
         new Settings(Subject.PATIENT, 64, new Quota(1, 64), two, two, 1, two, 1, 1 << 20);
-    Subject subject = Subject.awake(tight, image(OLD, OLD, 1, ABC));
+    Subject subject = Subject.awake(tight, recovered(OLD, OLD, 1, ABC));
     assertThat(subject.receive(3, sync(NEW, 1, ABC, 1)))
         .contains(
             new Action.Persist(

@@ -180,7 +180,7 @@ final class Cluster {
     RandomGenerator chance = RandomGeneratorFactory.of("L64X128MixRandom").create(member);
     return new Member(
         disk,
-        new Replica(member, incarnation(member), disk.boot(), settings, disk.image(), chance));
+        new Replica(member, incarnation(member), disk.boot(), settings, disk.recovered(), chance));
   }
 
   private Member member(int number) {
@@ -207,7 +207,7 @@ final class Cluster {
       case Action.Persist persist when stalled.contains(number) -> member.unwritten.add(persist);
       case Action.Persist persist -> {
         member.write(persist);
-        due.add(new Due(number, new Event.Persisted(persist.group())));
+        due.add(new Due(number, new Event.Persisted(persist.writeGroup())));
       }
       case Action.Send send -> member.held.add(send);
       case Action.SendDecided(int to, long from, long through) -> {

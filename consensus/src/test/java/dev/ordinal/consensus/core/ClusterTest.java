@@ -69,7 +69,7 @@ class ClusterTest {
     cluster.restart(away);
     cluster.tick(30);
     assertThat(cluster.applied(away)).isEqualTo(commands);
-    assertThat(cluster.view(away).verified()).isEqualTo(cluster.view(leader).length());
+    assertThat(cluster.view(away).matched()).isEqualTo(cluster.view(leader).length());
     assertThat(cluster.observations).anyMatch(Observation.FellBehind.class::isInstance);
   }
 

@@ -23,7 +23,7 @@ final class Disk {
   }
 
   void write(Action.Persist persist) {
-    group = persist.group();
+    group = persist.writeGroup();
     for (LogChange change : persist.changes()) {
       switch (change) {
         case LogChange.Append(LoggedEntry logged) -> entries.put(logged.slot(), logged);
@@ -52,11 +52,18 @@ final class Disk {
     return ++boot;
   }
 
-  Image image() {
+  RecoveredState recovered() {
     LoggedEntry last = entries.get(decided);
     EntryHash hash = last == null ? base.hash() : last.hash();
     List<LoggedEntry> tail = List.copyOf(entries.tailMap(decided, false).values());
-    return new Image(
-        group, promised, accepted, stretch, new Image.Extent(base, 0), decided, hash, tail);
+    return new RecoveredState(
+        group,
+        promised,
+        accepted,
+        stretch,
+        new RecoveredState.Extent(base, 0),
+        decided,
+        hash,
+        tail);
   }
 }

@@ -55,7 +55,7 @@ class LeaseRulesTest {
     Subject leader = leading();
     long tick = echoed(leader, LEASED.heldMicros());
     assertThat(leader.step(new Event.TransferRequested(1, 2)))
-        .contains(new Action.Send(2, new Message.Transfer(OWN, 1), Action.NO_GROUP));
+        .contains(new Action.Send(2, new Message.Transfer(OWN, 1), Action.NO_WRITE));
     assertThat(leader.step(read(5), new Event.LeaseLooked(tick)))
         .allMatch(LeaseRulesTest::isHeartbeat);
     for (int i = 0; i <= LEASED.electionTicksMax(); i++) {

@@ -31,14 +31,14 @@ final class Member {
   Member(Disk disk, Replica replica) {
     this.disk = disk;
     this.replica = replica;
-    Image image = disk.image();
-    this.durable = image.group();
-    disk.read(1, image.decided()).forEach(this::apply);
+    RecoveredState recovered = disk.recovered();
+    this.durable = recovered.writeGroup();
+    disk.read(1, recovered.decided()).forEach(this::apply);
   }
 
   void write(Action.Persist persist) {
     disk.write(persist);
-    durable = persist.group();
+    durable = persist.writeGroup();
   }
 
   /** The messages that wait no longer. */

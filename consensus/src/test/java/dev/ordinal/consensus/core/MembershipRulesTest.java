@@ -2,8 +2,8 @@ package dev.ordinal.consensus.core;
 
 import static dev.ordinal.consensus.core.Subject.append;
 import static dev.ordinal.consensus.core.Subject.ballot;
-import static dev.ordinal.consensus.core.Subject.image;
 import static dev.ordinal.consensus.core.Subject.log;
+import static dev.ordinal.consensus.core.Subject.recovered;
 import static dev.ordinal.consensus.core.Subject.stopSign;
 import static dev.ordinal.consensus.core.Subject.sync;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,14 +46,14 @@ class MembershipRulesTest {
   @Test
   void aLeaderThatAdoptsAStopSignProposesNoBarrier() {
     List<LoggedEntry> closing = append(AB, stopSign(NEXT));
-    Subject subject = Subject.leading(Subject.SETTINGS, image(OLD, OLD, 2, closing));
+    Subject subject = Subject.leading(Subject.SETTINGS, recovered(OLD, OLD, 2, closing));
     assertThat(subject.replica.view().role()).isEqualTo(ReplicaView.Role.LEADER);
     assertThat(subject.replica.view().length()).isEqualTo(3);
   }
 
   @Test
   void anEntryBehindAnUndecidedStopSignStopsTheProcess() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
     List<LoggedEntry> beyond = append(append(AB, stopSign(NEXT)), Entry.barrier());
     assertThatThrownBy(() -> subject.receive(2, sync(OLD, 2, beyond, 2)))
         .isInstanceOf(InvariantViolation.class)
@@ -62,7 +62,7 @@ class MembershipRulesTest {
 
   @Test
   void theDecisionAndTheNextConfigurationAreOneGroup() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
     List<LoggedEntry> closing = append(AB, stopSign(LED_BY_TWO));
     Ballot first = new Ballot(2, 0, 2);
     subject.receive(2, sync(OLD, 2, closing, 2));
@@ -78,12 +78,12 @@ class MembershipRulesTest {
                     new LogChange.SetStretch(new Stretch(3, LED_BY_TWO)),
                     new LogChange.SetDecided(3))));
     assertThat(subject.replica.view().leader()).isEqualTo(2);
-    assertThat(subject.replica.view().verified()).isEqualTo(3);
+    assertThat(subject.replica.view().matched()).isEqualTo(3);
   }
 
   @Test
   void aPageReachesOverAStopSign() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
     List<LoggedEntry> beyond = append(append(AB, stopSign(LED_BY_TWO)), Entry.barrier());
     subject.receive(3, new Message.CatchUp(beyond.subList(2, 4), 4));
     assertThat(subject.replica.view().configuration()).isEqualTo(LED_BY_TWO);
@@ -93,7 +93,7 @@ class MembershipRulesTest {
   @Test
   void learningAStopSignAgainChangesNothing() {
     List<LoggedEntry> closing = append(AB, stopSign(LED_BY_TWO));
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
     subject.receive(3, new Message.CatchUp(closing.subList(2, 3), 3));
     subject.persisted();
     assertThat(subject.receive(3, new Message.CatchUp(closing.subList(2, 3), 3))).isEmpty();
@@ -103,7 +103,7 @@ class MembershipRulesTest {
 
   @Test
   void theFirstLeaderLeadsOnceItsConfigurationIsDurableHere() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
     List<LoggedEntry> closing = append(AB, stopSign(NEXT));
     subject.receive(3, new Message.CatchUp(closing.subList(2, 3), 3));
     assertThat(subject.replica.view().role()).isEqualTo(ReplicaView.Role.CANDIDATE);
@@ -113,13 +113,13 @@ class MembershipRulesTest {
     Message begin = new Message.Sync(FIRST, 3, closing.getLast().hash(), List.of(barrier), 3);
     assertThat(effects)
         .contains(
-            new Action.Send(2, begin, Action.NO_GROUP), new Action.Send(4, begin, Action.NO_GROUP));
+            new Action.Send(2, begin, Action.NO_WRITE), new Action.Send(4, begin, Action.NO_WRITE));
   }
 
   @Test
   void whoHoldsTheStopSignAtWhichOthersBeginEntersTheNextConfiguration() {
     List<LoggedEntry> closing = append(AB, stopSign(NEXT));
-    Subject subject = Subject.awake(image(OLD, OLD, 1, closing));
+    Subject subject = Subject.awake(recovered(OLD, OLD, 1, closing));
     LogPoint base = new LogPoint(3, closing.getLast().hash());
     assertThat(subject.receive(3, new Message.Behind(base)))
         .contains(new Action.Send(3, new Message.Want(3, true, 2), 8));
@@ -129,19 +129,19 @@ class MembershipRulesTest {
   @Test
   void aFirstLeaderThatRestartsCampaignsLikeOthers() {
     List<LoggedEntry> closing = append(AB, stopSign(NEXT));
-    Image found =
-        new Image(
+    RecoveredState found =
+        new RecoveredState(
             7,
             FIRST,
             FIRST,
             new Stretch(3, NEXT),
-            Image.Extent.NONE,
+            RecoveredState.Extent.NONE,
             3,
             closing.getLast().hash(),
             List.of());
     Subject subject = Subject.awake(found);
     assertThat(subject.replica.view().role()).isEqualTo(ReplicaView.Role.FOLLOWER);
-    assertThat(subject.replica.view().verified()).isEqualTo(-1);
+    assertThat(subject.replica.view().matched()).isEqualTo(-1);
   }
 
   @Test
@@ -236,7 +236,7 @@ class MembershipRulesTest {
   @Test
   void whoeverIsBehindIsToldThatItsConfigurationIsOver() {
     Subject subject = Subject.awake(begun(NEXT));
-    Action closed = new Action.Send(3, new Message.Closed(2, 3), Action.NO_GROUP);
+    Action closed = new Action.Send(3, new Message.Closed(2, 3), Action.NO_WRITE);
     assertThat(subject.receive(3, new Message.Probe(1, 9))).containsExactly(closed);
     assertThat(subject.receive(3, new Message.Prepare(ballot(9, 3), 2, Ballot.NONE)))
         .containsExactly(closed);
@@ -246,8 +246,8 @@ class MembershipRulesTest {
 
   @Test
   void whoeverIsAheadIsAskedForTheStopSign() {
-    Subject subject = Subject.awake(image(OLD, OLD, 2, AB));
-    Action want = new Action.Send(4, new Message.Want(2, false, 1), Action.NO_GROUP);
+    Subject subject = Subject.awake(recovered(OLD, OLD, 2, AB));
+    Action want = new Action.Send(4, new Message.Want(2, false, 1), Action.NO_WRITE);
     assertThat(subject.receive(4, new Message.Prepare(new Ballot(2, 1, 4), 3, Ballot.NONE)))
         .containsExactly(want);
     subject.tick(Subject.PATIENT.retryTicks());
@@ -290,8 +290,8 @@ class MembershipRulesTest {
     Incarnation wiped = new Incarnation(6, 6);
     assertThat(subject.receive(2, new Message.Heartbeat(OLD, 2, 5, 5, 0)))
         .contains(
-            new Action.Send(2, new Message.Report(OLD, wiped, 0, 0), Action.NO_GROUP),
-            new Action.Send(2, new Message.Want(0, false, 0), Action.NO_GROUP));
+            new Action.Send(2, new Message.Report(OLD, wiped, 0, 0), Action.NO_WRITE),
+            new Action.Send(2, new Message.Want(0, false, 0), Action.NO_WRITE));
     assertThat(subject.receive(2, new Message.CatchUp(AB, 2)))
         .contains(new Action.Send(2, new Message.Want(2, false, 0), 1));
     assertThat(subject.receive(3, new Message.Heartbeat(ballot(0, 3), 2, 1, 1, 0)))
@@ -324,7 +324,7 @@ class MembershipRulesTest {
     subject.step(new Event.TransferRequested(7, 3));
     assertThat(subject.propose(8, "waits")).isEmpty();
     assertThat(subject.receive(3, new Message.Accepted(OWN, 1, 1)))
-        .contains(new Action.Send(3, new Message.Transfer(OWN, 1), Action.NO_GROUP));
+        .contains(new Action.Send(3, new Message.Transfer(OWN, 1), Action.NO_WRITE));
     assertThat(subject.receive(3, new Message.Prepare(ballot(2, 3), 1, Ballot.NONE)))
         .contains(
             new Action.Answer(7, new RequestAnswer.Transferred(3)),
@@ -349,7 +349,7 @@ class MembershipRulesTest {
   void aVoterOfHigherPriorityIsAskedToLeadOnceItIsInSync() {
     Configuration preferred =
         Configuration.ofMajorities(1, 0, List.of(voter(1), voter(2), preferred(3)));
-    Subject subject = Subject.leading(Subject.SETTINGS, Image.empty(preferred));
+    Subject subject = Subject.leading(Subject.SETTINGS, RecoveredState.empty(preferred));
     subject.receive(2, new Message.Accepted(OWN, 1, 0));
     subject.receive(3, new Message.Accepted(OWN, 1, 0));
     List<Action> effects = new ArrayList<>();
@@ -360,7 +360,7 @@ class MembershipRulesTest {
     assertThat(effects)
         .contains(
             new Action.Observe(new Observation.HandingOver(3)),
-            new Action.Send(3, new Message.Transfer(OWN, 1), Action.NO_GROUP));
+            new Action.Send(3, new Message.Transfer(OWN, 1), Action.NO_WRITE));
   }
 
   /** Members 2 and 3 echo the last heartbeat among {@code effects}. */
@@ -390,8 +390,8 @@ class MembershipRulesTest {
   }
 
   /** On an empty disk that its configuration does not name. */
-  private static Subject guest(Image image) {
-    Subject subject = new Subject(Subject.SETTINGS, image, new Incarnation(6, 6));
+  private static Subject guest(RecoveredState recovered) {
+    Subject subject = new Subject(Subject.SETTINGS, recovered, new Incarnation(6, 6));
     subject.tick(Subject.PATIENT.electionTicksMin());
     return subject;
   }
@@ -422,12 +422,19 @@ class MembershipRulesTest {
   }
 
   /** A disk on which {@code configuration} has begun behind slot 3. */
-  private static Image begun(Configuration configuration) {
+  private static RecoveredState begun(Configuration configuration) {
     List<LoggedEntry> closing = append(AB, stopSign(configuration));
     Stretch stretch = new Stretch(3, configuration);
     Ballot first = stretch.firstBallot();
-    return new Image(
-        7, first, first, stretch, Image.Extent.NONE, 3, closing.getLast().hash(), List.of());
+    return new RecoveredState(
+        7,
+        first,
+        first,
+        stretch,
+        RecoveredState.Extent.NONE,
+        3,
+        closing.getLast().hash(),
+        List.of());
   }
 
   private static LoggedEntry accepted(List<Action> effects) {

@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.core;
 
 import static dev.ordinal.consensus.core.Subject.ballot;
-import static dev.ordinal.consensus.core.Subject.image;
 import static dev.ordinal.consensus.core.Subject.log;
+import static dev.ordinal.consensus.core.Subject.recovered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +24,8 @@ class ProposerRulesTest {
     List<Action> asking = subject.tick(4_000);
     assertThat(asking)
         .startsWith(
-            new Action.Send(2, new Message.Probe(1, 1), Action.NO_GROUP),
-            new Action.Send(3, new Message.Probe(1, 1), Action.NO_GROUP));
+            new Action.Send(2, new Message.Probe(1, 1), Action.NO_WRITE),
+            new Action.Send(3, new Message.Probe(1, 1), Action.NO_WRITE));
     assertThat(subject.receive(2, new Message.ProbeReply(1, 1, true, Ballot.NONE)))
         .containsExactly(
             new Action.Observe(new Observation.Campaigned(OWN)),
@@ -40,14 +40,14 @@ class ProposerRulesTest {
     subject.tick(4_000);
     assertThat(subject.receive(2, new Message.ProbeReply(1, 1, false, ballot(5, 3)))).isEmpty();
     assertThat(subject.tick(2 * Subject.PATIENT.retryTicks()))
-        .startsWith(new Action.Send(2, new Message.Probe(1, 6), Action.NO_GROUP));
+        .startsWith(new Action.Send(2, new Message.Probe(1, 6), Action.NO_WRITE));
   }
 
   @Test
   void theTailOfTheHighestBallotIsAdoptedEvenIfItIsShorter() {
     Ballot low = ballot(1, 2);
     Ballot high = ballot(2, 3);
-    Subject subject = Subject.awake(image(low, low, 1, log("a", "b", "c")));
+    Subject subject = Subject.awake(recovered(low, low, 1, log("a", "b", "c")));
     subject.campaign();
     Ballot own = subject.replica.view().promised();
     List<LoggedEntry> theirs = log("a", "x");
@@ -69,7 +69,7 @@ class ProposerRulesTest {
   void ofTwoTailsOfOneBallotTheLongerIsAdopted() {
     Ballot same = ballot(1, 2);
     List<LoggedEntry> longer = log("a", "b", "c");
-    Subject subject = Subject.awake(image(same, same, 1, longer.subList(0, 2)));
+    Subject subject = Subject.awake(recovered(same, same, 1, longer.subList(0, 2)));
     subject.campaign();
     Ballot own = subject.replica.view().promised();
     subject.receive(2, new Message.Promise(own, same, 1, longer.subList(1, 3)));
@@ -83,7 +83,7 @@ class ProposerRulesTest {
     subject.campaign();
     Message promise = new Message.Promise(OWN, ballot(1, 2), 3, List.of());
     assertThat(subject.receive(2, promise))
-        .containsExactly(new Action.Send(2, new Message.Want(0, false, 1), Action.NO_GROUP));
+        .containsExactly(new Action.Send(2, new Message.Want(0, false, 1), Action.NO_WRITE));
     List<Action> learnt = subject.receive(2, new Message.CatchUp(decided, 3));
     assertThat(learnt).contains(new Action.Apply(decided.getLast(), List.of(), 2));
     assertThat(learnt.getLast())
@@ -109,7 +109,7 @@ class ProposerRulesTest {
         .startsWith(
             new Action.Observe(new Observation.Elected(OWN)),
             new Action.Observe(new Observation.LeaderChanged(1)),
-            new Action.Send(2, Subject.sync(OWN, 0, List.of(BARRIER), 0), Action.NO_GROUP))
+            new Action.Send(2, Subject.sync(OWN, 0, List.of(BARRIER), 0), Action.NO_WRITE))
         .endsWith(new Action.Persist(3, List.of(new LogChange.Append(BARRIER))));
   }
 
@@ -119,7 +119,7 @@ class ProposerRulesTest {
     LoggedEntry entry = log("|", "x").getLast();
     assertThat(subject.propose(9, "x"))
         .containsExactly(
-            new Action.Send(2, new Message.Accept(OWN, entry, 1), Action.NO_GROUP),
+            new Action.Send(2, new Message.Accept(OWN, entry, 1), Action.NO_WRITE),
             new Action.Persist(
                 4, List.of(new LogChange.Append(entry), new LogChange.SetDecided(1))));
   }
@@ -155,8 +155,8 @@ class ProposerRulesTest {
     assertThat(subject.replica.view().decided()).isEqualTo(1);
     assertThat(subject.persisted())
         .containsExactly(
-            new Action.Apply(entry, List.of(9L), Action.NO_GROUP),
-            new Action.Send(2, new Message.Commit(OWN, 2), Action.NO_GROUP));
+            new Action.Apply(entry, List.of(9L), Action.NO_WRITE),
+            new Action.Send(2, new Message.Commit(OWN, 2), Action.NO_WRITE));
   }
 
   @Test
@@ -325,8 +325,8 @@ class ProposerRulesTest {
     List<Action> effects = subject.tick(Subject.PATIENT.electionTicksMax() + 1);
     assertThat(effects)
         .endsWith(
-            new Action.Send(2, new Message.Resigned(OWN), Action.NO_GROUP),
-            new Action.Send(3, new Message.Resigned(OWN), Action.NO_GROUP),
+            new Action.Send(2, new Message.Resigned(OWN), Action.NO_WRITE),
+            new Action.Send(3, new Message.Resigned(OWN), Action.NO_WRITE),
             new Action.Observe(new Observation.SteppedDown(OWN, Observation.Reason.NO_QUORUM)),
             new Action.Observe(new Observation.LeaderChanged(0)));
   }
@@ -345,9 +345,9 @@ class ProposerRulesTest {
         heartbeat.ballot(),
         round,
         heartbeat.sentTick(),
-        heartbeat.commit(),
-        heartbeat.commit(),
-        heartbeat.commit(),
+        heartbeat.leaderDecided(),
+        heartbeat.leaderDecided(),
+        heartbeat.leaderDecided(),
         0);
   }
 }

@@ -142,7 +142,7 @@ class ReadRulesTest {
   }
 
   private static Action question(int to, long count) {
-    return new Action.Send(to, new Message.ReadQuestion(nonce(count)), Action.NO_GROUP);
+    return new Action.Send(to, new Message.ReadQuestion(nonce(count)), Action.NO_WRITE);
   }
 
   private static Message answer(Nonce nonce, long slot) {

@@ -30,24 +30,24 @@ final class Subject {
   final Replica replica;
   private long group;
 
-  Subject(Settings settings, Image image) {
-    this(settings, image, new Incarnation(0, 1));
+  Subject(Settings settings, RecoveredState recovered) {
+    this(settings, recovered, new Incarnation(0, 1));
   }
 
   /** On disk {@code incarnation}, whatever the configuration says. */
-  Subject(Settings settings, Image image, Incarnation incarnation) {
+  Subject(Settings settings, RecoveredState recovered, Incarnation incarnation) {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
-    replica = new Replica(1, incarnation, BOOT, settings, image, random);
-    group = image.group();
+    replica = new Replica(1, incarnation, BOOT, settings, recovered, random);
+    group = recovered.writeGroup();
   }
 
   /** Started long enough ago to vote. */
-  static Subject awake(Image image) {
-    return awake(SETTINGS, image);
+  static Subject awake(RecoveredState recovered) {
+    return awake(SETTINGS, recovered);
   }
 
-  static Subject awake(Settings settings, Image image) {
-    Subject subject = new Subject(settings, image);
+  static Subject awake(Settings settings, RecoveredState recovered) {
+    Subject subject = new Subject(settings, recovered);
     subject.tick(settings.timing().electionTicksMin());
     return subject;
   }
@@ -56,11 +56,11 @@ final class Subject {
    * Leads the round after the promise, elected by member 2; its barrier is under way and not
    * durable.
    */
-  static Subject leading(Settings settings, Image image) {
-    Subject subject = awake(settings, image);
+  static Subject leading(Settings settings, RecoveredState recovered) {
+    Subject subject = awake(settings, recovered);
     subject.campaign();
     Ballot own = subject.replica.view().promised();
-    subject.receive(2, new Message.Promise(own, Ballot.NONE, image.decided(), List.of()));
+    subject.receive(2, new Message.Promise(own, Ballot.NONE, recovered.decided(), List.of()));
     subject.persisted();
     return subject;
   }
@@ -84,7 +84,7 @@ final class Subject {
     List<Action> effects = replica.step(List.of(events));
     for (Action effect : effects) {
       if (effect instanceof Action.Persist persist) {
-        group = persist.group();
+        group = persist.writeGroup();
       }
     }
     return effects;
@@ -158,15 +158,23 @@ final class Subject {
     return slot == 0 ? EntryHash.START : log.get((int) slot - 1).hash();
   }
 
-  static Image empty() {
-    return Image.empty(THREE);
+  static RecoveredState empty() {
+    return RecoveredState.empty(THREE);
   }
 
   /** A disk with {@code log}, of which everything through {@code decided} is decided. */
-  static Image image(Ballot promised, Ballot accepted, long decided, List<LoggedEntry> log) {
+  static RecoveredState recovered(
+      Ballot promised, Ballot accepted, long decided, List<LoggedEntry> log) {
     EntryHash hash = hashThrough(decided, log);
     List<LoggedEntry> tail = log.subList((int) decided, log.size());
-    return new Image(
-        7, promised, accepted, Stretch.first(THREE), Image.Extent.NONE, decided, hash, tail);
+    return new RecoveredState(
+        7,
+        promised,
+        accepted,
+        Stretch.first(THREE),
+        RecoveredState.Extent.NONE,
+        decided,
+        hash,
+        tail);
   }
 }

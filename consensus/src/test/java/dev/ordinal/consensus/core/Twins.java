@@ -48,13 +48,13 @@ final class Twins {
 
     Pair(int self, Disk disk, long seed) {
       this.disk = disk;
-      Image image = disk.image();
-      this.durable = image.group();
-      this.applied = image.decided();
+      RecoveredState recovered = disk.recovered();
+      this.durable = recovered.writeGroup();
+      this.applied = recovered.decided();
       Incarnation own = new Incarnation(0, self);
       long boot = disk.boot();
-      first = new Replica(self, own, boot, SETTINGS, image, new SplittableRandom(seed));
-      second = new Replica(self, own, boot, SETTINGS, image, new SplittableRandom(seed));
+      first = new Replica(self, own, boot, SETTINGS, recovered, new SplittableRandom(seed));
+      second = new Replica(self, own, boot, SETTINGS, recovered, new SplittableRandom(seed));
     }
 
     List<Action> step() {
@@ -175,8 +175,8 @@ final class Twins {
     if (!pair.writes.isEmpty()) {
       Action.Persist persist = pair.writes.removeFirst();
       pair.disk.write(persist);
-      pair.durable = persist.group();
-      pair.inbox.add(new Event.Persisted(persist.group()));
+      pair.durable = persist.writeGroup();
+      pair.inbox.add(new Event.Persisted(persist.writeGroup()));
       release(member);
     }
   }

@@ -1,6 +1,6 @@
 package dev.ordinal.consensus.driver;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.core.Settings;
@@ -56,13 +56,13 @@ final class Cluster implements AutoCloseable {
 
   void start(int member) {
     switch (disks.apply(member)) {
-      case Opened.Clean(LogStore log, Image image) -> start(member, log, image);
-      case Opened.Torn(LogStore log, Image image, _) -> start(member, log, image);
+      case Opened.Clean(LogStore log, RecoveredState recovered) -> start(member, log, recovered);
+      case Opened.Torn(LogStore log, RecoveredState recovered, _) -> start(member, log, recovered);
       case Opened.Damaged(String reason) -> throw new AssertionError(reason);
     }
   }
 
-  private void start(int self, LogStore log, Image image) {
+  private void start(int self, LogStore log, RecoveredState recovered) {
     Member member = new Member(self, new Incarnation(0, self), CALM);
     Surroundings surroundings =
         new Surroundings(
@@ -73,7 +73,8 @@ final class Cluster implements AutoCloseable {
             this::answer,
             _ -> {},
             (_, failure) -> halts.add(failure));
-    running.put(self, new Running(ReplicaDriver.start(member, image, surroundings, settings), log));
+    running.put(
+        self, new Running(ReplicaDriver.start(member, recovered, surroundings, settings), log));
   }
 
   void stop(int member) {

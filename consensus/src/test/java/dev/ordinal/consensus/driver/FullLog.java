@@ -40,8 +40,8 @@ record FullLog(LogStore log, long groupsMax) implements LogStore {
   }
 
   @Override
-  public void settle() {
-    log.settle();
+  public void syncMetadata() {
+    log.syncMetadata();
   }
 
   @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.consensus.driver.DriverSettings.Threading;
@@ -47,22 +47,22 @@ class HaltTest {
   @ParameterizedTest
   @EnumSource(names = {"SEPARATE", "PEER_FUSED"})
   void aFullDiskHalts(Threading threading) throws Exception {
-    Image image = ((Opened.Clean) disk.open()).image();
+    RecoveredState recovered = ((Opened.Clean) disk.open()).recovered();
     try (ReplicaDriver driver =
-        start(new FullLog(disk, 3), image, new Machine(_ -> {}), threading)) {
+        start(new FullLog(disk, 3), recovered, new Machine(_ -> {}), threading)) {
       for (int ticket = 1; !halted.isDone(); ticket++) {
         driver.propose(ticket, List.of(Payload.EMPTY));
         Thread.onSpinWait();
       }
       assertThat(halted.get(2, TimeUnit.MINUTES)).isEqualTo(Halt.Reason.STORAGE);
     }
-    assertThat(((Opened.Clean) disk.open()).image().group()).isEqualTo(3);
+    assertThat(((Opened.Clean) disk.open()).recovered().writeGroup()).isEqualTo(3);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"SEPARATE", "PEER_FUSED"})
   void aStateMachineThatFailsHalts(Threading threading) throws Exception {
-    Image image = ((Opened.Clean) disk.open()).image();
+    RecoveredState recovered = ((Opened.Clean) disk.open()).recovered();
     Applier broken =
         new Applier() {
           @Override
@@ -80,7 +80,7 @@ class HaltTest {
             throw new IllegalStateException("the state machine is broken");
           }
         };
-    try (ReplicaDriver driver = start(disk, image, broken, threading)) {
+    try (ReplicaDriver driver = start(disk, recovered, broken, threading)) {
       assertThat(halted.get(2, TimeUnit.MINUTES)).isEqualTo(Halt.Reason.UNEXPECTED);
       assertThat(driver.figures().turns()).isPositive();
     }
@@ -96,11 +96,12 @@ class HaltTest {
   }
 
   /** A group of one: it leads as soon as it loses patience. */
-  private ReplicaDriver start(LogStore log, Image image, Applier applier, Threading threading) {
+  private ReplicaDriver start(
+      LogStore log, RecoveredState recovered, Applier applier, Threading threading) {
     Settings settings = Settings.DEFAULT.withTiming(new Timing(1, 3, 6, 2, 0));
     return ReplicaDriver.start(
         new Member(1, new Incarnation(0, 1), settings),
-        image,
+        recovered,
         new Surroundings(
             log,
             network.transport(1),

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Quota;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
@@ -23,13 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PartsTest {
-  private static final Image EMPTY =
-      new Image(
+  private static final RecoveredState EMPTY =
+      new RecoveredState(
           4,
           Ballot.NONE,
           Ballot.NONE,
           Stretch.first(Configuration.NONE),
-          Image.Extent.NONE,
+          RecoveredState.Extent.NONE,
           0,
           EntryHash.START,
           List.of());
@@ -44,7 +44,7 @@ class PartsTest {
 
     outbox.send(new Action.Send(2, later, 6));
     outbox.send(new Action.Send(2, soon, 5));
-    outbox.send(new Action.Send(2, now, Action.NO_GROUP));
+    outbox.send(new Action.Send(2, now, Action.NO_WRITE));
     assertThat(sent).containsExactly(now);
 
     outbox.release(5);
@@ -62,13 +62,13 @@ class PartsTest {
     Message accept = new Message.Accept(Ballot.NONE, logged(2), 1);
     Message other = new Message.Closed(2, 1);
 
-    outbox.send(new Action.Send(2, commit, Action.NO_GROUP));
-    outbox.send(new Action.Send(2, accept, Action.NO_GROUP));
-    outbox.send(new Action.Send(2, commit, Action.NO_GROUP));
-    outbox.send(new Action.Send(2, other, Action.NO_GROUP));
+    outbox.send(new Action.Send(2, commit, Action.NO_WRITE));
+    outbox.send(new Action.Send(2, accept, Action.NO_WRITE));
+    outbox.send(new Action.Send(2, commit, Action.NO_WRITE));
+    outbox.send(new Action.Send(2, other, Action.NO_WRITE));
     assertThat(sent).containsExactly(accept, commit, other);
 
-    outbox.send(new Action.Send(2, commit, Action.NO_GROUP));
+    outbox.send(new Action.Send(2, commit, Action.NO_WRITE));
     now.set(outbox.nanosUntilDue() - 1);
     outbox.sendOverdue();
     assertThat(sent).hasSize(3);
@@ -100,9 +100,9 @@ class PartsTest {
     Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 4, 0, () -> {});
     ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, Runnable::run, _ -> {});
 
-    applying.give(apply(1, Action.NO_GROUP));
-    applying.give(apply(2, 5));
-    applying.give(apply(3, 6));
+    applying.submit(apply(1, Action.NO_WRITE));
+    applying.submit(apply(2, 5));
+    applying.submit(apply(3, 6));
     applying.stepEnded(true);
     assertThat(machine.applied().slot()).isEqualTo(1);
 
@@ -120,7 +120,7 @@ class PartsTest {
     Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 0, 0, () -> {});
     ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, Runnable::run, _ -> {});
 
-    applying.give(new Action.Apply(logged(1), List.of(), Action.NO_GROUP));
+    applying.submit(new Action.Apply(logged(1), List.of(), Action.NO_WRITE));
     applying.stepEnded(true);
     assertThat(machine.applied().slot()).isZero();
     applying.stepEnded(false);

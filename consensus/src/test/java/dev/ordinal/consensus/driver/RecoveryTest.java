@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
@@ -31,7 +31,7 @@ class RecoveryTest {
   void theStateMachineGetsWhatItLacks() {
     RecordingApplier applier = new RecordingApplier(at(2));
 
-    Image start = recover(5, 4, applier);
+    RecoveredState start = recover(5, 4, applier);
 
     assertThat(applier.applied).isEqualTo(entries.subList(2, 4));
     assertThat(start.decided()).isEqualTo(4);
@@ -42,12 +42,12 @@ class RecoveryTest {
   void whatTheStateMachineHasAppliedIsDecided() {
     RecordingApplier applier = new RecordingApplier(at(4));
 
-    Image start = recover(5, 1, applier);
+    RecoveredState start = recover(5, 1, applier);
 
     assertThat(applier.applied).isEmpty();
     assertThat(start)
         .isEqualTo(
-            new Image(
+            new RecoveredState(
                 1,
                 BALLOT,
                 BALLOT,
@@ -81,14 +81,14 @@ class RecoveryTest {
         .hasMessageContaining("at slot 2 the log has hash");
   }
 
-  private Image recover(int length, long decided, RecordingApplier applier) {
+  private RecoveredState recover(int length, long decided, RecordingApplier applier) {
     List<LogChange> changes = new ArrayList<>();
     changes.add(new LogChange.SetBallots(BALLOT, BALLOT));
     entries.subList(0, length).forEach(logged -> changes.add(new LogChange.Append(logged)));
     changes.add(new LogChange.SetDecided(decided));
     log.write(1, changes);
-    Image image = ((Opened.Clean) log.open()).image();
-    return new Recovery(log, applier).run(image);
+    RecoveredState recovered = ((Opened.Clean) log.open()).recovered();
+    return new Recovery(log, applier).run(recovered);
   }
 
   private LogPoint at(long slot) {

@@ -3,7 +3,7 @@ package dev.ordinal.consensus.driver;
 /** Needs the log for ever, so nobody is ever left without it. */
 final class WholeLog implements Snapshots {
   @Override
-  public long droppable() {
+  public long compactableThrough() {
     return 0;
   }
 

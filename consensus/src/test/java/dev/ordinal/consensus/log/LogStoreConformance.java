@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -32,7 +32,7 @@ abstract class LogStoreConformance {
 
   private final Chain chain = new Chain();
   private LogStore log = new MemoryLog(FIRST_CONFIGURATION);
-  private Image image = Image.empty(FIRST_CONFIGURATION);
+  private RecoveredState recovered = RecoveredState.empty(FIRST_CONFIGURATION);
   private long group;
 
   /** Opens the same disk again; it is formatted when this is called first. */
@@ -51,19 +51,20 @@ abstract class LogStoreConformance {
   private void reopen() {
     log.close();
     switch (open()) {
-      case Opened.Clean(LogStore opened, Image found) -> {
+      case Opened.Clean(LogStore opened, RecoveredState found) -> {
         log = opened;
-        image = found;
+        recovered = found;
       }
       case Opened other -> throw new AssertionError(other.toString());
     }
   }
 
   /** What is found, but for its size, which is an estimate. */
-  private Image image(
+  private RecoveredState recovered(
       long number, Ballot ballot, long decided, EntryHash hash, List<LoggedEntry> tail) {
-    Image.Extent extent = new Image.Extent(log.base(), image.extent().bytes());
-    return new Image(number, ballot, ballot, STRETCH, extent, decided, hash, tail);
+    RecoveredState.Extent extent =
+        new RecoveredState.Extent(log.base(), recovered.extent().bytes());
+    return new RecoveredState(number, ballot, ballot, STRETCH, extent, decided, hash, tail);
   }
 
   private void write(LogChange... changes) {
@@ -77,7 +78,7 @@ abstract class LogStoreConformance {
 
   @Test
   void aFormattedLogIsEmpty() {
-    assertThat(image).isEqualTo(image(0, Ballot.NONE, 0, EntryHash.START, List.of()));
+    assertThat(recovered).isEqualTo(recovered(0, Ballot.NONE, 0, EntryHash.START, List.of()));
     assertThat(log.read(1, 10, Long.MAX_VALUE)).isEmpty();
     assertThat(log.base()).isEqualTo(LogPoint.START);
   }
@@ -89,7 +90,7 @@ abstract class LogStoreConformance {
 
     reopen();
 
-    assertThat(image).isEqualTo(image(2, FIRST, 2, chain.hashThrough(2), chain.run(3, 3)));
+    assertThat(recovered).isEqualTo(recovered(2, FIRST, 2, chain.hashThrough(2), chain.run(3, 3)));
     assertThat(log.read(1, 3, Long.MAX_VALUE)).isEqualTo(chain.run(1, 3));
   }
 
@@ -105,7 +106,7 @@ abstract class LogStoreConformance {
 
     assertThat(log.read(1, 9, Long.MAX_VALUE)).isEqualTo(chain.run(1, 2));
     reopen();
-    assertThat(image).isEqualTo(image(2, SECOND, 2, chain.hashThrough(2), List.of()));
+    assertThat(recovered).isEqualTo(recovered(2, SECOND, 2, chain.hashThrough(2), List.of()));
     assertThat(log.read(1, 9, Long.MAX_VALUE)).isEqualTo(chain.run(1, 2));
   }
 
@@ -124,8 +125,8 @@ abstract class LogStoreConformance {
     assertThatThrownBy(() -> log.write(3, List.of(begins)))
         .hasMessageContaining("expected a configuration after");
     reopen();
-    assertThat(image.stretch()).isEqualTo(next);
-    assertThat(image.promised()).isEqualTo(new Ballot(2, 0, 2));
+    assertThat(recovered.stretch()).isEqualTo(next);
+    assertThat(recovered.promised()).isEqualTo(new Ballot(2, 0, 2));
   }
 
   @Test
@@ -143,7 +144,7 @@ abstract class LogStoreConformance {
   void anEmptyGroupCounts() {
     write();
     reopen();
-    assertThat(image.group()).isEqualTo(1);
+    assertThat(recovered.writeGroup()).isEqualTo(1);
   }
 
   @Test
@@ -164,7 +165,7 @@ abstract class LogStoreConformance {
         .hasMessageContaining("decided 2 ≤ last 1");
 
     reopen();
-    assertThat(image.group()).isEqualTo(1);
+    assertThat(recovered.writeGroup()).isEqualTo(1);
     assertThat(log.read(1, 9, Long.MAX_VALUE)).isEqualTo(chain.run(1, 1));
   }
 
@@ -182,7 +183,8 @@ abstract class LogStoreConformance {
       assertThat(log.read(3, 9, Long.MAX_VALUE)).isEqualTo(chain.run(3, 4));
       reopen();
     }
-    assertThat(image).isEqualTo(image(2, Ballot.NONE, 3, chain.hashThrough(3), chain.run(4, 4)));
+    assertThat(recovered)
+        .isEqualTo(recovered(2, Ballot.NONE, 3, chain.hashThrough(3), chain.run(4, 4)));
   }
 
   @Test
@@ -196,8 +198,8 @@ abstract class LogStoreConformance {
     write(longer.append("h"));
     reopen();
     assertThat(log.base()).isEqualTo(longer.point(7));
-    assertThat(image.decided()).isEqualTo(7);
-    assertThat(image.tail()).isEqualTo(longer.run(8, 8));
+    assertThat(recovered.decided()).isEqualTo(7);
+    assertThat(recovered.tail()).isEqualTo(longer.run(8, 8));
     assertThat(log.read(8, 9, Long.MAX_VALUE)).isEqualTo(longer.run(8, 8));
   }
 
@@ -254,9 +256,9 @@ abstract class LogStoreConformance {
 
   private void runRandomly(RandomGenerator random) {
     reopen();
-    long decided = image.decided();
+    long decided = recovered.decided();
     long base = log.base().slot();
-    Ballot promised = image.promised();
+    Ballot promised = recovered.promised();
     for (int step = 0; step < 80; step++) {
       List<LogChange> changes = new ArrayList<>();
       if (random.nextInt(4) == 0 && chain.last() > decided) {
@@ -282,9 +284,9 @@ abstract class LogStoreConformance {
       base = log.base().slot();
       if (random.nextInt(20) == 0) {
         reopen();
-        assertThat(image.decided()).isEqualTo(decided);
-        assertThat(image.promised()).isEqualTo(promised);
-        assertThat(image.tail()).isEqualTo(chain.run(decided + 1, chain.last()));
+        assertThat(recovered.decided()).isEqualTo(decided);
+        assertThat(recovered.promised()).isEqualTo(promised);
+        assertThat(recovered.tail()).isEqualTo(chain.run(decided + 1, chain.last()));
       }
     }
     long first = log.base().slot() + 1;

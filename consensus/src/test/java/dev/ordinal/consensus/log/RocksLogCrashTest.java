@@ -89,7 +89,7 @@ class RocksLogCrashTest {
     Opened.Torn torn = (Opened.Torn) opened;
     try (LogStore log = torn.log()) {
       assertThat(torn.group()).isEqualTo(4);
-      assertThat(torn.image().group()).isEqualTo(3);
+      assertThat(torn.recovered().writeGroup()).isEqualTo(3);
       chain.truncateFrom(4);
       log.write(4, List.of(chain.append("another 4")));
       assertThat(log.read(1, 9, Long.MAX_VALUE)).isEqualTo(chain.run(1, 4));

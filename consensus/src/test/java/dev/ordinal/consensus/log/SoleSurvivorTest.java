@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.SoleSurvivor;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -28,7 +28,7 @@ class SoleSurvivorTest {
   void whatItAcceptedIsDecidedAndItVotesAlone() {
     accept(chain.append("decided"), chain.append("accepted"), chain.append("accepted last"));
 
-    Image alone = survive();
+    RecoveredState alone = survive();
 
     assertThat(alone.decided()).isEqualTo(4);
     assertThat(alone.tail()).isEmpty();
@@ -46,7 +46,7 @@ class SoleSurvivorTest {
     Entry stopSign = Entry.stopSign(Payload.wrap(ConfigurationCodec.encode(two)));
     accept(before, new LogChange.Append(LoggedEntry.after(chain.hashThrough(1), 2, stopSign)));
 
-    Image alone = survive();
+    RecoveredState alone = survive();
 
     assertThat(alone.decided()).isEqualTo(2);
     assertThat(alone.stretch().configuration().number()).isEqualTo(2);
@@ -55,7 +55,8 @@ class SoleSurvivorTest {
 
   @Test
   void aDiskThatKnowsNobodyCannotGoOn() {
-    assertThatThrownBy(() -> SoleSurvivor.changes(Image.empty(Configuration.NONE), 2, DISK))
+    assertThatThrownBy(
+            () -> SoleSurvivor.changes(RecoveredState.empty(Configuration.NONE), 2, DISK))
         .hasMessageContaining("has not received any data");
   }
 
@@ -66,13 +67,13 @@ class SoleSurvivorTest {
     log.write(2, List.of(appended).subList(1, appended.length));
   }
 
-  private Image survive() {
-    Image found = image();
-    log.write(found.group() + 1, SoleSurvivor.changes(found, 2, DISK));
-    return image();
+  private RecoveredState survive() {
+    RecoveredState found = recovered();
+    log.write(found.writeGroup() + 1, SoleSurvivor.changes(found, 2, DISK));
+    return recovered();
   }
 
-  private Image image() {
-    return ((Opened.Clean) log.open()).image();
+  private RecoveredState recovered() {
+    return ((Opened.Clean) log.open()).recovered();
   }
 }

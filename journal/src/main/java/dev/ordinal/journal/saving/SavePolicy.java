@@ -4,18 +4,20 @@ import java.time.Duration;
 
 /**
  * The write-back policy of the state. Applying a slot changes only the heap, and three steps take
- * the changes to disk. A commit waits for none of them, because the consensus log already has it.
+ * the changes to disk. The consensus log already has the changes, so a commit waits for these steps
+ * only under {@linkplain #needsBackpressure backpressure}.
  *
  * <ul>
  *   <li>A <em>save</em> writes records, sessions, leases and the head to RocksDB's memtables.
- *   <li>A <em>checkpoint</em> is a save that also writes the dirty keys. It is rarer, so that many
- *       writes of one key cost few rows.
+ *   <li>A <em>checkpoint</em> is a save that also writes the dirty keys back to the memtables.
+ *       Unlike a database's usual checkpoint, it is not durable. It is rarer than a save, so that
+ *       many writes of one key cost few rows.
  *   <li>A <em>flush</em> writes the memtables to synced files. Only this step is durable, and only
- *       then may the consensus log be truncated.
+ *       then may the consensus log be compacted.
  * </ul>
  *
- * <p>Time alone never causes a save: it would make nothing durable, and take a processor from the
- * next commit.
+ * <p>The timer saves only a buffer that has grown large: a save makes nothing durable, and takes a
+ * processor from the next commit. Age causes a flush, which saves first.
  *
  * @param checkpointBytes the heap of the dirty keys at which a checkpoint is due. The other limits
  *     on the write buffer are multiples of it
@@ -77,10 +79,15 @@ public record SavePolicy(long checkpointBytes) {
    * @param keyBytes the heap of the dirty keys
    * @param tombstones the number of deletions among them
    * @param generationFull whether the current generation should end, which takes a checkpoint
-   * @param flushed whether a flush has happened since, or the store was opened
+   * @param flushedSinceCheckpoint whether no checkpoint has run since the previous flush, or since
+   *     the store was opened
    */
   public record Dirty(
-      long orders, long keyBytes, long tombstones, boolean generationFull, boolean flushed) {}
+      long orders,
+      long keyBytes,
+      long tombstones,
+      boolean generationFull,
+      boolean flushedSinceCheckpoint) {}
 
   /**
    * The changes since the last flush began.
@@ -102,8 +109,9 @@ public record SavePolicy(long checkpointBytes) {
     boolean checkpoint =
         switch (trigger) {
           case TIMER, COMMAND_BYTES, BACKPRESSURE, GARBAGE_COLLECTION -> isCheckpointDue(dirty);
-          // Recovery rebuilds dirty keys from the records. One checkpoint per flush bounds that.
-          case FLUSH -> dirty.flushed() || isCheckpointDue(dirty);
+          // Checkpoint unless one has run since the previous flush. That bounds the records from
+          // which recovery must rebuild the dirty keys.
+          case FLUSH -> dirty.flushedSinceCheckpoint() || isCheckpointDue(dirty);
           case DRAIN -> true;
           case LISTING -> false;
         };
@@ -133,7 +141,7 @@ public record SavePolicy(long checkpointBytes) {
     return commandBytes >= SAVE_COMMAND_BYTES;
   }
 
-  /** Whether to flush now, given the configured limits on command bytes and on age. */
+  /** Whether to flush now, given the limits on command bytes and on age. */
   public static boolean isFlushDue(Unflushed unflushed, long bytesMax, Duration ageMax) {
     boolean overLimit =
         unflushed.commandBytes() >= bytesMax

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface StateStore extends StateView, AutoCloseable {
   /**
-   * Applies {@code changes} atomically. Throws {@link IllegalArgumentException} if their slot or
+   * Adds {@code changes} atomically to the write buffer on the heap, where readers see them. They
+   * reach the database with a later {@link #save}, and the disk with a {@link #flush}. It waits for
+   * a save only if the buffer is full. Throws {@link IllegalArgumentException} if their slot or
    * their order IDs do not directly follow the head.
    */
   void write(Changes changes);
@@ -55,7 +57,7 @@ public interface StateStore extends StateView, AutoCloseable {
 
   /**
    * Makes all earlier writes durable. Returns the last slot that is known to be durable, up to
-   * which the log may be truncated.
+   * which the log may be compacted.
    */
   long flush();
 
@@ -86,8 +88,8 @@ public interface StateStore extends StateView, AutoCloseable {
   /**
    * Garbage collection, like etcd's compaction: removes the records through {@code through}, and
    * the versions that they superseded or deleted. The last of them may stay. Reads at {@code
-   * through} or later are unaffected. It also saves or checkpoints if that is due. Any one thread
-   * at a time may call it.
+   * through} or later are unaffected. This call is also the periodic save: it first saves or
+   * checkpoints if that is due, even with nothing to collect. Any one thread at a time may call it.
    *
    * @return false if there was nothing to collect
    */

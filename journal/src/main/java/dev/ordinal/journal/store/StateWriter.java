@@ -116,7 +116,10 @@ final class StateWriter {
     generationBytesMax = Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
   }
 
-  /** Buffers a slot. {@code addVersions} must call {@link #add} for each of its effects. */
+  /**
+   * Buffers a slot on the heap. If the buffer is full, it is written back first (backpressure).
+   * {@code addVersions} must call {@link #add} for each of its effects.
+   */
   void write(Changes changes, Runnable addVersions) {
     GapCheck.require(head, changes);
     if (policy.needsBackpressure(unsaved.bytes())) {
@@ -279,13 +282,13 @@ final class StateWriter {
     }
   }
 
-  /** See {@link StateStore#collect}. */
+  /** The periodic save, and then garbage collection. See {@link StateStore#collect}. */
   boolean collect(long through) {
     requireCollectable(through);
     List<byte[]> tombstones = format4.nextDeletions(generations);
     writeLock.lock();
     try {
-      writeBack(generations.hasRemovable(through) ? Trigger.GARBAGE_COLLECTION : Trigger.TIMER);
+      periodicSave(through);
       Generations before = generations;
       Generations after = before.without(through);
       RowBatch rows = new RowBatch();
@@ -303,6 +306,12 @@ final class StateWriter {
     } finally {
       writeLock.unlock();
     }
+  }
+
+  /** Saves or checkpoints if that is due. Dropping history always needs a save first. */
+  private void periodicSave(long collectThrough) {
+    boolean dropsHistory = generations.hasRemovable(collectThrough);
+    writeBack(dropsHistory ? Trigger.GARBAGE_COLLECTION : Trigger.TIMER);
   }
 
   CollectionFigures collection() {

@@ -56,8 +56,8 @@ public final class ReplicaApi implements StoreApi {
 
   @Override
   public void submitInternal(
-      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure) {
-    commits.submitInternal(command, onOutcome, onConsensusFailure);
+      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome) {
+    commits.submitInternal(command, onOutcome, onNoOutcome);
   }
 
   @Override

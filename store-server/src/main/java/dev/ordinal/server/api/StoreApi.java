@@ -40,7 +40,7 @@ public interface StoreApi {
 
   /** Submits a command of the server itself, see {@link CommitPipeline#submitInternal}. */
   void submitInternal(
-      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure);
+      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome);
 
   /**
    * Waits until this replica has a snapshot with {@code consistency}, and passes its order ID to

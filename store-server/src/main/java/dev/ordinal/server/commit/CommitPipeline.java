@@ -95,14 +95,14 @@ public final class CommitPipeline {
    * applies. One of the callbacks runs once, and must not block.
    */
   public void submitInternal(
-      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure) {
+      Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome) {
     Outcome known = precheck.outcomeOf(command);
     if (known != null) {
       onOutcome.accept(known);
       return;
     }
     Payload encoded = Payload.wrap(CommandEncoder.encode(command));
-    propose(SlotProposal.of(encoded, command), new Internal(onOutcome, onConsensusFailure));
+    propose(SlotProposal.of(encoded, command), new Internal(onOutcome, onNoOutcome));
   }
 
   /**
@@ -171,17 +171,17 @@ public final class CommitPipeline {
     replica.propose(proposal, callback);
   }
 
-  private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onConsensusFailure)
+  private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome)
       implements ProposalCallback {
     @Override
-    public ReplyBatch decided(List<Outcome> outcomes) {
+    public ReplyBatch onApplied(List<Outcome> outcomes) {
       onOutcome.accept(outcomes.getFirst());
       return ReplyBatch.NONE;
     }
 
     @Override
-    public void refused(RequestAnswer answer) {
-      onConsensusFailure.accept(answer);
+    public void onConsensusFailure(RequestAnswer answer) {
+      onNoOutcome.accept(answer);
     }
   }
 }

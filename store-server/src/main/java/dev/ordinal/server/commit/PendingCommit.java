@@ -12,9 +12,9 @@ import java.util.List;
 /**
  * A submitted command that waits for its result. An API extends this class to answer its client.
  *
- * <p>Exactly one of {@link #onOutcome}, {@link #onRejected} and {@link #onConsensusFailure} is
- * called, once, unless the process stops first. They run on the submitting thread, the consensus
- * thread or the apply thread, so they must not block.
+ * <p>Exactly one of {@link #onOutcome}, {@link #onRejected} and {@link #onNoOutcome} is called,
+ * once, unless the process stops first. They run on the submitting thread, the consensus thread or
+ * the apply thread, so they must not block.
  *
  * <p>It is a class, and not an interface, so that one object per commit holds both the API's state
  * and the pipeline's.
@@ -41,7 +41,7 @@ public abstract class PendingCommit implements ProposalCallback {
    * Consensus did not decide the command here. After {@link RequestAnswer.Undetermined} it may
    * still commit under the next leader. After any other answer it did not enter the log.
    */
-  protected abstract void onConsensusFailure(RequestAnswer answer);
+  protected abstract void onNoOutcome(RequestAnswer answer);
 
   final void hold(IdentityQuotas.Reservation taken) {
     reservation = taken;
@@ -54,15 +54,15 @@ public abstract class PendingCommit implements ProposalCallback {
   }
 
   @Override
-  public final ReplyBatch decided(List<Outcome> outcomes) {
+  public final ReplyBatch onApplied(List<Outcome> outcomes) {
     release();
     onOutcome(outcomes.getFirst());
     return ReplyBatch.NONE;
   }
 
   @Override
-  public final void refused(RequestAnswer answer) {
+  public final void onConsensusFailure(RequestAnswer answer) {
     release();
-    onConsensusFailure(answer);
+    onNoOutcome(answer);
   }
 }

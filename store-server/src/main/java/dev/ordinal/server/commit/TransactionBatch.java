@@ -61,7 +61,7 @@ public final class TransactionBatch {
   private record Proposed(List<PendingCommit> commits, ReplyBatch replies)
       implements ProposalCallback {
     @Override
-    public ReplyBatch decided(List<Outcome> outcomes) {
+    public ReplyBatch onApplied(List<Outcome> outcomes) {
       commits.forEach(PendingCommit::release);
       for (int i = 0; i < outcomes.size(); i++) {
         commits.get(i).onOutcome(outcomes.get(i));
@@ -70,9 +70,9 @@ public final class TransactionBatch {
     }
 
     @Override
-    public void refused(RequestAnswer answer) {
+    public void onConsensusFailure(RequestAnswer answer) {
       commits.forEach(PendingCommit::release);
-      commits.forEach(commit -> commit.onConsensusFailure(answer));
+      commits.forEach(commit -> commit.onNoOutcome(answer));
       replies.send();
     }
   }

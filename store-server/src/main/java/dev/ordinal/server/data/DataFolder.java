@@ -1,6 +1,6 @@
 package dev.ordinal.server.data;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.log.LogStore;
@@ -37,7 +37,7 @@ public final class DataFolder implements AutoCloseable {
   private final RocksStateStore state;
   private final Journal journal;
   private final LogStore log;
-  private final Image image;
+  private final RecoveredState recovered;
 
   /**
    * Opens the directory if it belongs to {@code node}.
@@ -66,7 +66,7 @@ public final class DataFolder implements AutoCloseable {
     try {
       Opened.Clean opened = openLog(dir);
       log = stores.log(opened.log());
-      image = opened.image();
+      recovered = opened.recovered();
     } catch (RuntimeException e) {
       journal.close();
       throw e;
@@ -77,12 +77,12 @@ public final class DataFolder implements AutoCloseable {
   static Opened.Clean openLog(Path dir) {
     return switch (RocksLog.open(dir)) {
       case Opened.Clean clean -> clean;
-      case Opened.Torn(LogStore log, Image image, long group) -> {
+      case Opened.Torn(LogStore log, RecoveredState recovered, long group) -> {
         LOG.info(
             "discarded a torn write at the end of the log, which was never acknowledged:"
                 + " group {}",
             group);
-        yield new Opened.Clean(log, image);
+        yield new Opened.Clean(log, recovered);
       }
       case Opened.Damaged(String reason) -> throw new Damage(Part.LOG, reason);
     };
@@ -189,13 +189,13 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /** What the log held when it was opened. */
-  public Image image() {
-    return image;
+  public RecoveredState recovered() {
+    return recovered;
   }
 
   /** The cluster configuration at the time it was opened. */
   public Configuration configuration() {
-    return image.stretch().configuration();
+    return recovered.stretch().configuration();
   }
 
   /** Flushes first, so that the next start has nothing to replay. */

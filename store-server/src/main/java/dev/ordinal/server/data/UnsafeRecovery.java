@@ -1,7 +1,7 @@
 package dev.ordinal.server.data;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.SoleSurvivor;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.log.DataDirectory;
@@ -57,12 +57,12 @@ public final class UnsafeRecovery {
    * The replica that would be recovered.
    *
    * @param profile the profile to format the other nodes with
-   * @param image the contents of its log
+   * @param recovered the contents of its log
    */
-  public record Survivor(Identity identity, Profile profile, Image image) {
+  public record Survivor(Identity identity, Profile profile, RecoveredState recovered) {
     /** The last slot in its log. Recovery treats it as decided. */
     public long accepted() {
-      return image.decided() + image.tail().size();
+      return recovered.decided() + recovered.tail().size();
     }
   }
 
@@ -79,7 +79,7 @@ public final class UnsafeRecovery {
   /** Describes the replica. It changes no more than a normal start does. */
   public Survivor inspect() {
     try (DataFolder folder = open()) {
-      return new Survivor(identity, profile, folder.image());
+      return new Survivor(identity, profile, folder.recovered());
     }
   }
 
@@ -99,19 +99,19 @@ public final class UnsafeRecovery {
 
   private void decideAlone() {
     try (DataFolder folder = open()) {
-      Image image = folder.image();
-      var changes = SoleSurvivor.changes(image, identity.nodeId(), identity.disk());
-      folder.log().write(image.group() + 1, changes);
+      RecoveredState recovered = folder.recovered();
+      var changes = SoleSurvivor.changes(recovered, identity.nodeId(), identity.disk());
+      folder.log().write(recovered.writeGroup() + 1, changes);
     }
   }
 
   private void applyAll() {
     try (DataFolder folder = open()) {
-      Image image = folder.image();
-      LogReplay.run(folder.journal(), folder.log(), image);
+      RecoveredState recovered = folder.recovered();
+      LogReplay.run(folder.journal(), folder.log(), recovered);
       long _ = folder.journal().flush();
-      LogPoint end = new LogPoint(image.decided(), image.decidedHash());
-      folder.log().write(image.group() + 1, List.of(new LogChange.RaiseBase(end)));
+      LogPoint end = new LogPoint(recovered.decided(), recovered.decidedHash());
+      folder.log().write(recovered.writeGroup() + 1, List.of(new LogChange.RaiseBase(end)));
     }
   }
 
@@ -130,7 +130,7 @@ public final class UnsafeRecovery {
             failure -> {
               throw failure;
             });
-    if (folder.image().stretch().configuration().number() == 0) {
+    if (folder.recovered().stretch().configuration().number() == 0) {
       folder.close();
       throw refused("it has not replicated anything from its cluster yet");
     }

@@ -114,7 +114,7 @@ public final class DiskMonitor {
     wasShort = own.isShort();
   }
 
-  /** A flush turns an estimate into a measurement, and lets the log be truncated. */
+  /** A flush turns an estimate into a measurement, and lets the log be compacted. */
   private void relieve(DiskSpace space, MemberDisk own) {
     Journal journal = folder.journal();
     boolean isFull = space.level() == DiskSpace.Level.FULL;

@@ -117,7 +117,7 @@ public final class ServerMetrics implements AutoCloseable {
       case Observation.HandingOver _ -> "handing_over";
       case Observation.Resynced _ -> "resynced";
       case Observation.FellBehind _ -> "fell_behind";
-      case Observation.Truncated _ -> "truncated";
+      case Observation.Compacted _ -> "truncated";
       case Observation.OutOfLog _ -> "out_of_log";
     };
   }

@@ -49,8 +49,8 @@ final class TimedLog implements LogStore {
   }
 
   @Override
-  public void settle() {
-    log.settle();
+  public void syncMetadata() {
+    log.syncMetadata();
   }
 
   @Override

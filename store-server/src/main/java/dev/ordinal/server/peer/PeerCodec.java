@@ -60,8 +60,8 @@ final class PeerCodec {
       case Message.Transfer(Ballot ballot, long length) ->
           frame.getTransferBuilder().setBallot(encode(ballot)).setLength(length);
       case Message.Behind behind -> frame.setBehind(encode(behind));
-      case Message.Commit(Ballot ballot, long commit) ->
-          frame.getCommitBuilder().setBallot(encode(ballot)).setCommit(commit);
+      case Message.Commit(Ballot ballot, long leaderDecided) ->
+          frame.getCommitBuilder().setBallot(encode(ballot)).setCommit(leaderDecided);
       case Message.Resigned resigned ->
           frame.setResigned(Resigned.newBuilder().setBallot(encode(resigned.ballot())));
       case Message.Report report -> frame.setReport(encode(report));
@@ -162,7 +162,7 @@ final class PeerCodec {
         .setDecided(sync.decided())
         .setDecidedHash(encode(sync.decidedHash()))
         .addAllEntries(encode(sync.entries()))
-        .setCommit(sync.commit());
+        .setCommit(sync.leaderDecided());
   }
 
   private static Message decode(Sync sync) {
@@ -206,7 +206,7 @@ final class PeerCodec {
     return Accept.newBuilder()
         .setBallot(encode(accept.ballot()))
         .setLogged(encode(accept.logged()))
-        .setCommit(accept.commit());
+        .setCommit(accept.leaderDecided());
   }
 
   private static Message decode(Accept accept) {
@@ -217,7 +217,7 @@ final class PeerCodec {
   private static Accepted.Builder encode(Message.Accepted accepted) {
     return Accepted.newBuilder()
         .setBallot(encode(accepted.ballot()))
-        .setVerified(accepted.verified())
+        .setVerified(accepted.matched())
         .setApplied(accepted.applied());
   }
 
@@ -229,7 +229,7 @@ final class PeerCodec {
   private static Heartbeat.Builder encode(Message.Heartbeat heartbeat) {
     return Heartbeat.newBuilder()
         .setBallot(encode(heartbeat.ballot()))
-        .setCommit(heartbeat.commit())
+        .setCommit(heartbeat.leaderDecided())
         .setReadSequence(heartbeat.readSequence())
         .setSentTick(heartbeat.sentTick())
         .setHeldByAll(heartbeat.heldByAll());
@@ -249,7 +249,7 @@ final class PeerCodec {
         .setBallot(encode(reply.ballot()))
         .setReadSequence(reply.readSequence())
         .setSentTick(reply.sentTick())
-        .setVerified(reply.verified())
+        .setVerified(reply.matched())
         .setDecided(reply.decided())
         .setApplied(reply.applied())
         .setHeldMicros(reply.heldMicros());

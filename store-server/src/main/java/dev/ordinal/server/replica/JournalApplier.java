@@ -132,7 +132,7 @@ final class JournalApplier implements Applier {
     for (Submitted submitted : own) {
       List<Outcome> its = outcomes.subList(next, next + submitted.count());
       next += submitted.count();
-      toCaller(() -> bundles.add(submitted.caller().decided(its)));
+      toCaller(() -> bundles.add(submitted.caller().onApplied(its)));
     }
     bundles.forEach(bundle -> toCaller(bundle::send));
   }

@@ -1,6 +1,6 @@
 package dev.ordinal.server.replica;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.driver.Recovery;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
@@ -9,13 +9,13 @@ import dev.ordinal.journal.Journal;
 public final class LogReplay {
   private LogReplay() {}
 
-  /** Applies all decided slots of {@code log}, whose opened state is {@code image}. */
-  public static void run(Journal journal, LogStore log, Image image) {
+  /** Applies all decided slots of {@code log}, whose opened state is {@code recovered}. */
+  public static void run(Journal journal, LogStore log, RecoveredState recovered) {
     AppliedPosition progress = new AppliedPosition(journal.head());
-    Image _ =
+    RecoveredState _ =
         new Recovery(
                 log,
                 new JournalApplier(journal, new Tickets(), progress, new CommitCounters(), _ -> {}))
-            .run(image);
+            .run(recovered);
   }
 }

@@ -14,11 +14,12 @@ public interface ProposalCallback {
    * Returns the batch that holds the replies. That is sent after all callbacks of the slot have
    * run.
    */
-  ReplyBatch decided(List<Outcome> outcomes);
+  ReplyBatch onApplied(List<Outcome> outcomes);
 
   /**
-   * Consensus did not decide the proposal here. {@code verdict} is never a {@link
-   * RequestAnswer.OnReads}.
+   * This replica has no outcome for the proposal. After {@link RequestAnswer.Undetermined} it is in
+   * the log and may still be applied; after any other verdict it was not logged. {@code verdict} is
+   * never a {@link RequestAnswer.OnReads}.
    */
-  void refused(RequestAnswer verdict);
+  void onConsensusFailure(RequestAnswer verdict);
 }

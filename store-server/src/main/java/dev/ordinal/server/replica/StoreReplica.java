@@ -119,7 +119,7 @@ public final class StoreReplica implements AutoCloseable {
     switch (tickets.redeem(ticket)) {
       case Tickets.Pending.Submitted(int count, _, _, ProposalCallback caller, _) -> {
         counts.notLogged(verdict, count);
-        caller.refused(verdict);
+        caller.onConsensusFailure(verdict);
       }
       case Tickets.Pending.Reading(ReadIndexCallback reader, Clocks.Moment asked) ->
           answer(reader, asked, verdict);

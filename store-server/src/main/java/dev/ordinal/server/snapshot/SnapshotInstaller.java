@@ -1,7 +1,7 @@
 package dev.ordinal.server.snapshot;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Installation;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -62,8 +62,9 @@ public final class SnapshotInstaller {
       return false;
     }
     return switch (RocksLog.open(dir)) {
-      case Opened.Clean(LogStore log, Image image) -> step(waiting, log, image);
-      case Opened.Torn(LogStore log, Image image, long _) -> step(waiting, log, image);
+      case Opened.Clean(LogStore log, RecoveredState recovered) -> step(waiting, log, recovered);
+      case Opened.Torn(LogStore log, RecoveredState recovered, long _) ->
+          step(waiting, log, recovered);
       case Opened.Damaged _ -> false;
     };
   }
@@ -85,7 +86,8 @@ public final class SnapshotInstaller {
     }
   }
 
-  private boolean step(SnapshotManifest waiting, LogStore open, Image image) throws IOException {
+  private boolean step(SnapshotManifest waiting, LogStore open, RecoveredState recovered)
+      throws IOException {
     LogPoint point =
         new LogPoint(waiting.getSlot(), EntryHash.of(waiting.getEntryHash().toByteArray()));
     Stretch stretch =
@@ -93,8 +95,8 @@ public final class SnapshotInstaller {
             waiting.getConfigurationSince(),
             ConfigurationCodec.decode(waiting.getConfiguration().toByteArray()));
     try (LogStore log = access.apply(open)) {
-      switch (Installation.of(image, applied(), point, stretch)) {
-        case Installation.LogFirst(var changes) -> log.write(image.group() + 1, changes);
+      switch (Installation.of(recovered, applied(), point, stretch)) {
+        case Installation.LogFirst(var changes) -> log.write(recovered.writeGroup() + 1, changes);
         case Installation.StateNext() -> {
           incoming.replace(state);
           incoming.drop();

@@ -63,7 +63,7 @@ final class SnapshotExchange implements Snapshots, AutoCloseable {
   }
 
   @Override
-  public long droppable() {
+  public long compactableThrough() {
     return Math.min(journal.durableSlot(), outgoing.heldSlot());
   }
 

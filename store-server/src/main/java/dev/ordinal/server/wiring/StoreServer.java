@@ -289,7 +289,7 @@ public final class StoreServer implements AutoCloseable {
         (applier, answers) ->
             ReplicaDriver.start(
                 member,
-                folder.image(),
+                folder.recovered(),
                 surroundings(applier, answers),
                 config.consensus().driver()));
   }

@@ -130,7 +130,7 @@ class StoreApiTest {
     }
 
     @Override
-    protected void onConsensusFailure(RequestAnswer answer) {
+    protected void onNoOutcome(RequestAnswer answer) {
       value.complete(answer);
     }
   }

@@ -6,7 +6,7 @@ import static dev.ordinal.server.testing.Requests.put;
 import static dev.ordinal.server.testing.Requests.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
@@ -166,8 +166,8 @@ class FlippedBytesTest {
       try (DataFolder data = new DataFolder(node, Profile.SMALL.memory(), Stores.DIRECT, _ -> {})) {
         assertThat(data.profile()).isEqualTo(Profile.SMALL);
         assertThat(BootHistory.note(data.bootHistory(), data.log().boot())).isNotEmpty();
-        readAll(data.log(), data.image());
-        LogReplay.run(data.journal(), data.log(), data.image());
+        readAll(data.log(), data.recovered());
+        LogReplay.run(data.journal(), data.log(), data.recovered());
         check(data.journal());
         return null;
       }
@@ -176,10 +176,10 @@ class FlippedBytesTest {
     }
   }
 
-  private static void readAll(LogStore log, Image image) {
+  private static void readAll(LogStore log, RecoveredState recovered) {
     long from = log.base().slot() + 1;
-    assertThat(log.read(from, image.decided(), Long.MAX_VALUE))
-        .hasSize((int) (image.decided() - from + 1));
+    assertThat(log.read(from, recovered.decided(), Long.MAX_VALUE))
+        .hasSize((int) (recovered.decided() - from + 1));
   }
 
   private static void check(Journal journal) {

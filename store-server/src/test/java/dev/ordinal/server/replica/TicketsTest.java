@@ -41,12 +41,12 @@ class TicketsTest {
 
   private static final class Ignoring implements ProposalCallback {
     @Override
-    public ReplyBatch decided(List<Outcome> outcomes) {
+    public ReplyBatch onApplied(List<Outcome> outcomes) {
       return ReplyBatch.NONE;
     }
 
     @Override
-    public void refused(RequestAnswer answer) {}
+    public void onConsensusFailure(RequestAnswer answer) {}
   }
 
   private long issue(long bytes) {

@@ -2,8 +2,8 @@ package dev.ordinal.server.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -107,7 +107,7 @@ class SnapshotInstallerTest {
   @Test
   void theLogMovesFirstThenTheState() throws IOException {
     assertThat(step()).isTrue();
-    assertThat(image().decided()).isEqualTo(SLOT);
+    assertThat(recovered().decided()).isEqualTo(SLOT);
     assertThat(appliedSlot()).isZero();
 
     assertThat(step()).isTrue();
@@ -158,7 +158,7 @@ class SnapshotInstallerTest {
   void whatIsNotCompleteIsNotInstalled() throws IOException {
     Files.delete(dir.resolve("incoming").resolve("complete"));
     assertThat(step()).isFalse();
-    assertThat(image().decided()).isZero();
+    assertThat(recovered().decided()).isZero();
     assertThat(incoming.files()).exists();
   }
 
@@ -170,16 +170,16 @@ class SnapshotInstallerTest {
     return RocksStateStore.inspect(state, OWNER).slot().slot();
   }
 
-  private Image image() {
-    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, Image image)) {
+  private RecoveredState recovered() {
+    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, RecoveredState recovered)) {
       log.close();
-      return image;
+      return recovered;
     }
     throw new AssertionError("the log is not clean");
   }
 
   private LogStore openLog() {
-    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, Image _)) {
+    if (RocksLog.open(dir) instanceof Opened.Clean(LogStore log, RecoveredState _)) {
       return log;
     }
     throw new AssertionError("the log is not clean");

@@ -3,8 +3,8 @@ package dev.ordinal.simulation.damage;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -129,16 +129,18 @@ public final class DamagedLog implements LongFunction<String> {
       }
       return switch (opened) {
         case Opened.Damaged _ -> "";
-        case Opened.Torn(LogStore store, Image image, long _) -> judge(store, image, lastWrites);
-        case Opened.Clean(LogStore store, Image image) -> judge(store, image, lastWrites);
+        case Opened.Torn(LogStore store, RecoveredState recovered, long _) ->
+            judge(store, recovered, lastWrites);
+        case Opened.Clean(LogStore store, RecoveredState recovered) ->
+            judge(store, recovered, lastWrites);
       };
     }
 
-    private String judge(LogStore store, Image image, boolean lastWrites) {
+    private String judge(LogStore store, RecoveredState recovered, boolean lastWrites) {
       try (store) {
-        if (image.group() != group || !image.promised().equals(promised)) {
+        if (recovered.writeGroup() != group || !recovered.promised().equals(promised)) {
           return "the log ends at group %d of %d, with %s promised instead of %s"
-              .formatted(image.group(), group, image.promised(), promised);
+              .formatted(recovered.writeGroup(), group, recovered.promised(), promised);
         }
         List<LoggedEntry> read = store.read(1, Long.MAX_VALUE, Long.MAX_VALUE);
         return read.equals(entries) ? "" : "other entries are read than were written";
@@ -148,7 +150,7 @@ public final class DamagedLog implements LongFunction<String> {
     }
 
     private static LogStore intact(Opened opened) {
-      if (opened instanceof Opened.Clean(LogStore store, Image _)) {
+      if (opened instanceof Opened.Clean(LogStore store, RecoveredState _)) {
         return store;
       }
       throw new IllegalStateException("nothing has happened to it yet: " + opened);

@@ -3,8 +3,8 @@ package dev.ordinal.simulation.explore;
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Replica;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.entry.EntryHash;
@@ -58,20 +58,20 @@ final class Member {
     this.campaigns = life.campaigns();
     this.beats = life.beats();
     this.log = new MemoryLog(scope.first());
-    life.written().forEach(write -> log.write(write.group(), write.changes()));
-    Image image = open();
-    this.durable = image.group();
-    log.read(1, image.decided(), EVERYTHING).forEach(entry -> decided.add(entry.hash()));
-    this.replica = new Replica(self, Scope.disk(self), BOOT, Scope.SETTINGS, image, () -> 0);
+    life.written().forEach(write -> log.write(write.writeGroup(), write.changes()));
+    RecoveredState recovered = open();
+    this.durable = recovered.writeGroup();
+    log.read(1, recovered.decided(), EVERYTHING).forEach(entry -> decided.add(entry.hash()));
+    this.replica = new Replica(self, Scope.disk(self), BOOT, Scope.SETTINGS, recovered, () -> 0);
     for (int i = 0; i < Scope.SETTINGS.timing().electionTicksMin(); i++) {
       step(new Event.Tick());
     }
   }
 
-  private Image open() {
+  private RecoveredState open() {
     return switch (log.open()) {
-      case Opened.Clean(var _, Image image) -> image;
-      case Opened.Torn(var _, Image image, long _) -> image;
+      case Opened.Clean(var _, RecoveredState recovered) -> recovered;
+      case Opened.Torn(var _, RecoveredState recovered, long _) -> recovered;
       case Opened.Damaged(String reason) -> throw new IllegalStateException(reason);
     };
   }
@@ -87,13 +87,13 @@ final class Member {
 
   /** The content of the disk. */
   DiskContent disk() {
-    Image image = open();
+    RecoveredState recovered = open();
     List<LoggedEntry> entries = log.read(1, EVERYTHING, EVERYTHING);
     return new DiskContent(
-        image.promised(),
-        image.accepted(),
-        image.stretch(),
-        image.decided(),
+        recovered.promised(),
+        recovered.accepted(),
+        recovered.stretch(),
+        recovered.decided(),
         entries.stream().map(LoggedEntry::hash).toList());
   }
 
@@ -201,9 +201,9 @@ final class Member {
 
   private void write() {
     Action.Persist write = writing.remove();
-    log.write(write.group(), write.changes());
+    log.write(write.writeGroup(), write.changes());
     written.add(write);
-    durable = write.group();
+    durable = write.writeGroup();
     List<Action.Send> waiting = List.copyOf(held);
     held.clear();
     waiting.forEach(this::send);

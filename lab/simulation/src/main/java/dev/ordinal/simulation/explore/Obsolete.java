@@ -57,7 +57,7 @@ final class Obsolete {
   private static boolean isKnown(int from, Message.Accepted accepted, ReplicaView leader) {
     for (ReplicaView.Peer peer : leader.peers()) {
       if (peer.member() == from) {
-        return peer.matched() >= accepted.verified() && peer.applied() >= accepted.applied();
+        return peer.matched() >= accepted.matched() && peer.applied() >= accepted.applied();
       }
     }
     return false;

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Action;
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * I11: slots are applied in order, without gaps, from where the image ends; and equal slots leave
+ * I11: slots are applied in order, without gaps, from where recovery ends; and equal slots leave
  * equal states, replays after a restart included.
  */
 public final class ApplyOrder implements Invariant {
@@ -19,8 +19,8 @@ public final class ApplyOrder implements Invariant {
   private final List<Long> digests = new ArrayList<>();
 
   @Override
-  public void onStart(int member, Image image) {
-    handedOut.put(member, image.decided());
+  public void onStart(int member, RecoveredState recovered) {
+    handedOut.put(member, recovered.decided());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,14 +25,14 @@ final class CompletePrefix implements Invariant {
   }
 
   @Override
-  public void onStart(int member, Image image) {
-    long number = image.stretch().configuration().number();
+  public void onStart(int member, RecoveredState recovered) {
+    long number = recovered.stretch().configuration().number();
     Stretch next = configurations.numbered(Math.max(number, 1) + 1);
-    if (next != null && image.decided() >= next.since()) {
+    if (next != null && recovered.decided() >= next.since()) {
       throw new Violation(
           NAME,
           "disk %d starts with %d decided, beyond %s, and is in configuration %d"
-              .formatted(member, image.decided(), next, number));
+              .formatted(member, recovered.decided(), next, number));
     }
   }
 
@@ -61,7 +61,7 @@ final class CompletePrefix implements Invariant {
     long durable = disk.stretch().configuration().number();
     boolean votes =
         switch (message) {
-          case Message.HeartbeatReply reply -> reply.verified() >= 0;
+          case Message.HeartbeatReply reply -> reply.matched() >= 0;
           case Message.Report _, Message.Resigned _ -> false;
           case Message.InBallot _ -> true;
           case Message.Probe _, Message.ProbeReply _, Message.Learning _, Message.Closed _ -> false;

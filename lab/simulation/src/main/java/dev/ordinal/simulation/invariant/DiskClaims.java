@@ -24,8 +24,8 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
           case Message.Reject reject -> promises(disk, reject.promised());
           case Message.ProbeReply reply -> promises(disk, reply.promised());
           case Message.Proposal proposal -> accepts(disk, proposal.ballot());
-          case Message.Accepted accepted -> holds(disk, accepted.ballot(), accepted.verified());
-          case Message.HeartbeatReply reply -> holds(disk, reply.ballot(), reply.verified());
+          case Message.Accepted accepted -> holds(disk, accepted.ballot(), accepted.matched());
+          case Message.HeartbeatReply reply -> holds(disk, reply.ballot(), reply.matched());
           case Message.Closed closed ->
               disk.stretch().configuration().number() >= closed.successor();
           case Message.FromLeader _,
@@ -72,22 +72,22 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
   }
 
   /**
-   * Whether the disk has the log of {@code ballot}'s leader through {@code verified}, or had it
+   * Whether the disk has the log of {@code ballot}'s leader through {@code matched}, or had it
    * until decided entries took its place in the same write (rule R6). Then a leader who is told so
    * can decide nothing else: whoever decided those entries was promised so by a quorum that knew
    * nothing of its own.
    */
-  private boolean holds(DiskFacts disk, Ballot ballot, long verified) {
-    if (verified < 0 || disk.accepted().compareTo(ballot) > 0) {
+  private boolean holds(DiskFacts disk, Ballot ballot, long matched) {
+    if (matched < 0 || disk.accepted().compareTo(ballot) > 0) {
       return true;
     }
-    if (!disk.accepted().equals(ballot) || disk.length() < verified) {
+    if (!disk.accepted().equals(ballot) || disk.length() < matched) {
       return false;
     }
-    EntryHash expected = proposals.hashThrough(ballot, verified);
-    if (expected == null && verified <= decisions.through()) {
-      expected = decisions.hashThrough(verified);
+    EntryHash expected = proposals.hashThrough(ballot, matched);
+    if (expected == null && matched <= decisions.through()) {
+      expected = decisions.hashThrough(matched);
     }
-    return expected == null || verified <= disk.decided() || disk.holds(verified, expected);
+    return expected == null || matched <= disk.decided() || disk.holds(matched, expected);
   }
 }

@@ -28,10 +28,11 @@ record HonestHint(Decisions decisions) implements Invariant {
     switch (message) {
       case Message.Prepare prepare -> require(member, prepare.decided(), message);
       case Message.Promise promise -> require(member, promise.decided(), message);
-      case Message.Sync sync -> require(member, Math.max(sync.decided(), sync.commit()), message);
+      case Message.Sync sync ->
+          require(member, Math.max(sync.decided(), sync.leaderDecided()), message);
       case Message.Heartbeat heartbeat ->
-          require(member, Math.max(heartbeat.commit(), heartbeat.heldByAll()), message);
-      case Message.FromLeader said -> require(member, said.commit(), message);
+          require(member, Math.max(heartbeat.leaderDecided(), heartbeat.heldByAll()), message);
+      case Message.FromLeader said -> require(member, said.leaderDecided(), message);
       case Message.HeartbeatReply reply -> require(member, reply.decided(), message);
       case Message.Accepted accepted -> require(member, accepted.applied(), message);
       case Message.Want want -> require(member, want.decided(), message);

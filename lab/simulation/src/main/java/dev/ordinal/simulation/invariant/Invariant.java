@@ -1,12 +1,12 @@
 package dev.ordinal.simulation.invariant;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 
 /** A property that holds at every moment of every run; each method throws {@link Violation}. */
 public interface Invariant {
-  /** A process starts with {@code image}. */
-  default void onStart(int member, Image image) {}
+  /** A process starts with {@code recovered}. */
+  default void onStart(int member, RecoveredState recovered) {}
 
   /** {@code slot} is decided now; comes before {@link #onStep} of the step that decided it. */
   default void onDecided(long slot) {}

@@ -2,8 +2,8 @@ package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Observation;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ final class Leaderships implements Invariant {
   }
 
   @Override
-  public void onStart(int member, Image image) {
+  public void onStart(int member, RecoveredState recovered) {
     last.remove(member);
   }
 

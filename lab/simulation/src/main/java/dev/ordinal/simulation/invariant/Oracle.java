@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
@@ -111,8 +111,8 @@ public final class Oracle implements Invariant {
   }
 
   @Override
-  public void onStart(int member, Image image) {
-    invariants.forEach(invariant -> invariant.onStart(member, image));
+  public void onStart(int member, RecoveredState recovered) {
+    invariants.forEach(invariant -> invariant.onStart(member, recovered));
   }
 
   @Override

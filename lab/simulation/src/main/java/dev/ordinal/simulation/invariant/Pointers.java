@@ -1,6 +1,6 @@
 package dev.ordinal.simulation.invariant;
 
-import dev.ordinal.consensus.core.Image;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 
 /**
@@ -11,11 +11,11 @@ record Pointers(int windowMax) implements Invariant {
   private static final String NAME = "I4 pointers";
 
   @Override
-  public void onStart(int member, Image image) {
-    if (image.tail().size() > windowMax) {
+  public void onStart(int member, RecoveredState recovered) {
+    if (recovered.tail().size() > windowMax) {
       throw new Violation(
           NAME,
-          "member %d starts with a tail of %d entries".formatted(member, image.tail().size()));
+          "member %d starts with a tail of %d entries".formatted(member, recovered.tail().size()));
     }
   }
 
@@ -25,7 +25,7 @@ record Pointers(int windowMax) implements Invariant {
     require(step, view.accepted().compareTo(view.promised()) <= 0, "accepted ≤ promised");
     require(step, view.applied() <= view.decided(), "applied ≤ decided");
     require(step, view.decided() <= view.length(), "decided ≤ length");
-    require(step, view.verified() <= view.length(), "verified ≤ length");
+    require(step, view.matched() <= view.length(), "matched ≤ length");
     boolean inWindow =
         view.role() != ReplicaView.Role.LEADER || view.length() - view.decided() <= windowMax;
     require(step, inWindow, "a leader's length - decided ≤ window");

@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.entry.EntryHash;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,12 +15,12 @@ final class PromisesKept implements Invariant {
   private static final String NAME = "I5 promises are kept";
 
   private record Acknowledged(Ballot ballot, long through) {
-    Acknowledged with(Ballot other, long verified) {
+    Acknowledged with(Ballot other, long matched) {
       int order = other.compareTo(ballot);
       if (order < 0) {
         return this;
       }
-      return new Acknowledged(other, order == 0 ? Math.max(through, verified) : verified);
+      return new Acknowledged(other, order == 0 ? Math.max(through, matched) : matched);
     }
   }
 
@@ -39,11 +39,11 @@ final class PromisesKept implements Invariant {
       case Message.Promise promise -> promise(member, promise.ballot());
       case Message.Accepted accepted -> {
         promise(member, accepted.ballot());
-        acknowledge(member, accepted.ballot(), accepted.verified());
+        acknowledge(member, accepted.ballot(), accepted.matched());
       }
       case Message.HeartbeatReply reply -> {
-        if (reply.verified() >= 0) {
-          acknowledge(member, reply.ballot(), reply.verified());
+        if (reply.matched() >= 0) {
+          acknowledge(member, reply.ballot(), reply.matched());
         }
       }
       case Message.FromLeader _,
@@ -62,14 +62,14 @@ final class PromisesKept implements Invariant {
     promised.merge(member, ballot, (old, next) -> next.compareTo(old) > 0 ? next : old);
   }
 
-  private void acknowledge(int member, Ballot ballot, long verified) {
+  private void acknowledge(int member, Ballot ballot, long matched) {
     Acknowledged before = acknowledged.getOrDefault(member, new Acknowledged(Ballot.NONE, 0));
-    acknowledged.put(member, before.with(ballot, verified));
+    acknowledged.put(member, before.with(ballot, matched));
   }
 
   @Override
-  public void onStart(int member, Image image) {
-    requireKept(member, image.promised());
+  public void onStart(int member, RecoveredState recovered) {
+    requireKept(member, recovered.promised());
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,12 +17,12 @@ final class PromptDecisions implements Invariant {
   private static final String NAME = "what is here and called decided is decided here";
 
   /** The greatest ballot in which something was called decided, and how far. */
-  private record Told(Ballot ballot, long commit) {
+  private record Told(Ballot ballot, long leaderDecided) {
     static final Told NOTHING = new Told(Ballot.NONE, 0);
 
     Told and(Told other) {
       int order = other.ballot.compareTo(ballot);
-      return order > 0 || (order == 0 && other.commit > commit) ? other : this;
+      return order > 0 || (order == 0 && other.leaderDecided > leaderDecided) ? other : this;
     }
   }
 
@@ -32,7 +32,7 @@ final class PromptDecisions implements Invariant {
   private final Map<Integer, ReplicaView> before = new HashMap<>();
 
   @Override
-  public void onStart(int member, Image image) {
+  public void onStart(int member, RecoveredState recovered) {
     told.remove(member);
     before.remove(member);
   }
@@ -53,7 +53,7 @@ final class PromptDecisions implements Invariant {
     }
     told.put(step.member(), most);
     boolean synced = now.promised().equals(most.ballot()) && now.accepted().equals(most.ballot());
-    if (synced && now.decided() < Math.min(most.commit(), now.verified())) {
+    if (synced && now.decided() < Math.min(most.leaderDecided(), now.matched())) {
       throw new Violation(
           NAME, "member %d was told %s and believes %s".formatted(step.member(), most, now));
     }
@@ -69,7 +69,7 @@ final class PromptDecisions implements Invariant {
 
   private static Told told(Message message) {
     return message instanceof Message.FromLeader leader
-        ? new Told(leader.ballot(), leader.commit())
+        ? new Told(leader.ballot(), leader.leaderDecided())
         : Told.NOTHING;
   }
 }

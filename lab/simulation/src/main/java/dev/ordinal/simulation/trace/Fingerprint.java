@@ -42,7 +42,7 @@ public final class Fingerprint {
       case Event.TransferRequested(long ticket, int target) -> mix(9, ticket, target);
       case Event.Persisted(long group) -> mix(6, group);
       case Event.Applied(long slot) -> mix(7, slot);
-      case Event.Droppable(long slot) -> mix(10, slot);
+      case Event.Compactable(long slot) -> mix(10, slot);
     };
   }
 
@@ -56,18 +56,18 @@ public final class Fingerprint {
       case Message.Promise(Ballot ballot, Ballot accepted, long decided, var tail) ->
           mix(14, of(ballot), of(accepted), decided, of(tail));
       case Message.Reject(Ballot ballot, Ballot promised) -> mix(15, of(ballot), of(promised));
-      case Message.Sync(Ballot ballot, long decided, var _, var entries, long commit) ->
-          mix(16, of(ballot), decided, of(entries), commit);
-      case Message.Accept(Ballot ballot, LoggedEntry logged, long commit) ->
-          mix(17, of(ballot), of(List.of(logged)), commit);
-      case Message.Accepted(Ballot ballot, long verified, long applied) ->
-          mix(18, of(ballot), verified, applied);
-      case Message.Commit(Ballot ballot, long commit) -> mix(19, of(ballot), commit);
+      case Message.Sync(Ballot ballot, long decided, var _, var entries, long leaderDecided) ->
+          mix(16, of(ballot), decided, of(entries), leaderDecided);
+      case Message.Accept(Ballot ballot, LoggedEntry logged, long leaderDecided) ->
+          mix(17, of(ballot), of(List.of(logged)), leaderDecided);
+      case Message.Accepted(Ballot ballot, long matched, long applied) ->
+          mix(18, of(ballot), matched, applied);
+      case Message.Commit(Ballot ballot, long leaderDecided) -> mix(19, of(ballot), leaderDecided);
       case Message.Heartbeat heartbeat ->
           mix(
               20,
               of(heartbeat.ballot()),
-              heartbeat.commit(),
+              heartbeat.leaderDecided(),
               heartbeat.readSequence(),
               heartbeat.sentTick(),
               heartbeat.heldByAll());
@@ -77,7 +77,7 @@ public final class Fingerprint {
               of(reply.ballot()),
               reply.readSequence(),
               reply.sentTick(),
-              reply.verified(),
+              reply.matched(),
               reply.decided(),
               reply.applied(),
               reply.heldMicros());

@@ -20,7 +20,7 @@ final class ApplyQueue {
   private final ArrayDeque<Action.Apply> held = new ArrayDeque<>();
   private final ArrayDeque<Action.Apply> waiting = new ArrayDeque<>();
   private final ArrayDeque<Read> reads = new ArrayDeque<>();
-  private long reported = Action.NO_GROUP;
+  private long reported = Action.NO_WRITE;
   private boolean scheduled;
 
   ApplyQueue(Stage stage, Chance chance, Machine machine, Asker callers, ReplicaProcess process) {

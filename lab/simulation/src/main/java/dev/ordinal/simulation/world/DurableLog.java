@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.world;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -102,7 +102,7 @@ final class DurableLog implements DiskFacts {
   }
 
   /** The log store must find what was written. */
-  void requireSame(int disk, Image found) {
+  void requireSame(int disk, RecoveredState found) {
     boolean same =
         found.promised().equals(promised)
             && found.accepted().equals(accepted)

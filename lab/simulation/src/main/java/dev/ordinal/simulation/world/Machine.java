@@ -2,8 +2,8 @@ package dev.ordinal.simulation.world;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.driver.Recovery;
 import dev.ordinal.consensus.driver.StateMismatch;
@@ -151,25 +151,25 @@ final class Machine {
     }
     boot++;
     Replay replay = new Replay(twin, this::strikeBeforeStep);
-    Image image = recover(replay);
+    RecoveredState recovered = recover(replay);
     if (replay.hasEnded()) {
       twin.crash();
       return;
     }
-    stage.oracle().onStart(number(), image);
+    stage.oracle().onStart(number(), recovered);
     stage.trace().surroundings(stage.now(), number(), "start");
-    ReplicaProcess started = new ReplicaProcess(stage, chance.split(), this, image);
+    ReplicaProcess started = new ReplicaProcess(stage, chance.split(), this, recovered);
     process = started;
     writes.open(started);
     machines.network().makeConnections(node);
   }
 
-  private Image recover(Replay replay) {
+  private RecoveredState recover(Replay replay) {
     try {
-      Image found = disk.open();
-      Image image = new Recovery(disk, replay).run(found);
-      stage.rarePaths().started(node, found, image);
-      return image;
+      RecoveredState found = disk.open();
+      RecoveredState recovered = new Recovery(disk, replay).run(found);
+      stage.rarePaths().started(node, found, recovered);
+      return recovered;
     } catch (StateMismatch | IllegalStateException | IllegalArgumentException e) {
       throw new Violation("a restart finds log and state that belong together", e);
     }
@@ -277,7 +277,7 @@ final class Machine {
     if (process != null && process.isAwake()) {
       process.post(new Event.Tick());
       process.post(new Event.DeadlinesCame(stage.now()));
-      process.post(new Event.Droppable(twin.durableSlot()));
+      process.post(new Event.Compactable(twin.durableSlot()));
     }
     if (!gone) {
       stage.after(tickLength, this::tick);

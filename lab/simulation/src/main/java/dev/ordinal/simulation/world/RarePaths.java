@@ -3,11 +3,11 @@ package dev.ordinal.simulation.world;
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Installation;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Observation;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Replica;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.ReplicaView.Role;
@@ -30,12 +30,12 @@ final class RarePaths {
     this.coverage = coverage;
   }
 
-  /** {@code node} starts with {@code image}, which recovery made of what it {@code found}. */
-  void started(int node, Image found, Image image) {
-    note(RarePath.RESTART_WITH_A_TAIL, !image.tail().isEmpty());
-    note(RarePath.RESTART_WITH_A_STATE_BEYOND_THE_HINT, image.decided() > found.decided());
-    Ballot own = image.accepted();
-    boolean led = own.node() == node && own.equals(image.promised());
+  /** {@code node} starts with {@code recovered}, which recovery made of what it {@code found}. */
+  void started(int node, RecoveredState found, RecoveredState recovered) {
+    note(RarePath.RESTART_WITH_A_TAIL, !recovered.tail().isEmpty());
+    note(RarePath.RESTART_WITH_A_STATE_BEYOND_THE_HINT, recovered.decided() > found.decided());
+    Ballot own = recovered.accepted();
+    boolean led = own.node() == node && own.equals(recovered.promised());
     note(RarePath.RESTART_OF_A_LEADER, led && own.round() > 0);
     note(RarePath.RESTART_OF_A_FIRST_LEADER, led && own.round() == 0);
   }
@@ -49,10 +49,11 @@ final class RarePaths {
             entries.stream()
                 .limit(Math.max(0, entries.size() - 1))
                 .anyMatch(RarePaths::isStopSign));
-      } else if (event instanceof Event.Received(int _, Message.Commit(var ballot, long commit))) {
+      } else if (event
+          instanceof Event.Received(int _, Message.Commit(var ballot, long leaderDecided))) {
         note(
             RarePath.COMMIT_BEFORE_ITS_ENTRY,
-            view.accepted().equals(ballot) && commit > view.verified());
+            view.accepted().equals(ballot) && leaderDecided > view.matched());
       }
     }
   }

@@ -2,9 +2,9 @@ package dev.ordinal.simulation.world;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Nonce;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Replica;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
@@ -38,8 +38,8 @@ final class ReplicaProcess {
   private boolean paused;
   private boolean ended;
 
-  /** {@code image} is what recovery made of the disk. */
-  ReplicaProcess(Stage stage, Chance chance, Machine machine, Image image) {
+  /** {@code recovered} is what recovery made of the disk. */
+  ReplicaProcess(Stage stage, Chance chance, Machine machine, RecoveredState recovered) {
     this.stage = stage;
     this.chance = chance;
     this.machine = machine;
@@ -50,10 +50,11 @@ final class ReplicaProcess {
             machine.incarnation(),
             machine.disk().boot(),
             group.settings(),
-            image,
+            recovered,
             chance.generator());
     this.lease = LeaseClock.of(machine.clock().clocks(), group.settings().timing());
-    this.outbox = new Outbox(machine, stage.oracle(), machine.machines().network(), image.group());
+    this.outbox =
+        new Outbox(machine, stage.oracle(), machine.machines().network(), recovered.writeGroup());
     this.applying =
         new ApplyQueue(stage, chance.split(), machine, machine.machines().callers(), this);
     this.gateway = new ReadPath(stage, machine, this, applying);
@@ -212,7 +213,7 @@ final class ReplicaProcess {
               new Action.Send(
                   to,
                   new Message.ReadAnswer(nonce, slot, machine.twin().reached()),
-                  Action.NO_GROUP));
+                  Action.NO_WRITE));
       case Action.Answer(long ticket, RequestAnswer verdict) -> answer(ticket, verdict);
       case Action.Observe _ -> {}
     }

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.world;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Installation;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.simulation.conditions.Chance;
@@ -91,14 +91,15 @@ final class Snapshots {
   boolean install() {
     Snapshot snapshot = staged;
     while (snapshot != null) {
-      Image image = machine.disk().open();
+      RecoveredState recovered = machine.disk().open();
       Installation next =
           Installation.of(
-              image, machine.twin().durableSlot(), snapshot.point(), snapshot.stretch());
+              recovered, machine.twin().durableSlot(), snapshot.point(), snapshot.stretch());
       stage.rarePaths().installing(next);
       switch (next) {
         case Installation.Needless() -> setStaged(null);
-        case Installation.LogFirst(var changes) -> machine.disk().write(image.group() + 1, changes);
+        case Installation.LogFirst(var changes) ->
+            machine.disk().write(recovered.writeGroup() + 1, changes);
         case Installation.StateNext() -> machine.twin().install(snapshot.state());
       }
       if (machine.strikeBeforeStep() || stage.strikes(chance, CRASHES_BETWEEN_STEPS)) {

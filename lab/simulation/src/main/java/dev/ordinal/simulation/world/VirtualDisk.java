@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.world;
 
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.LogChange;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -66,16 +66,16 @@ final class VirtualDisk implements LogStore {
    * @throws LogFailure if something is damaged among what is read then: entries that may be
    *     undecided
    */
-  Image open() {
-    Image image =
+  RecoveredState open() {
+    RecoveredState recovered =
         switch (log.open()) {
-          case Opened.Clean(LogStore _, Image found) -> found;
-          case Opened.Torn(LogStore _, Image found, long _) -> found;
+          case Opened.Clean(LogStore _, RecoveredState found) -> found;
+          case Opened.Torn(LogStore _, RecoveredState found, long _) -> found;
           case Opened.Damaged(String reason) -> throw new IllegalStateException(reason);
         };
-    facts.requireSame(number, image);
-    requireIntact(image.decided() + 1, facts.length());
-    return image;
+    facts.requireSame(number, recovered);
+    requireIntact(recovered.decided() + 1, facts.length());
+    return recovered;
   }
 
   @Override
@@ -129,8 +129,8 @@ final class VirtualDisk implements LogStore {
   }
 
   @Override
-  public void settle() {
-    log.settle();
+  public void syncMetadata() {
+    log.syncMetadata();
   }
 
   @Override

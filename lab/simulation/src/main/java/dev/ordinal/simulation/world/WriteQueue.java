@@ -42,7 +42,7 @@ final class WriteQueue {
     stage.rarePaths().ended(disk.number(), waiting.size(), kept);
     for (int i = 0; i < kept && !waiting.isEmpty(); i++) {
       Action.Persist persist = waiting.remove();
-      disk.write(persist.group(), persist.changes());
+      disk.write(persist.writeGroup(), persist.changes());
     }
     waiting.clear();
   }
@@ -104,12 +104,12 @@ final class WriteQueue {
       return;
     }
     Action.Persist persist = waiting.remove();
-    disk.write(persist.group(), persist.changes());
-    told.durable(persist.group());
+    disk.write(persist.writeGroup(), persist.changes());
+    told.durable(persist.writeGroup());
     if (told.endsBeforeStep()) {
       return;
     }
-    report(told, persist.group());
+    report(told, persist.writeGroup());
     if (!waiting.isEmpty()) {
       startNext();
     }

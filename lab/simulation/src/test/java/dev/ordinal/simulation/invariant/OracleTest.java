@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
-import dev.ordinal.consensus.core.Image;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Nonce;
 import dev.ordinal.consensus.core.Observation;
+import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.core.Stretch;
@@ -108,7 +108,7 @@ class OracleTest {
   @Test
   void aPromiseThatARestartForgetsIsNoticed() {
     oracle.onLeave(2, new Message.Promise(FIRST, Ballot.NONE, 0, List.of()));
-    assertBroken("I5", () -> oracle.onStart(2, Image.empty(THREE)));
+    assertBroken("I5", () -> oracle.onStart(2, RecoveredState.empty(THREE)));
   }
 
   @Test
@@ -374,11 +374,11 @@ class OracleTest {
   }
 
   private static Action apply(LoggedEntry logged) {
-    return new Action.Apply(logged, List.of(), Action.NO_GROUP);
+    return new Action.Apply(logged, List.of(), Action.NO_WRITE);
   }
 
   private static Action apply(LoggedEntry logged, long ticket) {
-    return new Action.Apply(logged, List.of(ticket), Action.NO_GROUP);
+    return new Action.Apply(logged, List.of(ticket), Action.NO_WRITE);
   }
 
   private static LoggedEntry logged(long slot, EntryHash before, Payload command) {

@@ -159,7 +159,7 @@ public final class RpcCall<R> {
           }
 
           @Override
-          protected void onConsensusFailure(RequestAnswer failure) {
+          protected void onNoOutcome(RequestAnswer failure) {
             fail(Errors.of(failure, Origin.NONE, backend.leaders));
           }
         });

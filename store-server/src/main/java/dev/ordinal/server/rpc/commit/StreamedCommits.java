@@ -270,7 +270,7 @@ public final class StreamedCommits implements StreamObserver<byte[]>, ReplyBatch
     }
 
     @Override
-    protected void onConsensusFailure(RequestAnswer answer) {
+    protected void onNoOutcome(RequestAnswer answer) {
       gather(refusal(answer).setTag(tag));
     }
 

@@ -78,7 +78,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     }
 
     @Override
-    protected void onConsensusFailure(RequestAnswer answer) {
+    protected void onNoOutcome(RequestAnswer answer) {
       fail(Errors.of(answer, origin, leaders));
     }
 

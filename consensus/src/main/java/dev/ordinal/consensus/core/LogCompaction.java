@@ -6,26 +6,27 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Log compaction: decides how far the log's base may advance. It never passes the durable state of
- * the state machine (I24). It also waits for the slowest member, until the retained log exceeds
- * {@link Settings#logBytesMax}.
+ * Decides how much of the log's prefix may be dropped, that is, how far its base may advance.
+ * (Cutting an undecided suffix is {@link LogChange.TruncateFrom}.) It never passes the durable
+ * state of the state machine (I24). It also waits for the slowest member, until the retained log
+ * exceeds {@link Settings#logBytesMax}.
  */
-final class Truncation {
+final class LogCompaction {
   /** The log is compacted in steps of {@code logBytesMax} divided by this. */
   private static final int STEPS = 64;
 
   private static final long ENTRY_OVERHEAD_BYTES = 64;
 
   /** A point where the log can be cut, with the total size of the log before it. */
-  private record Mark(LogPoint point, long bytes) {}
+  private record CutPoint(LogPoint point, long bytes) {}
 
   private final long bytesMax;
 
   /** Ascending, a step apart, after the base. */
-  private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+  private final ArrayDeque<CutPoint> cutPoints = new ArrayDeque<>();
 
   private LogPoint base;
-  private long droppable;
+  private long compactableThrough;
   private long heldByAll;
 
   /**
@@ -34,14 +35,14 @@ final class Truncation {
   private long bytes;
 
   private long bytesBefore;
-  private long markedBytes;
+  private long lastCutPointBytes;
 
-  Truncation(Settings settings, Image image) {
+  LogCompaction(Settings settings, RecoveredState recovered) {
     this.bytesMax = settings.logBytesMax();
-    this.base = image.extent().base();
-    this.bytes = image.extent().bytes();
+    this.base = recovered.extent().base();
+    this.bytes = recovered.extent().bytes();
     if (bytes >= bytesMax / STEPS) {
-      mark(new LogPoint(image.decided(), image.decidedHash()));
+      addCutPoint(new LogPoint(recovered.decided(), recovered.decidedHash()));
     }
   }
 
@@ -53,14 +54,14 @@ final class Truncation {
   /** Slots come in order, as they are decided. */
   void onDecided(LoggedEntry logged) {
     bytes += logged.entry().payload().length() + ENTRY_OVERHEAD_BYTES;
-    if (bytes - markedBytes >= bytesMax / STEPS) {
-      mark(new LogPoint(logged.slot(), logged.hash()));
+    if (bytes - lastCutPointBytes >= bytesMax / STEPS) {
+      addCutPoint(new LogPoint(logged.slot(), logged.hash()));
     }
   }
 
   /** The state machine is durable through {@code slot}. */
-  void onDroppable(long slot) {
-    droppable = Math.max(droppable, slot);
+  void onCompactable(long slot) {
+    compactableThrough = Math.max(compactableThrough, slot);
   }
 
   /** The leader reports that every member has decided the slots through {@code slot}. */
@@ -74,10 +75,10 @@ final class Truncation {
 
   /** Advances the base and returns it; null if it cannot advance. */
   @Nullable LogPoint raise() {
-    long limit = Math.min(droppable, Math.max(heldByAll, beyondBudget()));
+    long limit = Math.min(compactableThrough, Math.max(heldByAll, beyondBudget()));
     LogPoint before = base;
-    while (!marks.isEmpty() && marks.getFirst().point().slot() <= limit) {
-      Mark passed = marks.removeFirst();
+    while (!cutPoints.isEmpty() && cutPoints.getFirst().point().slot() <= limit) {
+      CutPoint passed = cutPoints.removeFirst();
       base = passed.point();
       bytesBefore = passed.bytes();
     }
@@ -86,19 +87,19 @@ final class Truncation {
 
   /** How far the log must be cut to be within its budget. */
   private long beyondBudget() {
-    if (bytes - bytesBefore <= bytesMax || marks.isEmpty()) {
+    if (bytes - bytesBefore <= bytesMax || cutPoints.isEmpty()) {
       return base.slot();
     }
-    for (Mark mark : marks) {
-      if (bytes - mark.bytes() <= bytesMax) {
-        return mark.point().slot();
+    for (CutPoint cut : cutPoints) {
+      if (bytes - cut.bytes() <= bytesMax) {
+        return cut.point().slot();
       }
     }
-    return marks.getLast().point().slot();
+    return cutPoints.getLast().point().slot();
   }
 
-  private void mark(LogPoint point) {
-    marks.addLast(new Mark(point, bytes));
-    markedBytes = bytes;
+  private void addCutPoint(LogPoint point) {
+    cutPoints.addLast(new CutPoint(point, bytes));
+    lastCutPointBytes = bytes;
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.core;
 
 import static dev.ordinal.consensus.core.Subject.ballot;
-import static dev.ordinal.consensus.core.Subject.image;
 import static dev.ordinal.consensus.core.Subject.log;
+import static dev.ordinal.consensus.core.Subject.recovered;
 import static dev.ordinal.consensus.core.Subject.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Where a log may begin, and what becomes of members that lack what is gone. */
-class TruncationRulesTest {
+class LogCompactionRulesTest {
   private static final Ballot LEADER = ballot(1, 2);
   private static final List<LoggedEntry> LOG =
       log(IntStream.rangeClosed(1, 20).mapToObj(i -> "c" + i).toArray(String[]::new));
@@ -22,22 +22,22 @@ class TruncationRulesTest {
   @Test
   void aFollowerCutsBehindWhatAllHaveAndItsStateSurvivesWithout() {
     Subject subject = following(Settings.DEFAULT.logBytesMax());
-    subject.step(new Event.Droppable(9));
+    subject.step(new Event.Compactable(9));
     assertThat(heartbeat(subject, 0)).isEmpty();
     assertThat(heartbeat(subject, 20)).isEmpty(); // the log is small: it is cut in larger steps
 
     Subject eager = following(64);
-    eager.step(new Event.Droppable(9));
+    eager.step(new Event.Compactable(9));
     assertThat(heartbeat(eager, 6)).containsExactly(raised(9));
     assertThat(heartbeat(eager, 12)).isEmpty();
-    eager.step(new Event.Droppable(15));
+    eager.step(new Event.Compactable(15));
     assertThat(heartbeat(eager, 12)).containsExactly(raised(15));
   }
 
   @Test
   void aSlowMemberHoldsTheLogWithinTheBudget() {
     Subject subject = following(600);
-    subject.step(new Event.Droppable(20));
+    subject.step(new Event.Compactable(20));
     List<LogChange> cut = heartbeat(subject, 2);
     assertThat(cut).hasSize(1);
     LogPoint base = ((LogChange.RaiseBase) cut.getFirst()).base();
@@ -48,44 +48,44 @@ class TruncationRulesTest {
 
   @Test
   void aSmallLogIsNotCutBecauseOfARestart() {
-    Truncation small = new Truncation(Settings.DEFAULT, decidedThrough(20, 1 << 20));
-    small.onDroppable(20);
+    LogCompaction small = new LogCompaction(Settings.DEFAULT, decidedThrough(20, 1 << 20));
+    small.onCompactable(20);
     small.onHeldByAll(20);
     assertThat(small.raise()).isNull();
-    Truncation large = new Truncation(Settings.DEFAULT, decidedThrough(20, 32 << 20));
-    large.onDroppable(20);
+    LogCompaction large = new LogCompaction(Settings.DEFAULT, decidedThrough(20, 32 << 20));
+    large.onCompactable(20);
     large.onHeldByAll(20);
     assertThat(large.raise()).isEqualTo(point(20));
   }
 
-  private static Image decidedThrough(long slot, long bytes) {
+  private static RecoveredState decidedThrough(long slot, long bytes) {
     LogPoint point = point(slot);
-    Image.Extent extent = new Image.Extent(LogPoint.START, bytes);
+    RecoveredState.Extent extent = new RecoveredState.Extent(LogPoint.START, bytes);
     Stretch stretch = Stretch.first(Subject.THREE);
-    return new Image(7, LEADER, LEADER, stretch, extent, slot, point.hash(), List.of());
+    return new RecoveredState(7, LEADER, LEADER, stretch, extent, slot, point.hash(), List.of());
   }
 
   @Test
   void nothingIsCutThatTheStateMachineHasNotApplied() {
     Subject subject = following(64);
-    subject.step(new Event.Droppable(1_000));
+    subject.step(new Event.Compactable(1_000));
     assertThat(heartbeat(subject, 20)).containsExactly(raised(20));
   }
 
   @Test
   void whoAsksForWhatIsGoneIsToldWhereTheLogBegins() {
     Subject subject = following(64);
-    subject.step(new Event.Droppable(9));
+    subject.step(new Event.Compactable(9));
     heartbeat(subject, 9);
     assertThat(subject.receive(3, new Message.Want(8, false, 1)))
-        .containsExactly(new Action.Send(3, new Message.Behind(point(9)), Action.NO_GROUP));
+        .containsExactly(new Action.Send(3, new Message.Behind(point(9)), Action.NO_WRITE));
     assertThat(subject.receive(3, new Message.Want(9, false, 1)))
         .noneMatch(effect -> effect instanceof Action.Send);
   }
 
   @Test
   void whoLacksTheBaseFetchesASnapshotAndLetsOthersLead() {
-    Subject subject = Subject.awake(image(LEADER, LEADER, 3, LOG.subList(0, 5)));
+    Subject subject = Subject.awake(recovered(LEADER, LEADER, 3, LOG.subList(0, 5)));
     assertThat(subject.receive(2, new Message.Behind(point(9))))
         .containsExactly(
             new Action.Observe(new Observation.OutOfLog(2, 9)), new Action.FetchSnapshot(2, 9));
@@ -95,34 +95,36 @@ class TruncationRulesTest {
 
   @Test
   void whoHoldsTheBaseLearnsThatItIsDecided() {
-    Subject subject = Subject.awake(image(LEADER, LEADER, 3, LOG.subList(0, 10)));
+    Subject subject = Subject.awake(recovered(LEADER, LEADER, 3, LOG.subList(0, 10)));
     subject.receive(2, new Message.Behind(point(9)));
     assertThat(subject.replica.view().decided()).isEqualTo(9);
   }
 
   @Test
   void anOldWordOfABaseChangesNothing() {
-    Subject subject = Subject.awake(image(LEADER, LEADER, 3, LOG.subList(0, 5)));
+    Subject subject = Subject.awake(recovered(LEADER, LEADER, 3, LOG.subList(0, 5)));
     assertThat(subject.receive(2, new Message.Behind(point(3)))).isEmpty();
   }
 
   @Test
   void aSnapshotMovesTheLogThenTheStateAndOnlyForwards() {
-    Image behind = image(ballot(7, 3), LEADER, 3, LOG.subList(0, 5));
+    RecoveredState behind = recovered(ballot(7, 3), LEADER, 3, LOG.subList(0, 5));
     Stretch first = behind.stretch();
     assertThat(Installation.of(behind, 3, point(9), first))
         .isEqualTo(new Installation.LogFirst(List.of(raised(9))));
     assertThat(Installation.of(behind, 3, point(5), first))
         .isEqualTo(new Installation.LogFirst(List.of(raised(5))));
     assertThat(Installation.of(behind, 3, point(3), first)).isEqualTo(new Installation.Needless());
-    Image moved = new Image(8, LEADER, LEADER, first, extent(9), 9, point(9).hash(), List.of());
+    RecoveredState moved =
+        new RecoveredState(8, LEADER, LEADER, first, extent(9), 9, point(9).hash(), List.of());
     assertThat(Installation.of(moved, 3, point(9), first)).isEqualTo(new Installation.StateNext());
   }
 
   @Test
   void aStateThatWasLostIsReplacedAndTheLogStays() {
     Stretch first = Stretch.first(Subject.THREE);
-    Image log = new Image(8, LEADER, LEADER, first, extent(5), 9, point(9).hash(), List.of());
+    RecoveredState log =
+        new RecoveredState(8, LEADER, LEADER, first, extent(5), 9, point(9).hash(), List.of());
     assertThat(Installation.of(log, 0, point(7), first)).isEqualTo(new Installation.StateNext());
     assertThat(Installation.of(log, 7, point(7), first)).isEqualTo(new Installation.Needless());
     assertThat(Installation.of(log, 0, point(4), first))
@@ -132,7 +134,7 @@ class TruncationRulesTest {
 
   @Test
   void whatContradictsASnapshotIsCut() {
-    Image behind = image(LEADER, LEADER, 3, LOG.subList(0, 10));
+    RecoveredState behind = recovered(LEADER, LEADER, 3, LOG.subList(0, 10));
     LogPoint other = new LogPoint(9, EntryHash.START);
     assertThat(Installation.of(behind, 3, other, behind.stretch()))
         .isEqualTo(
@@ -142,7 +144,7 @@ class TruncationRulesTest {
 
   @Test
   void aSnapshotOfALaterConfigurationRaisesTheBallots() {
-    Image behind = image(LEADER, LEADER, 3, LOG.subList(0, 3));
+    RecoveredState behind = recovered(LEADER, LEADER, 3, LOG.subList(0, 3));
     Stretch second =
         new Stretch(8, dev.ordinal.consensus.quorum.Configuration.ofMajorities(2, List.of(1, 2)));
     assertThat(Installation.of(behind, 3, point(9), second))
@@ -154,8 +156,8 @@ class TruncationRulesTest {
                     new LogChange.SetBallots(second.firstBallot(), second.firstBallot()))));
   }
 
-  private static Image.Extent extent(long slot) {
-    return new Image.Extent(point(slot), 0);
+  private static RecoveredState.Extent extent(long slot) {
+    return new RecoveredState.Extent(point(slot), 0);
   }
 
   private static LogPoint point(long slot) {

@@ -7,9 +7,10 @@ import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
 /**
- * The persistent state that a replica starts from.
+ * The consensus state that a replica reads from its log at the start. It is not a snapshot of the
+ * state machine.
  *
- * @param group the last durable group; 0 on a fresh disk
+ * @param writeGroup the last durable write group; 0 on a fresh disk
  * @param promised no lower ballot may be promised or accepted
  * @param accepted the ballot in which the tail was accepted
  * @param stretch the current configuration; it began at or before {@code decided}
@@ -20,8 +21,8 @@ import java.util.List;
  * @param decidedHash the hash of the log through {@code decided}
  * @param tail the entries after {@code decided}, without gaps
  */
-public record Image(
-    long group,
+public record RecoveredState(
+    long writeGroup,
     Ballot promised,
     Ballot accepted,
     Stretch stretch,
@@ -29,7 +30,7 @@ public record Image(
     long decided,
     EntryHash decidedHash,
     List<LoggedEntry> tail) {
-  public Image {
+  public RecoveredState {
     if (extent.base().slot() > decided) {
       throw new IllegalArgumentException("base " + extent.base() + " above decided " + decided);
     }
@@ -55,9 +56,9 @@ public record Image(
     public static final Extent NONE = new Extent(LogPoint.START, 0);
   }
 
-  /** The image of a disk that was freshly formatted for {@code first}. */
-  public static Image empty(Configuration first) {
-    return new Image(
+  /** The state of a disk that was freshly formatted for {@code first}. */
+  public static RecoveredState empty(Configuration first) {
+    return new RecoveredState(
         0,
         Ballot.NONE,
         Ballot.NONE,
