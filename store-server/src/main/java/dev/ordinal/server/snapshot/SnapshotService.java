@@ -1,6 +1,5 @@
 package dev.ordinal.server.snapshot;
 
-import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.journal.settings.FeatureLevel;
@@ -49,7 +48,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
 
   private final PeerIdentity self;
   private final OfferedSnapshot outgoing;
-  private final RateLimiter rate;
+  private final ByteRate rate;
   private final Consumer<String> damaged;
   private final Semaphore calls = new Semaphore(CALLS_MAX);
   private final ExecutorService senders =
@@ -69,7 +68,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
     this.damaged = damaged;
     this.self = self;
     this.outgoing = outgoing;
-    this.rate = RateLimiter.create((double) bytesPerSecond);
+    this.rate = new ByteRate(bytesPerSecond, System::nanoTime);
     var _ =
         sweeper.scheduleWithFixedDelay(
             outgoing::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
@@ -125,7 +124,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
       channel.position(request.getOffset());
       ByteBuffer piece = ByteBuffer.allocate(CHUNK_BYTES);
       while (channel.read(piece) >= 0 && awaitReady(call, news)) {
-        rate.acquire(Math.max(1, piece.position()));
+        rate.take(piece.position());
         ByteString content = UnsafeByteOperations.unsafeWrap(piece.flip());
         call.onNext(SnapshotChunk.newBuilder().setContent(content).build());
         outgoing.used();
