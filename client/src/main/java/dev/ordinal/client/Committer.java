@@ -273,7 +273,11 @@ final class Committer implements CommitPath.Events {
     } else if (decision.failOver()) {
       replicas.leaderFailed(from.address());
     }
-    pause(decision.pauseMillisMin());
+    // A lost session is no reason to delay other commits, unless this one is sent again.
+    boolean resent = !commit.isDone() && decision.action() != RetryPolicy.Action.GIVE_UP;
+    if (resent || !(answer instanceof CommitAnswer.SessionLost)) {
+      pause(decision.pauseMillisMin());
+    }
     commit.reason(decision.reason());
     if (!commit.isDone()) {
       retry(commit, decision.action());
