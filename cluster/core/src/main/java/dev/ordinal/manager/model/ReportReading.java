@@ -33,7 +33,7 @@ public record ReportReading(TaskDefinition definition) {
     if (results.contains(HealthStatus.UNHEALTHY)) {
       return HealthStatus.UNHEALTHY;
     }
-    return results.equals(Set.of(HealthStatus.HEALTHY))
+    return results.size() == 1 && results.contains(HealthStatus.HEALTHY)
         ? HealthStatus.HEALTHY
         : HealthStatus.UNKNOWN;
   }
