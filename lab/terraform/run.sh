@@ -28,14 +28,21 @@ step() {
   if timeout 900 "$TOFU" "$@" -no-color >log 2>&1; then echo "good: $title"; else fault "$title" $shown; fi
 }
 
-# Forgets all resources and imports them. Only arguments that the provider never sends may differ.
+# Prints the changes in a log of an import, except those that the provider always makes: it adds the arguments that it never
+# sends, imports a service's task definition as FAMILY:REVISION, and reads data sources again.
+unexpected() {
+  local unsent='wait_for_steady_state|force_new_deployment|timeouts|create|update|delete'
+  awk '/^ +# module\./ { reads = /will be read/ } !reads' | grep -E '^ +(# .* (will be created|must be replaced)|[~+-] )' |
+    grep -Ev "^ +[~+] (resource|imports|$unsent) |~ task_definition += \"([^\"]+)\" -> \".*/\\2\""
+}
+
+# Forgets all resources and imports them.
 import() {
-  local unsent='wait_for_steady_state|force_new_deployment|skip_destroy|track_latest|timeouts|create|update|delete'
-  "$TOFU" output -raw imports >imports.tf && mv terraform.tfstate forgotten.tfstate
+  "$TOFU" output -raw imports >imports.tf 2>log && mv terraform.tfstate forgotten.tfstate
   if ! step import apply -auto-approve; then
     mv forgotten.tfstate terraform.tfstate
-  elif grep -E '^ +(# .* (will be created|must be replaced)|[~+-] )' log | grep -Evq "^ +[~+-] (resource|$unsent) |^ +\+ imports |^  ~ update in-place"; then
-    fault "the import changes nothing" 200
+  elif unexpected <log; then
+    fault "the import changes nothing" 0
   fi
   rm imports.tf
 }
