@@ -46,9 +46,6 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
-          <!-- With comments, for docs/reference/grpc.md. -->
-          <outputDescriptorFile>${project.build.directory}/ordinal.protoset</outputDescriptorFile>
-          <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
           <binaryMavenPlugins>
             <binaryMavenPlugin>
               <groupId>io.grpc</groupId>
@@ -63,6 +60,20 @@
             <goals>
               <goal>generate</goal>
             </goals>
+          </execution>
+          <execution>
+            <!-- For docs/reference/grpc.md. In the execution above, it would have all Java code generated anew in every build. -->
+            <id>descriptors</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <javaEnabled>false</javaEnabled>
+              <binaryMavenPlugins combine.self="override"/>
+              <incrementalCompilation>false</incrementalCompilation>
+              <outputDescriptorFile>${project.build.directory}/ordinal.protoset</outputDescriptorFile>
+              <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
+            </configuration>
           </execution>
         </executions>
       </plugin>
