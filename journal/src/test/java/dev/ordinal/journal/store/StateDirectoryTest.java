@@ -250,7 +250,7 @@ class StateDirectoryTest {
     }
     assertThat(openFiles()).isLessThanOrEqualTo(before);
     // An executor counts as terminated a moment before its thread has exited.
-    await().until(() -> Thread.activeCount() <= threads);
+    await().pollInSameThread().until(() -> Thread.activeCount() <= threads);
   }
 
   /** Of this process, under {@code dir}. */
