@@ -67,7 +67,7 @@ final class DaemonScheduler implements AutoCloseable {
             arn -> seen.definition(arn).orElseThrow(),
             seen.forPlacement(environment.clusterName()),
             own,
-            new Health(facts.now(), healthyAfter, facts::isChecked));
+            new Health(facts.now(), healthyAfter, facts::checkTime));
     List<Launch> launches = new ArrayList<>();
     for (DaemonDeployment deployment : environment.deployments()) {
       TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();

@@ -81,7 +81,7 @@ public final class ServiceScheduler implements AutoCloseable {
 
   private void reconcile(Catalog seen, Shares shares) {
     TaskFacts facts = new TaskFacts(seen, new Moment(clock.millis()));
-    Health health = new Health(facts.now(), pace.healthyAfter(), facts::isChecked);
+    Health health = new Health(facts.now(), pace.healthyAfter(), facts::checkTime);
     for (Cluster cluster : seen.clusters()) {
       List<Service> services = seen.services(cluster.clusterName()).toList();
       if (!services.isEmpty()) {
@@ -137,7 +137,7 @@ public final class ServiceScheduler implements AutoCloseable {
         events.decide(managed, List.of());
         return;
       }
-      ServiceDemand demand = ServiceDemand.of(service, definition(service.taskDefinition()));
+      ServiceDemand demand = ServiceDemand.ofAll(service, seen::definition);
       DeploymentMonitor monitor =
           new DeploymentMonitor(
               situation.health(), facts::version, arn -> seen.definition(arn).isPresent());
@@ -154,6 +154,9 @@ public final class ServiceScheduler implements AutoCloseable {
               task -> Needs.of(task, definition(task.taskDefinitionArn())),
               situation);
       carryOut(plan, shares);
+      if (plan.state() == ServicePlan.State.CROWDED) {
+        steps.crowded(demand, situation);
+      }
       monitor.complete(managed, plan).ifPresentOrElse(this::decide, () -> steps.settle(own, plan));
     }
 

@@ -7,12 +7,16 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.NoEffect;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
+import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -131,8 +135,6 @@ record ServiceSteps(ServiceEvents events) {
               .ifPresent(last ->
                   events.tellOnce(
                       "is unable to consistently start tasks successfully.", " " + end(last)));
-      case CROWDED ->
-          events.tellOnce(UNPLACED + "There is too little room where it would replace another.");
       case STUCK ->
           events.tellOnce(
               "was unable to stop or start tasks during a deployment because of the service"
@@ -141,8 +143,25 @@ record ServiceSteps(ServiceEvents events) {
       case PROTECTED ->
           events.tellOnce("was unable to scale in due to (reason tasks under protection).");
       case OVER -> deactivate();
-      case CHANGING, PAUSING, HALTED -> {}
+      case CHANGING, PAUSING, CROWDED, HALTED -> {}
     }
+  }
+
+  /** Reports why the newest deployment of a daemon cannot replace its older tasks. */
+  void crowded(ServiceDemand demand, Situation situation) {
+    for (String place : demand.daemonPlaces(situation.instances().values())) {
+      Instance instance = Objects.requireNonNull(situation.instances().get(place));
+      List<String> missing =
+          demand.need().attributes().stream().filter(each -> !instance.meets(each)).toList();
+      if (!missing.isEmpty()) {
+        events.tellOnce(
+            UNPLACED
+                + "(container-instance %s) is missing an attribute required by your task: %s."
+                    .formatted(place, String.join(", ", missing)));
+        return;
+      }
+    }
+    events.tellOnce(UNPLACED + "There is too little room where it would replace another.");
   }
 
   private void deactivate() {

@@ -4,28 +4,50 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.services.plan.Situation;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Looks up what planners need to know about tasks, and what the tasks' records do not say. */
 public record TaskFacts(Catalog seen, Moment now) {
-  /** Whether the task has a health check, and an agent that runs it. Older agents do not. */
-  public boolean isChecked(Task task) {
-    return seen.definition(task.taskDefinitionArn())
-            .filter(TaskDefinition::hasHealthCheck)
-            .isPresent()
-        && seen.instance(task.clusterName(), task.instanceId()).stream()
-            .flatMap(instance -> instance.attributes().stream())
-            .anyMatch(attribute -> attribute.name().equals(Capabilities.HEALTH_CHECK));
+  /**
+   * The longest time that the task's health checks need for their first result. Empty if it has
+   * none, or if its agent is too old to run them.
+   */
+  public Optional<Duration> checkTime(Task task) {
+    return seen.definition(task.taskDefinitionArn()).stream()
+        .flatMap(definition -> definition.containerDefinitions().stream())
+        .filter(ContainerDefinition::isEssential)
+        .flatMap(container -> Stream.ofNullable(container.healthCheck()))
+        .map(TaskFacts::checkTime)
+        .max(Comparator.naturalOrder())
+        .filter(_ -> runsChecks(task));
+  }
+
+  private static Duration checkTime(ContainerDefinition.HealthCheck check) {
+    return Duration.ofSeconds(check.interval())
+        .plusSeconds(check.timeout())
+        .multipliedBy(check.retries())
+        .plusSeconds(Objects.requireNonNullElse(check.startPeriod(), 0));
+  }
+
+  private boolean runsChecks(Task task) {
+    return seen.instance(task.clusterName(), task.instanceId()).stream()
+        .flatMap(instance -> instance.attributes().stream())
+        .anyMatch(attribute -> attribute.name().equals(Capabilities.HEALTH_CHECK));
   }
 
   boolean isOnHost(Task task) {

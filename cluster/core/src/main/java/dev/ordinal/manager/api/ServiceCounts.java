@@ -27,7 +27,7 @@ record ServiceCounts(Service service, List<Task> tasks) {
 
   /** The number of instances that the daemon should run on. */
   private static int daemons(Service service, Catalog catalog) {
-    return ServiceDemand.of(service, catalog.definition(service.taskDefinition()).orElseThrow())
+    return ServiceDemand.ofAll(service, catalog::definition)
         .daemonPlaces(catalog.forPlacement(service.clusterName()))
         .size();
   }

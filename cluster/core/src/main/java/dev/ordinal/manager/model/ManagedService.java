@@ -41,13 +41,31 @@ public record ManagedService(Service service, ServiceDetails details) {
         details =
             details.beginning(
                 new ServiceRevision(deployment.id(), deployment.createdAt(), template), service);
-        if (service.deployments().size() == 1 && service.isSteady()) {
-          Moment steady = service.events().getFirst().createdAt();
-          details = details.withLatest(details.history().getFirst().completed(steady));
+        Optional<Moment> steady = steadyAt(service, deployment);
+        if (steady.isPresent()) {
+          details = details.withLatest(details.history().getFirst().completed(steady.get()));
         }
       }
     }
     return new ManagedService(service, details);
+  }
+
+  /**
+   * When the events first report a steady state with {@code deployment} as the primary one. The
+   * newest deployment has not been steady while older ones remain.
+   */
+  private static Optional<Moment> steadyAt(Service service, Deployment deployment) {
+    List<Deployment> all = service.deployments();
+    int index = all.indexOf(deployment);
+    if (index == 0 && all.size() > 1) {
+      return Optional.empty();
+    }
+    long replaced = index == 0 ? Long.MAX_VALUE : all.get(index - 1).createdAt().millis();
+    return service.events().reversed().stream()
+        .filter(event -> event.message().endsWith(Service.STEADY))
+        .map(Service.Event::createdAt)
+        .filter(at -> at.millis() >= deployment.createdAt().millis() && at.millis() < replaced)
+        .findFirst();
   }
 
   /** Returns a new service, whose first deployment is in progress. */

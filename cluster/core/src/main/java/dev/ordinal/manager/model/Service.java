@@ -114,11 +114,6 @@ public record Service(
     return status == Status.ACTIVE;
   }
 
-  /** Whether the last event reports a steady state. */
-  boolean isSteady() {
-    return lastEvent().endsWith(STEADY);
-  }
-
   /** Whether it was deleted, and has not changed since {@code moment}. */
   public boolean isGoneSince(Moment moment) {
     return status == Status.INACTIVE

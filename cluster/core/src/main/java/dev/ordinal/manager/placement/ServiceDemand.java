@@ -10,21 +10,55 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** What each task of a service needs, and on which instances it may run. */
-public record ServiceDemand(Need need, Rules rules) {
+/**
+ * What each task of a service needs, and on which instances it may run.
+ *
+ * @param need of the newest deployment
+ * @param earlier the needs of older deployments that are still in use
+ */
+public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
   /** The default strategies of services: spread over zones, then over instances. */
   private static final List<PlacementStrategy> EVENLY =
       List.of(
           new PlacementStrategy("spread", "attribute:ecs.availability-zone"),
           new PlacementStrategy("spread", "instanceId"));
 
+  public ServiceDemand {
+    earlier = List.copyOf(earlier);
+  }
+
+  /** Without older deployments. */
+  public ServiceDemand(Need need, Rules rules) {
+    this(need, rules, List.of());
+  }
+
   /**
-   * Returns the demand of {@code service}.
+   * Returns the demand of {@code service} with all its deployments.
    *
-   * @param definition the one of its newest deployment
+   * @param definitions finds a task definition by its ARN
+   */
+  public static ServiceDemand ofAll(
+      Service service, Function<String, Optional<TaskDefinition>> definitions) {
+    ServiceDemand newest = of(service, definitions.apply(service.taskDefinition()).orElseThrow());
+    List<Need> earlier =
+        service.deployments().stream()
+            .skip(1)
+            .flatMap(each -> definitions.apply(each.taskDefinition()).stream())
+            .map(Needs::of)
+            .toList();
+    return new ServiceDemand(newest.need, newest.rules, earlier);
+  }
+
+  /**
+   * Returns the demand of one deployment of {@code service}.
+   *
+   * @param definition that of the deployment
    */
   public static ServiceDemand of(Service service, TaskDefinition definition) {
     List<PlacementStrategy> strategies =
@@ -40,14 +74,23 @@ public record ServiceDemand(Need need, Rules rules) {
   /**
    * The IDs of the instances that should run a daemon: all that meet the constraints, with or
    * without room. An instance without a connected agent counts only while it has the daemon.
+   *
+   * <p>An instance that has the attributes for an older deployment only counts too. Otherwise a
+   * deployment that can run nowhere would stop every task and succeed.
    */
   public SortedSet<String> daemonPlaces(Collection<Instance> instances) {
     return instances.stream()
         .filter(Instance::takesTasks)
         .filter(each -> each.isAgentConnected() || each.taskGroups().contains(rules.group()))
-        .filter(each -> each.attributes().keySet().containsAll(need.attributes()))
+        .filter(this::canRunAny)
         .filter(each -> rules.queries().stream().allMatch(query -> query.matches(each)))
         .map(Instance::id)
         .collect(toCollection(TreeSet::new));
+  }
+
+  private boolean canRunAny(Instance instance) {
+    return instance.taskGroups().contains(rules.group())
+        || Stream.concat(Stream.of(need), earlier.stream())
+            .anyMatch(each -> each.attributes().stream().allMatch(instance::meets));
   }
 }

@@ -4,7 +4,8 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Judges the health of tasks. Container health checks decide where they run. Any other task is
@@ -12,9 +13,11 @@ import java.util.function.Predicate;
  * of Amazon ECS).
  *
  * @param healthyAfter how long that is
- * @param isChecked whether a task has a health check, and an agent that runs it
+ * @param checkTime the longest time that a task's health checks need for their first result; empty:
+ *     it has none, or its agent does not run them
  */
-public record Health(Moment now, Duration healthyAfter, Predicate<Task> isChecked) {
+public record Health(
+    Moment now, Duration healthyAfter, Function<Task, Optional<Duration>> checkTime) {
   /** The value of ECS. */
   public static final Duration HEALTHY_AFTER = Duration.ofSeconds(40);
 
@@ -32,7 +35,7 @@ public record Health(Moment now, Duration healthyAfter, Predicate<Task> isChecke
 
   /** For tasks without health checks. */
   public Health(Moment now, Duration healthyAfter) {
-    this(now, healthyAfter, _ -> false);
+    this(now, healthyAfter, _ -> Optional.empty());
   }
 
   /** Whether the task is running and passes its health checks, if it has any. */
@@ -44,7 +47,7 @@ public record Health(Moment now, Duration healthyAfter, Predicate<Task> isChecke
     return switch (task.progress().healthStatus()) {
       case HEALTHY -> true;
       case UNHEALTHY -> false;
-      case UNKNOWN -> !isChecked.test(task);
+      case UNKNOWN -> checkTime.apply(task).isEmpty();
     };
   }
 
@@ -99,9 +102,19 @@ public record Health(Moment now, Duration healthyAfter, Predicate<Task> isChecke
     return hasBegun(task) && !wasStoppedAsUnhealthy(task) && (isDone || wasHealthy(task));
   }
 
-  /** Whether a stopped task ran long enough, and passed its health checks to the end. */
+  /**
+   * Whether a stopped task ran long enough, and passed its health checks to the end. An agent
+   * resets HEALTHY to UNKNOWN when a container exits, but keeps UNHEALTHY. So a task has passed if
+   * it ran for longer than its checks need for a result, and is not UNHEALTHY.
+   */
   private boolean wasHealthy(Task task) {
-    return ranMillis(task) >= healthyAfter.toMillis() && passesChecks(task);
+    long ran = ranMillis(task);
+    return ran >= healthyAfter.toMillis()
+        && switch (task.progress().healthStatus()) {
+          case HEALTHY -> true;
+          case UNHEALTHY -> false;
+          case UNKNOWN -> ran >= checkTime.apply(task).orElse(Duration.ZERO).toMillis();
+        };
   }
 
   boolean hasBegun(Task task) {

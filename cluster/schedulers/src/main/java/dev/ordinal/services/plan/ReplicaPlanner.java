@@ -1,10 +1,12 @@
 package dev.ordinal.services.plan;
 
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Pruner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.function.Predicate;
  */
 final class ReplicaPlanner {
   private final Service service;
+  private final Duration grace;
   private final ServiceDemand demand;
   private final Situation situation;
   private final Health health;
@@ -34,8 +37,10 @@ final class ReplicaPlanner {
   /** All other tasks that are not stopping. */
   private final List<Task> others = new ArrayList<>();
 
-  ReplicaPlanner(Service service, ServiceDemand demand, Situation situation, Rollout rollout) {
-    this.service = service;
+  ReplicaPlanner(
+      ManagedService managed, ServiceDemand demand, Situation situation, Rollout rollout) {
+    this.service = managed.service();
+    this.grace = managed.settings().grace();
     this.demand = demand;
     this.situation = situation;
     this.health = situation.health();
@@ -138,7 +143,7 @@ final class ReplicaPlanner {
   }
 
   private List<Task> stops() {
-    List<Task> stops = new ArrayList<>(leaving(current, current.size() - wanted));
+    List<Task> stops = new ArrayList<>(scaledIn());
     if (rollout.isHalted()) {
       stoppable(current).stream().filter(task -> !health.isReady(task)).forEach(stops::add);
     }
@@ -160,6 +165,20 @@ final class ReplicaPlanner {
     good.stream().limit(surplus).forEach(stops::add);
     good.stream().skip(surplus).filter(situation::isReached).limit(makingWay()).forEach(stops::add);
     return stops;
+  }
+
+  /**
+   * Chooses the tasks of the newest deployment that exceed the desired count. An unhealthy task
+   * does not count, as it is stopped anyway. A protected one counts only if it is healthy, as a
+   * healthy task would stop in its place.
+   */
+  private List<Task> scaledIn() {
+    List<Task> counted =
+        current.stream()
+            .filter(task -> !health.isUnhealthy(task, grace))
+            .filter(task -> !situation.isProtected(task) || health.isHealthy(task))
+            .toList();
+    return leaving(counted, counted.size() - wanted);
   }
 
   private List<Task> stoppable(List<Task> tasks) {

@@ -128,9 +128,10 @@ public final class Rollout {
     Free free = instance.free();
     return free.cpu() + before.cpu() >= need.cpu()
         && free.memory() + before.memory() >= need.memory()
+        && free.gpus() + before.gpus() >= need.gpus()
         && need.ports().stream()
             .allMatch(port -> before.ports().contains(port) || !free.takenPorts().contains(port))
-        && instance.attributes().keySet().containsAll(need.attributes());
+        && need.attributes().stream().allMatch(instance::meets);
   }
 
   /**

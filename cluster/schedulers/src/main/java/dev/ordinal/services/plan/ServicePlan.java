@@ -34,7 +34,7 @@ public record ServicePlan(
     PAUSING,
     /** Its tasks keep ending. */
     FAILING,
-    /** New tasks have no room on the instances of the tasks that they would replace. */
+    /** New tasks lack room or an attribute on the instances of the tasks they would replace. */
     CROWDED,
     /** Its limits allow no task to be replaced. */
     STUCK,

@@ -37,7 +37,7 @@ public final class ServicePlanner {
     ServicePlan plan =
         service.isDaemon()
             ? new DaemonPlanner(service, demand, situation, rollout).plan(tasks, taken)
-            : new ReplicaPlanner(service, demand, situation, rollout).plan(tasks);
+            : new ReplicaPlanner(managed, demand, situation, rollout).plan(tasks);
     Stream<Task> unhealthy =
         tasks.stream()
             .filter(task -> !task.progress().isToStop())

@@ -10,7 +10,8 @@ import java.util.List;
  * @param ready become targets once they accept connections
  * @param unknown running tasks on instances whose address is not known
  * @param drained are no longer wanted and get no new requests
- * @param gone targets of tasks that have ended, or are unhealthy in their grace period
+ * @param gone targets to delete, as their tasks have ended, moved, or are no longer ready or
+ *     leaving
  * @param stops tasks to stop, as they have finished their requests
  */
 public record TargetPlan(

@@ -2,7 +2,6 @@ package dev.ordinal.services.plan;
 
 import static java.util.stream.Collectors.toCollection;
 
-import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ServiceRevision;
@@ -100,23 +99,53 @@ public final class Traffic {
       boolean leaves = leaving.contains(task.id());
       if (target == null && !leaves) {
         admit(task, situation);
+      } else if (target != null && !target.isRegistered() && isKept(task, situation)) {
+        // It was protected while it drained. The next pass registers it again.
+        gone.put(task.id(), target);
       } else if (target == null || isDone(target, situation.now())) {
         stop(task, situation);
       } else if (target.isRegistered() && leaves) {
         drained.add(target.draining(situation.now()));
-      } else if (target.isRegistered()
-          && task.progress().healthStatus() == HealthStatus.UNHEALTHY) {
+      } else if (target.isRegistered() && !isValid(target, task, situation)) {
         gone.put(task.id(), target);
       }
     }
     return new TargetPlan(ready, unknown, drained, List.copyOf(gone.values()), stops);
   }
 
-  /** A task may have been protected while it was draining. */
+  /** Whether protection keeps the task from being stopped. */
+  private boolean isKept(Task task, Situation situation) {
+    return service.service().isActive()
+        && situation.isProtected(task)
+        && !situation.health().isUnhealthy(task, service.settings().grace());
+  }
+
+  /**
+   * Whether the task is still ready, and still reached at {@code target}. A container that restarts
+   * has no health at first, and can get other host ports.
+   */
+  private boolean isValid(Target target, Task task, Situation situation) {
+    Endpoints endpoints = new Endpoints(task, revision(task), isOnHost.test(task));
+    boolean hasMoved =
+        endpoints.isBound()
+            && endpoints
+                .target(situation.instances().get(task.instanceId()))
+                .filter(present -> !isSamePlace(target, present))
+                .isPresent();
+    return situation.health().isReady(task) && !hasMoved;
+  }
+
+  /** Release 0.2.0 stored no named ports. */
+  private static boolean isSamePlace(Target stored, Target present) {
+    return stored.address().equals(present.address())
+        && stored.port() == present.port()
+        && (stored.ports().isEmpty() || stored.ports().equals(present.ports()));
+  }
+
   private void stop(Task task, Situation situation) {
     if (situation.health().isUnhealthy(task, service.settings().grace())) {
       stops.add(new Stop(task, Health.FAILED_CONTAINER_CHECKS));
-    } else if (!service.service().isActive() || !situation.isProtected(task)) {
+    } else if (!isKept(task, situation)) {
       String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
       stops.add(new Stop(task, reason));
     }

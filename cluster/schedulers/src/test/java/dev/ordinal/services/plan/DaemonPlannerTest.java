@@ -24,6 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DaemonPlannerTest {
   private static final Moment NOW = new Moment(1_000_000);
@@ -248,12 +250,41 @@ class DaemonPlannerTest {
     assertThat(planLarge(service).starts()).isEqualTo(starts(good, "b"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"missing, 0", "stack=test, 0", "stack, 1"})
+  void aGoodTaskStaysAndReturnsWhereTheNewestLacksAnAttributeOrAGpu(String attribute, int gpus) {
+    Service service = service(0).deploying("log:3", new Moment(1));
+    Need need = new Need(1, 1, List.of(), List.of(attribute), gpus);
+    String good = service.deployments().getLast().id();
+    instance("a", true, "prod");
+    task("a", good, TaskStatus.RUNNING);
+    assertThat(planNeeding(service, need).stops()).isEmpty();
+    assertThat(planNeeding(service, need).state()).isEqualTo(ServicePlan.State.CROWDED);
+    instance("b", true, "prod");
+    assertThat(planNeeding(service, need).starts()).isEqualTo(starts(good, "b"));
+  }
+
+  @Test
+  void anAttributeWithAValueIsMetAsInPlacement() {
+    Service service = service(0);
+    Need need = new Need(1, 1, List.of(), List.of("stack=prod", "ecs.os-type=linux"));
+    instance("a", true, "prod");
+    assertThat(new ServiceDemand(need, DEMAND.rules()).daemonPlaces(instances.values()))
+        .containsExactly("a");
+    task("a", OLD, TaskStatus.RUNNING);
+    assertThat(planNeeding(service, need).stops()).isEqualTo(tasks);
+  }
+
   /** Its newest deployment needs more than any instance has. */
   private ServicePlan planLarge(Service service) {
-    ServiceDemand large = new ServiceDemand(new Need(12, 1, List.of(), List.of()), DEMAND.rules());
+    return planNeeding(service, new Need(12, 1, List.of(), List.of()));
+  }
+
+  private ServicePlan planNeeding(Service service, Need need) {
+    ServiceDemand demand = new ServiceDemand(need, DEMAND.rules(), List.of(DEMAND.need()));
     Health health = new Health(NOW, Duration.ofSeconds(40));
     Situation situation = new Situation(instances, new TreeSet<>(), health);
     return ServicePlanner.plan(
-        ManagedService.of(service), large, tasks, _ -> DEMAND.need(), situation);
+        ManagedService.of(service), demand, tasks, _ -> DEMAND.need(), situation);
   }
 }

@@ -23,12 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Whole deployments of random services, with schedulers that compete on outdated states. */
 class DeploymentPropertiesTest {
   /** Covers each strategy with each kind of failure. Set the property "seeds" for more. */
-  private static final int SEEDS = Integer.getInteger("seeds", 18);
+  private static final int SEEDS = Integer.getInteger("seeds", 24);
 
   private static final Duration SETTLED = Duration.ofMinutes(3);
   private static final CircuitBreaker ROLLBACK = new CircuitBreaker(true, true, null, null);
   private static final List<Behavior> BAD =
-      List.of(Behavior.NEVER_STARTS, Behavior.CRASHES, Behavior.UNHEALTHY);
+      List.of(
+          Behavior.NEVER_STARTS, Behavior.CRASHES, Behavior.UNHEALTHY, Behavior.CRASHES_UNCHECKED);
 
   private static void forEachSeed(LongConsumer property) {
     Long only = Long.getLong("seed");
@@ -130,6 +131,16 @@ class DeploymentPropertiesTest {
       runWithinLimits(world, Duration.ofMinutes(8));
       assertThat(world.service().latest().status()).isEqualTo(Status.SUCCESSFUL);
       assertThat(world.live()).allMatch(world.service().service()::isOfNewest);
+    });
+  }
+
+  @Test
+  void aTaskThatCrashesAfterAHealthyRunHasNotFailed() {
+    forEachSeed(seed -> {
+      SimulatedService world = steady(seed);
+      world.crash();
+      assertThat(world.record().failures()).isZero();
+      assertThat(world.record().isProven()).isTrue();
     });
   }
 

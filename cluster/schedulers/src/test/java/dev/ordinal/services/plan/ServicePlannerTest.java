@@ -3,10 +3,12 @@ package dev.ordinal.services.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
+import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
@@ -477,5 +479,39 @@ class ServicePlannerTest {
     assertThat(plan(service).starts()).isEqualTo(fresh(service, 2));
     add(2, newest(service), TaskStatus.RUNNING);
     assertThat(plan(service).state()).isEqualTo(ServicePlan.State.STEADY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PENDING, UNKNOWN, 0", "RUNNING, UNKNOWN, 0", "RUNNING, UNHEALTHY, 1"})
+  void scaleInStopsNoHealthyTaskForAProtectedOneThatIsNotHealthy(
+      TaskStatus status, HealthStatus health, int stopped) {
+    Service service = service(1, 200, 100);
+    Task healthy = add(newest(service), running(HEALTHY_AFTER));
+    Task other = add(newest(service), running(Duration.ZERO).withLastStatus(status).with(health));
+    ServicePlan plan = plan(service, situation(0).with(new TreeSet<>(), other::equals));
+    assertThat(plan.stops()).hasSize(stopped).doesNotContain(healthy);
+  }
+
+  @Test
+  void scaleInCountsAnUnhealthyTaskAsStopped() {
+    Service service = service(1, 200, 100);
+    add(1, newest(service), TaskStatus.PENDING);
+    Task unhealthy = add(newest(service), running(HEALTHY_AFTER).with(HealthStatus.UNHEALTHY));
+    assertThat(plan(service).stops()).containsExactly(unhealthy);
+  }
+
+  @Test
+  void aDeploymentOfAnOlderReleaseThatWasEverSteadyIsTheRollbackTarget() {
+    Service first = service(1, 200, 100);
+    Service steady =
+        first.telling("a", new Moment(1), Service.STEADY).telling("b", new Moment(2), "other");
+    Service twice = steady.deploying("site:3", new Moment(3)).deploying("site:4", new Moment(4));
+    for (Service service : List.of(steady, twice)) {
+      assertThat(ManagedService.of(service).rollbackTarget(_ -> true).map(ServiceRevision::id))
+          .contains(newest(first));
+    }
+    Service never =
+        first.deploying("site:3", new Moment(3)).telling("a", new Moment(4), Service.STEADY);
+    assertThat(ManagedService.of(never).rollbackTarget(_ -> true)).isEmpty();
   }
 }

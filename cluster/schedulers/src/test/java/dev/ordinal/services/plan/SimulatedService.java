@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,7 +39,9 @@ final class SimulatedService {
     GOOD_WITH_CHECK,
     NEVER_STARTS,
     CRASHES,
-    UNHEALTHY
+    UNHEALTHY,
+    /** It exits before its health check has a result, but after {@link #HEALTHY_AFTER}. */
+    CRASHES_UNCHECKED
   }
 
   private static final ServiceDemand DEMAND =
@@ -51,6 +54,10 @@ final class SimulatedService {
       new Container("arn", "arn", "site", TaskStatus.PENDING, null, null, List.of());
 
   private static final Duration HEALTHY_AFTER = Duration.ofSeconds(20);
+
+  private static final Duration CHECK_TIME = Duration.ofSeconds(60);
+  private static final Set<Behavior> CHECKED =
+      Set.of(Behavior.GOOD_WITH_CHECK, Behavior.UNHEALTHY, Behavior.CRASHES_UNCHECKED);
 
   final SortedSet<String> protectedTasks = new TreeSet<>();
   final SortedSet<String> busy = new TreeSet<>();
@@ -144,7 +151,7 @@ final class SimulatedService {
             switch (behavior(task)) {
               case GOOD -> task.isRunning();
               case GOOD_WITH_CHECK -> task.progress().healthStatus() == HealthStatus.HEALTHY;
-              case NEVER_STARTS, CRASHES, UNHEALTHY -> false;
+              case NEVER_STARTS, CRASHES, CRASHES_UNCHECKED, UNHEALTHY -> false;
             })
         .count();
   }
@@ -186,7 +193,7 @@ final class SimulatedService {
     return switch (behavior) {
       case GOOD_WITH_CHECK -> progress.with(HealthStatus.HEALTHY);
       case UNHEALTHY -> random.nextInt(4) == 0 ? progress.with(HealthStatus.UNHEALTHY) : progress;
-      case GOOD, CRASHES, NEVER_STARTS -> progress;
+      case GOOD, CRASHES, CRASHES_UNCHECKED, NEVER_STARTS -> progress;
     };
   }
 
@@ -195,7 +202,25 @@ final class SimulatedService {
     if (!progress.isToStop() || Health.FAILED_CONTAINER_CHECKS.equals(progress.stoppedReason())) {
       failed.add(task.id());
     }
-    return progress.after(new TaskReport(TaskStatus.STOPPED, null, List.of()), now());
+    return exited(progress);
+  }
+
+  /** As the agent does, it reports HEALTHY only for a container that runs. */
+  private Task.Progress exited(Task.Progress progress) {
+    boolean isReset = progress.healthStatus() == HealthStatus.HEALTHY;
+    return (isReset ? progress.with(HealthStatus.UNKNOWN) : progress)
+        .after(new TaskReport(TaskStatus.STOPPED, null, List.of()), now());
+  }
+
+  /** Ends all tasks with an error, whatever their behavior. */
+  void crash() {
+    live().forEach(task -> put(task.with(exited(task.progress()))));
+  }
+
+  private boolean isCrashing(Task task) {
+    long ran = health().ranMillis(task);
+    return (behavior(task) == Behavior.CRASHES && ran > 2_000)
+        || (behavior(task) == Behavior.CRASHES_UNCHECKED && ran > HEALTHY_AFTER.toMillis());
   }
 
   private void put(Task task) {
@@ -206,9 +231,7 @@ final class SimulatedService {
 
   /** Two schedulers review old states, and one acts on the present. */
   private void schedule() {
-    live().stream()
-        .filter(task -> behavior(task) == Behavior.CRASHES && health().ranMillis(task) > 2_000)
-        .forEach(task -> put(task.with(stopped(task))));
+    live().stream().filter(this::isCrashing).forEach(task -> put(task.with(stopped(task))));
     View view = new View(service, List.copyOf(tasks.values()), new TreeMap<>(versions));
     past.add(view);
     for (int copy = 0; copy < 2 && service.latest().isInProgress(); copy++) {
@@ -220,11 +243,16 @@ final class SimulatedService {
     }
   }
 
+  /** The record of the newest deployment. */
+  TrackRecord record() {
+    return TrackRecord.of(service.revision().id(), List.copyOf(tasks.values()), health());
+  }
+
   private Health health() {
     return new Health(
         now(),
         HEALTHY_AFTER,
-        task -> behavior(task) == Behavior.GOOD_WITH_CHECK || behavior(task) == Behavior.UNHEALTHY);
+        task -> Optional.of(CHECK_TIME).filter(_ -> CHECKED.contains(behavior(task))));
   }
 
   private DeploymentMonitor monitor(View view) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
@@ -20,9 +21,12 @@ import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrafficTest {
   private static final Moment NOW = new Moment(100_000);
@@ -192,5 +196,81 @@ class TrafficTest {
                 NONE,
                 NONE,
                 List.of(new Stop(task, "Scaling activity initiated by (deployment ecs-svc/1)"))));
+  }
+
+  private static Task bound(NetworkBinding... bindings) {
+    Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
+    Container container =
+        new Container("arn", "arn", "web", TaskStatus.RUNNING, null, null, List.of(bindings));
+    TaskReport running = new TaskReport(TaskStatus.RUNNING, null, List.of());
+    return task.with(Task.Progress.begun(List.of(container)).after(running, NOW));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.0.0.1, 40000", "10.0.0.2, 32768"})
+  void aTargetFollowsItsTaskToAnotherAddressOrPort(String address, int port) {
+    List<Task> moved = List.of(bound(new NetworkBinding(address, 8080, port, "tcp")));
+    List<Task> same = List.of(task("a", TaskStatus.RUNNING, "10.0.0.1"));
+    Target withoutNames = new Target("a", "10.0.0.1", 32_768, null);
+    for (Target old : List.of(target("a", "10.0.0.1"), withoutNames)) {
+      assertThat(plan(List.of(old), same, List.of()).gone()).isEmpty();
+      assertThat(plan(List.of(old), moved, List.of()).gone()).containsExactly(old);
+    }
+    Target next = plan(NONE, moved, List.of()).ready().getFirst().target();
+    assertThat(next).extracting(Target::address, Target::port).containsExactly(address, port);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEALTHY, 0", "UNHEALTHY, 1", "UNKNOWN, 1"})
+  void aCheckedTaskIsATargetOnlyWhileItIsHealthy(HealthStatus status, int removed) {
+    Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
+    List<Task> tasks = List.of(task.with(task.progress().with(status)));
+    Health checked = new Health(NOW, Health.HEALTHY_AFTER, _ -> Optional.of(DRAINING));
+    Situation situation = new Situation(situation(Map.of()).instances(), new TreeSet<>(), checked);
+    Traffic registered = traffic(BALANCED, List.of(target("a", "10.0.0.1")));
+    assertThat(registered.plan(tasks, List.of(), situation).gone()).hasSize(removed);
+    assertThat(traffic(BALANCED, NONE).plan(tasks, List.of(), situation).ready())
+        .hasSize(1 - removed);
+  }
+
+  @Test
+  void aTaskThatIsProtectedWhileItDrainsBecomesATargetAgainUnlessItIsUnhealthy() {
+    Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
+    List<Target> drained = List.of(target("a", "10.0.0.1").draining(new Moment(0)));
+    Situation kept = situation(Map.of()).with(new TreeSet<>(), _ -> true);
+    TargetPlan plan = traffic(BALANCED, drained).plan(List.of(task), List.of(), kept);
+    assertThat(plan.gone()).isEqualTo(drained);
+    assertThat(plan.stops()).isEmpty();
+    assertThat(traffic(BALANCED, NONE).plan(List.of(task), List.of(), kept).ready()).hasSize(1);
+    List<Task> unhealthy = List.of(task.with(task.progress().with(HealthStatus.UNHEALTHY)));
+    assertThat(traffic(BALANCED, drained).plan(unhealthy, List.of(), kept).stops()).hasSize(1);
+  }
+
+  @Test
+  void aTaskNeedsThePortsOfAllLoadBalancersAndEachIsPublishedByName() {
+    Service two =
+        service(
+            new LoadBalancer(null, "Web", "web", 8080),
+            new LoadBalancer("arn:aws:elb:r:1:targetgroup/admin/7", null, "web", 9090));
+    NetworkBinding web = new NetworkBinding("10.0.0.1", 8080, 1, "tcp");
+    NetworkBinding udp = new NetworkBinding("10.0.0.1", 9090, 2, "udp");
+    NetworkBinding admin = new NetworkBinding("10.0.0.1", 9090, 3, "tcp");
+    Situation situation = situation(Map.of());
+    assertThat(traffic(two, NONE).plan(List.of(bound(web, udp)), List.of(), situation).ready())
+        .isEmpty();
+    List<Task> tasks = List.of(bound(udp, admin, web));
+    Candidate ready = traffic(two, NONE).plan(tasks, List.of(), situation).ready().getFirst();
+    assertThat(ready.checked()).containsExactly(1, 3);
+    assertThat(ready.target().port()).isEqualTo(1);
+    assertThat(ready.target().ports())
+        .isEqualTo(Map.of("web", 1, "8080", 1, "admin", 3, "9090", 3));
+  }
+
+  @Test
+  void inHostModeATargetHasTheContainerPortAlthoughNoBindingIsReported() {
+    Traffic onHost = new Traffic(ManagedService.of(BALANCED), NONE, DRAINING, _ -> true);
+    Situation situation = situation(Map.of(Traffic.ADDRESS, "10.0.0.7"));
+    Target target = onHost.plan(List.of(bound()), List.of(), situation).ready().getFirst().target();
+    assertThat(target).extracting(Target::address, Target::port).containsExactly("10.0.0.7", 8080);
   }
 }
