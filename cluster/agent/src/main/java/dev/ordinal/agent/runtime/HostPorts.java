@@ -6,7 +6,9 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -22,9 +24,23 @@ final class HostPorts {
 
   private final List<Integer> own = new ArrayList<>();
 
-  NetworkBinding bind(NetworkBinding asked) throws IOException {
-    int port = asked.hostPort() == 0 ? take() : asked.hostPort();
-    return new NetworkBinding("127.0.0.1", asked.containerPort(), port, asked.protocol());
+  /** Gives all protocols of a container's port one host port, as the process is told only one. */
+  List<NetworkBinding> bind(List<NetworkBinding> asked) throws IOException {
+    Map<Integer, Integer> hostPorts = new HashMap<>();
+    asked.stream()
+        .filter(each -> each.hostPort() != 0)
+        .forEach(each -> hostPorts.put(each.containerPort(), each.hostPort()));
+    List<NetworkBinding> bound = new ArrayList<>();
+    for (NetworkBinding each : asked) {
+      int port =
+          each.hostPort() == 0 ? hostPorts.getOrDefault(each.containerPort(), 0) : each.hostPort();
+      if (port == 0) {
+        port = take();
+        hostPorts.put(each.containerPort(), port);
+      }
+      bound.add(new NetworkBinding("127.0.0.1", each.containerPort(), port, each.protocol()));
+    }
+    return bound;
   }
 
   private int take() throws IOException {

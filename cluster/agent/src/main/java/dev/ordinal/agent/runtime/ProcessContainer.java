@@ -23,6 +23,7 @@ final class ProcessContainer implements RunningContainer {
   private final long startedNanos = System.nanoTime();
   private final ProcessLauncher launcher;
   private final Launched main;
+  private final ProcessOutput output;
   private final CompletableFuture<Process> exit;
   private final Optional<Probe> probe;
   private final Duration patience;
@@ -31,11 +32,13 @@ final class ProcessContainer implements RunningContainer {
   ProcessContainer(
       ProcessLauncher launcher,
       Launched main,
+      ProcessOutput output,
       List<NetworkBinding> bindings,
       Optional<Probe> probe,
       Duration patience) {
     this.launcher = launcher;
     this.main = main;
+    this.output = output;
     this.exit = main.process().onExit();
     this.probe = probe;
     this.patience = patience;
@@ -64,6 +67,7 @@ final class ProcessContainer implements RunningContainer {
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
     main.family().kill();
+    output.awaitEnd();
     return new ContainerExit(code, null, ranMillis);
   }
 

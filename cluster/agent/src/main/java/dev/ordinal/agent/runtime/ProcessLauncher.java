@@ -26,7 +26,7 @@ final class ProcessLauncher {
   private final Path directory;
   private final Map<String, String> environment = new TreeMap<>();
   private final List<String> limits;
-  private final List<String> asUser;
+  private final Optional<ProcessUser> user;
 
   /**
    * @param home the container's folder, which must exist
@@ -44,8 +44,7 @@ final class ProcessLauncher {
     this.directory = directory(settings.config().path("WorkingDir").asString(""), home);
     this.limits = limits(settings.hostConfig().path("Ulimits"));
     String name = settings.config().path("User").asString("");
-    Optional<ProcessUser> user = name.isEmpty() ? Optional.empty() : ProcessUser.of(name);
-    this.asUser = user.map(ProcessUser::prefix).orElse(List.of());
+    this.user = name.isEmpty() ? Optional.empty() : ProcessUser.of(name);
     if (user.isPresent()) {
       Files.setAttribute(home, "unix:gid", user.get().groupId());
       Files.setAttribute(home, "unix:mode", SHARED_FOLDER_MODE);
@@ -108,11 +107,11 @@ final class ProcessLauncher {
       words.addAll(limits);
       words.add("--");
     }
-    words.addAll(asUser);
+    user.ifPresent(other -> words.addAll(other.command(environment.size(), program)));
     words.add(program);
     words.addAll(command.subList(1, command.size()));
     ProcessBuilder builder = HostPrograms.builder(words);
-    builder.environment().putAll(environment);
+    builder.environment().putAll(user.isPresent() ? ProcessUser.wrap(environment) : environment);
     Process process = builder.directory(directory.toFile()).redirectOutput(output).start();
     return new Launched(process, new ProcessFamily(process.toHandle(), mark));
   }

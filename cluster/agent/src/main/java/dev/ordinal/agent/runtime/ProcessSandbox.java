@@ -60,17 +60,17 @@ final class ProcessSandbox implements TaskSandbox {
       Path home = Files.createDirectories(folder.resolve(container.name()));
       // The agent's files exist before the task can take their names.
       Files.writeString(home.resolve(ProcessFamily.FILE), "");
+      ProcessOutput.create(home);
       ProcessLauncher launcher =
           new ProcessLauncher(settings, home, variables(settings), runtime.marks());
       Launched main =
-          launcher.launch(
-              command.isEmpty() ? WAIT : command,
-              ProcessBuilder.Redirect.appendTo(home.resolve("output").toFile()));
+          launcher.launch(command.isEmpty() ? WAIT : command, ProcessBuilder.Redirect.PIPE);
       runtime.started(home, main.family());
       note(main.family(), home);
       return new ProcessContainer(
           launcher,
           main,
+          new ProcessOutput(main.process(), home),
           bindings(settings),
           settings.probe(),
           settings.stopTimeout(runtime.patience()));
@@ -112,10 +112,7 @@ final class ProcessSandbox implements TaskSandbox {
       throws IOException {
     List<NetworkBinding> bound = bindings.get(settings.container().name());
     if (bound == null) {
-      bound = new ArrayList<>();
-      for (NetworkBinding asked : settings.ports()) {
-        bound.add(ports.bind(asked));
-      }
+      bound = ports.bind(settings.ports());
       bindings.put(settings.container().name(), bound);
     }
     return bound;

@@ -2,16 +2,50 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Another user than the agent's, as whom a process runs.
  *
+ * <p>The programs before the switch run as root, and would obey variables such as {@code
+ * LD_PRELOAD}. So they get each variable wrapped in one with a neutral name, and {@code env}
+ * unwraps them after the switch. No value is on a command line, where other users could read it.
+ *
  * @param prefix the command that switches to the user, and then executes its arguments
  */
 record ProcessUser(List<String> prefix, int groupId) {
+  private static final String WRAPPER = "ORDINAL_VARIABLE_";
+
+  /** The variables to start {@link #command} with. */
+  static Map<String, String> wrap(Map<String, String> variables) {
+    Map<String, String> wrapped = new HashMap<>();
+    variables.forEach((name, value) -> wrapped.put(WRAPPER + wrapped.size(), name + "=" + value));
+    return wrapped;
+  }
+
+  /** The words before {@code program} that switch to the user and unwrap that many variables. */
+  List<String> command(int variables, String program) {
+    List<String> words = new ArrayList<>(prefix);
+    words.addAll(unwrap(variables));
+    if (program.contains("=")) { // env would take it for a variable.
+      words.addAll(List.of(HostPrograms.find("nice").orElse("nice"), "-n", "0"));
+    }
+    return words;
+  }
+
+  private static List<String> unwrap(int variables) {
+    StringBuilder arguments = new StringBuilder("-i --");
+    for (int i = 0; i < variables; i++) {
+      arguments.append(" ${").append(WRAPPER).append(i).append('}');
+    }
+    return List.of(HostPrograms.find("env").orElse("env"), "-S", arguments.toString());
+  }
+
   /**
    * Resolves a container's {@code user}, and tries it out.
    *
@@ -45,8 +79,9 @@ record ProcessUser(List<String> prefix, int groupId) {
             "--regid=" + (hasGroup ? parts.getLast() : usual.orElse(userId)),
             usual.isPresent() ? "--init-groups" : "--clear-groups",
             "--");
+    List<String> showGroup = List.of(HostPrograms.find("id").orElse("id"), "-g");
     String groupId =
-        HostPrograms.run(Stream.concat(prefix.stream(), Stream.of("id", "-g")).toList());
+        HostPrograms.run(Stream.of(prefix, unwrap(0), showGroup).flatMap(List::stream).toList());
     return Optional.of(new ProcessUser(prefix, Integer.parseUnsignedInt(groupId)));
   }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProcessRuntimeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -118,6 +119,62 @@ class ProcessRuntimeTest {
     String script = "echo $(id -u) $(id -G); touch own && ! rm -f output 2>/dev/null";
     assertThat(outputOf("{'config': {'User': '%s'}}".formatted(user), "sh", "-c", script))
         .containsExactly(ids);
+  }
+
+  /** The loader of each program that has the variable complains about the missing library. */
+  @Test
+  void noProgramThatRunsAsRootHasTheVariablesOfAnotherUser() throws Exception {
+    assumeUtilLinux();
+    assumeThat(System.getProperty("user.name")).as("skipped: needs root").isEqualTo("root");
+    String fields =
+        """
+        {'config': {'User': 'nobody'},
+         'environment': {'LD_PRELOAD': '/no/such.so', '-a.b': '${PATH} #\\\\c "', 'EMPTY': ''}}
+        """;
+    List<String> output = outputOf(fields, "env");
+    assertThat(output).filteredOn(line -> line.contains("ld.so")).hasSize(1);
+    assertThat(output)
+        .filteredOn(line -> !line.contains("ld.so"))
+        .containsExactlyInAnyOrder(
+            "LD_PRELOAD=/no/such.so",
+            "-a.b=${PATH} #\\c \"",
+            "EMPTY=",
+            "PATH=" + HostPrograms.PATH,
+            "HOME=" + folder.resolve("id/main"));
+  }
+
+  @Test
+  void theProgramOfAnotherUserMayLookLikeAVariable() throws Exception {
+    assumeUtilLinux();
+    assumeThat(System.getProperty("user.name")).as("skipped: needs root").isEqualTo("root");
+    Path program = Files.createSymbolicLink(folder.resolve("a=b"), Path.of("/bin/sh"));
+    Files.setAttribute(folder, "unix:mode", 0b111_101_101);
+    assertThat(outputOf("{'config': {'User': 'nobody'}}", program.toString(), "-c", "echo ran"))
+        .containsExactly("ran");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5353})
+  void bothProtocolsOfAPortAreReportedWhereTheProcessListens(int tcpPort) throws Exception {
+    String fields =
+        """
+        {'portMappings': [{'containerPort': 53, 'hostPort': %d, 'protocol': 'tcp'},
+                          {'containerPort': 53, 'hostPort': 0, 'protocol': 'udp'}]}
+        """
+            .formatted(tcpPort);
+    RunningContainer dns = start(fields, "sh", "-c", "echo $PORT_53");
+    int told = Integer.parseInt(awaitFirstLine());
+    assertThat(dns.start().bindings())
+        .extracting(NetworkBinding::hostPort)
+        .containsExactly(told, told);
+  }
+
+  @Test
+  void onlyTheLatestOutputIsKept() throws Exception {
+    String script = "head -c %d /dev/zero; echo end".formatted(2 * ProcessOutput.FILE_BYTES_MAX);
+    assertThat(start("{}", "sh", "-c", script).awaitExit(_ -> {}).code()).isZero();
+    assertThat(folder.resolve("id/main/output")).hasSize(4).hasContent("end");
+    assertThat(folder.resolve("id/main/output.1")).hasSize(ProcessOutput.FILE_BYTES_MAX);
   }
 
   @ParameterizedTest
