@@ -6,11 +6,17 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.services.dns.DnsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +24,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
 import tools.jackson.databind.JsonNode;
 
 /** Deployments through the API, with two schedulers. Each test has a service of its own. */
@@ -211,5 +225,131 @@ class ServiceDeploymentTest {
     assertThat(history("old")).hasSize(2);
     assertThat(service("old").path("launchType").asString()).isEqualTo("FARGATE");
     assertThat(service("old").path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
+  }
+
+  @Test
+  void anAbortedDeploymentLeavesTheGoodTasks() {
+    create("abort", 1, "'healthCheckGracePeriodSeconds': 3600");
+    JsonNode good = tasks("abort");
+    String arn =
+        update("abort", "'taskDefinition': 'bad'").path("currentServiceDeployment").asString();
+    ecs.call(
+        "StopServiceDeployment",
+        "{'serviceDeploymentArn': '%s', 'stopType': 'ABORT'}".formatted(arn));
+    awaitStatus("abort", "STOPPED");
+    await().atMost(Duration.ofMinutes(2)).until(() -> tasks("abort").equals(good));
+    assertThat(service("abort").at("/deployments/0/rolloutState").asString()).isEqualTo("FAILED");
+  }
+
+  @Test
+  void aRepeatedClientTokenReturnsTheServiceEvenAfterAnUpdate() {
+    String request =
+        "{'serviceName': 'once', 'taskDefinition': 'good', 'desiredCount': %d, 'clientToken': 't'}";
+    ecs.call("CreateService", request.formatted(0));
+    update("once", "'healthCheckGracePeriodSeconds': 7");
+    JsonNode again = ecs.call("CreateService", request.formatted(0)).path("service");
+    assertThat(again.path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
+    assertThat(ecs.error("CreateService", request.formatted(1))).contains("clientToken t");
+  }
+
+  @Test
+  void anEventNamesTheFieldsThatHaveNoEffectOncePerDeployment() {
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'logged', 'containerDefinitions': [{'name': 'web', 'image': 'any', 'memory': 10,
+          'logConfiguration': {'logDriver': 'awslogs'}}]}
+        """);
+    ecs.call(
+        "CreateService", "{'serviceName': 'logged', 'taskDefinition': 'logged', 'desiredCount': 1}");
+    awaitStatus("logged", "SUCCESSFUL");
+    update("logged", "'desiredCount': 2");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() ->
+            tasks("logged").size() == 2
+                && service("logged").at("/events/0/message").asString().endsWith(Service.STEADY));
+    assertThat(service("logged").path("events").toString())
+        .containsOnlyOnce("where these have no effect: logConfiguration.");
+  }
+
+  @Test
+  void aDaemonKeepsItsTaskAndNamesTheAttributeThatANewRevisionLacks() {
+    for (String system : List.of("LINUX", "WINDOWS_SERVER_2022_CORE")) {
+      ecs.call(
+          "RegisterTaskDefinition",
+          """
+          {'family': 'daemon', 'runtimePlatform': {'operatingSystemFamily': '%s'},
+           'containerDefinitions': [{'name': 'web', 'image': 'any', 'memory': 10}]}
+          """
+              .formatted(system));
+    }
+    ecs.call(
+        "CreateService",
+        "{'serviceName': 'daemon', 'taskDefinition': 'daemon:1', 'schedulingStrategy': 'DAEMON'}");
+    awaitStatus("daemon", "SUCCESSFUL");
+    JsonNode good = tasks("daemon");
+    update("daemon", "'taskDefinition': 'daemon:2'");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> service("daemon").path("events").toString().contains("task: ecs.os-type"));
+    assertThat(tasks("daemon")).hasSize(1).isEqualTo(good);
+    assertThat(history("daemon").at("/0/status").asString()).isEqualTo("IN_PROGRESS");
+  }
+
+  @Test
+  void aServiceRegistryPublishesItsTasksByDns() throws IOException {
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'found', 'containerDefinitions': [{'name': 'web', 'image': 'any', 'memory': 10,
+          'portMappings': [{'containerPort': 80}, {'containerPort': 90, 'hostPort': 9090}]}]}
+        """);
+    ecs.call(
+        "PutAttributes",
+        "{'attributes': [{'name': 'ordinal.address', 'value': '127.0.0.1', 'targetId': '%s'}]}"
+            .formatted(
+                ecs.call("ListContainerInstances", "{}").at("/containerInstanceArns/0").asString()));
+    ecs.call(
+        "CreateService",
+        """
+        {'serviceName': 'found', 'taskDefinition': 'found', 'desiredCount': 1,
+         'serviceRegistries': [{'registryArn': 'any', 'containerName': 'web', 'containerPort': 90}]}
+        """);
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (DnsServer names = DnsServer.start(any, "test", schedulers.getFirst()::latest)) {
+      SimpleResolver resolver = new SimpleResolver("127.0.0.1");
+      resolver.setPort(names.port());
+      await().atMost(Duration.ofMinutes(2)).until(() -> ports(resolver).equals(List.of(9090)));
+      update("found", "'desiredCount': 0");
+      await().atMost(Duration.ofMinutes(2)).until(() -> ports(resolver).isEmpty());
+    }
+  }
+
+  private static List<Integer> ports(SimpleResolver resolver) throws IOException {
+    Name name = Name.fromString("_any._tcp.found.default.test.");
+    Message query = Message.newQuery(Record.newRecord(name, Type.SRV, DClass.IN));
+    return resolver.send(query).getSection(Section.ANSWER).stream()
+        .map(answer -> ((SRVRecord) answer).getPort())
+        .toList();
+  }
+
+  @Test
+  void theDetailsOfAServiceAreDeletedAfterItsRecord() {
+    create("gone", 0, "'healthCheckGracePeriodSeconds': 7");
+    create("stays", 0, "'healthCheckGracePeriodSeconds': 7");
+    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
+      ManagedService gone = ServiceRecords.find(store.current(), "default", "gone").orElseThrow();
+      ecs.call("DeleteService", "{'service': 'gone'}");
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> service("gone").path("status").asString().equals("INACTIVE"));
+      assertThat(ServiceRecords.isStored(store.current(), gone)).isTrue();
+      int _ = store.forget(new Moment(Long.MAX_VALUE));
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> !ServiceRecords.isStored(store.current(), gone));
+      assertThat(service("stays").path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
+    }
   }
 }

@@ -215,12 +215,6 @@ public record TaskDefinition(
     return "awsvpc".equals(networkMode);
   }
 
-  /** Whether an essential container has a health check, which then decides the task's health. */
-  public boolean hasHealthCheck() {
-    return containerDefinitions.stream()
-        .anyMatch(container -> container.isEssential() && container.healthCheck() != null);
-  }
-
   public boolean isActive() {
     return status == Status.ACTIVE;
   }
