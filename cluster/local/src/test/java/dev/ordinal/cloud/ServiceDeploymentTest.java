@@ -261,7 +261,8 @@ class ServiceDeploymentTest {
           'logConfiguration': {'logDriver': 'awslogs'}}]}
         """);
     ecs.call(
-        "CreateService", "{'serviceName': 'logged', 'taskDefinition': 'logged', 'desiredCount': 1}");
+        "CreateService",
+        "{'serviceName': 'logged', 'taskDefinition': 'logged', 'desiredCount': 1}");
     awaitStatus("logged", "SUCCESSFUL");
     update("logged", "'desiredCount': 2");
     await()
@@ -309,7 +310,9 @@ class ServiceDeploymentTest {
         "PutAttributes",
         "{'attributes': [{'name': 'ordinal.address', 'value': '127.0.0.1', 'targetId': '%s'}]}"
             .formatted(
-                ecs.call("ListContainerInstances", "{}").at("/containerInstanceArns/0").asString()));
+                ecs.call("ListContainerInstances", "{}")
+                    .at("/containerInstanceArns/0")
+                    .asString()));
     ecs.call(
         "CreateService",
         """

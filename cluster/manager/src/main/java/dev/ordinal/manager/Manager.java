@@ -120,7 +120,7 @@ public final class Manager implements AutoCloseable {
   public static Manager start(Settings settings) {
     Manager manager = new Manager(settings);
     try {
-      Catalog _ = manager.store.current();
+      Catalog _ = manager.store.currentAtStart();
       return manager;
     } catch (EcsException unreachable) {
       manager.close();

@@ -34,6 +34,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,6 +50,9 @@ public final class ClusterStore implements AutoCloseable {
 
   /** Longer than a mirror needs to leave a silent replica: 15 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /** Each read takes up to the client's read timeout, 10 s by default. */
+  private static final int START_READS_MAX = 6;
 
   /** In one transaction. */
   private static final int FORGOTTEN_MAX = 1_000;
@@ -84,10 +88,15 @@ public final class ClusterStore implements AutoCloseable {
    * @throws RuntimeException if the store does not answer
    */
   public static ClusterStore connect(List<String> addresses, String name) {
+    return connect(addresses, name, ClusterStore::current);
+  }
+
+  private static ClusterStore connect(
+      List<String> addresses, String name, Function<ClusterStore, Catalog> read) {
     ClusterStore store =
         new ClusterStore(OrdinalClient.builder(addresses).name(name).connect(), true);
     try {
-      Catalog _ = store.current();
+      Catalog _ = read.apply(store);
       return store;
     } catch (RuntimeException unreachable) {
       store.close();
@@ -101,7 +110,7 @@ public final class ClusterStore implements AutoCloseable {
    * @throws EcsException also if this identity may not write
    */
   public static ClusterStore connectScheduler(List<String> addresses, String name) {
-    ClusterStore store = connect(addresses, name);
+    ClusterStore store = connect(addresses, name, ClusterStore::currentAtStart);
     // The store checks rights before guards, and these guards never hold together.
     Key key = Keys.SCHEDULERS.key("any");
     Transaction never =
@@ -124,6 +133,29 @@ public final class ClusterStore implements AutoCloseable {
    */
   public Catalog current() {
     return heard(mirror.awaitCurrent());
+  }
+
+  /**
+   * As {@link #current}, for a server that starts. It reads again after a timeout, because a busy
+   * machine or store is no reason to exit.
+   */
+  public Catalog currentAtStart() {
+    for (int reads = 1; ; reads++) {
+      CompletableFuture<Mirror.View> view = mirror.awaitCurrent();
+      try {
+        return heard(view);
+      } catch (EcsException failure) {
+        if (reads == START_READS_MAX || !isTimeout(view.exceptionNow())) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private static boolean isTimeout(Throwable failure) {
+    return failure instanceof TimeoutException
+        || (failure instanceof OrdinalException known
+            && known.kind() == OrdinalException.Kind.TIMED_OUT);
   }
 
   private Catalog heard(CompletableFuture<Mirror.View> view) {
