@@ -11,6 +11,8 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +38,7 @@ public final class Agent implements AutoCloseable {
   private static final long PAUSE_MILLIS = 500;
   private static final long MENDING_MILLIS = 5_000;
   private static final long REMEMBERED_MILLIS = 60_000;
+  private static final Duration TIDY_PAUSE = Duration.ofMinutes(10);
 
   private final ManagerCalls manager;
   private final Machine machine;
@@ -42,6 +46,7 @@ public final class Agent implements AutoCloseable {
   private final Identity identity;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
+  private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
   /** By ARN. Ended tasks stay for a while; see {@link #run}. */
   private final ConcurrentMap<String, TaskRun> tasks = new ConcurrentHashMap<>();
@@ -124,7 +129,7 @@ public final class Agent implements AutoCloseable {
 
   private void live() throws InterruptedException {
     String instance = known(manager.call(REGISTER, registration()));
-    threads.execute(this::forgetLeftovers);
+    threads.execute(this::tidy);
     while (true) {
       JsonNode endpoints =
           insist(
@@ -144,28 +149,23 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Deletes the stopped tasks that an earlier agent ended too soon to delete. */
-  private void forgetLeftovers() {
+  /** The first sweep comes late, so that the tasks of an earlier agent are found before. */
+  private void tidy() {
+    Leftovers leftovers = new Leftovers(manager, machine.cluster(), runtime);
     try {
-      for (String task : runtime.exitedTasks()) {
-        if (hasStopped(task)) {
-          runtime.forget(task);
+      for (boolean isFirst = true; ; isFirst = false) {
+        try {
+          leftovers.delete(tasks::containsKey);
+          if (!isFirst) {
+            runtime.sweep(Instant.now());
+          }
+        } catch (RuntimeException fault) {
+          LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");
         }
+        Thread.sleep(TIDY_PAUSE);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean hasStopped(String task) throws InterruptedException {
-    try {
-      return manager
-          .call("DescribeTasks", Map.of("cluster", machine.cluster(), "tasks", List.of(task)))
-          .at("/tasks/0/lastStatus")
-          .asString("")
-          .equals(TaskStatus.STOPPED.name());
-    } catch (EcsException ofAnotherCluster) {
-      return false;
     }
   }
 
@@ -225,6 +225,12 @@ public final class Agent implements AutoCloseable {
 
   private void take(PayloadMessage payload) {
     for (PayloadMessage.OfTask task : payload.tasks()) {
+      if (task.lastStatus() == null && !hasMetOldManager.getAndSet(true)) {
+        LOG.atWarn()
+            .log(
+                "a manager of version 0.2.0 or older sends tasks without their secrets, health"
+                    + " checks, dependencies and lasting volumes; upgrade all managers");
+      }
       Outbox outbox = new Outbox(report -> report(task.arn(), report));
       TaskRun fresh = new TaskRun(task, runtime.sandbox(task), outbox);
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);

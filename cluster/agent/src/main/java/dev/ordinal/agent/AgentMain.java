@@ -147,7 +147,7 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     ContainerRuntime runtime =
         docker
-            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull)
+            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull, folder)
             : new ProcessRuntime(folder.resolve("tasks"), patience);
     HttpClient http = HttpTls.client();
     Agent agent =

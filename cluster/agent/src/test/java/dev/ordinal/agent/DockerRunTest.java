@@ -19,6 +19,7 @@ import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -31,6 +32,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,8 +45,10 @@ class DockerRunTest {
       "'restartPolicy': {'enabled': true, 'restartAttemptPeriod': 0}";
   private static final String SERVE = "echo hello > /index.html; exec httpd -f -p 80 -h /";
 
+  @TempDir private static Path folder;
+
   @AutoClose private final TestEngine engine = new TestEngine();
-  @AutoClose private final DockerRuntime runtime = engine.runtime(ImagePull.NEVER);
+  @AutoClose private final DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder);
 
   @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -263,10 +269,37 @@ class DockerRunTest {
     assertThat(run.ended().last("main").reason()).contains("volume nowhere", "autoprovision");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "fluentd, fluentd-address, tcp://hidden:port, CannotCreateContainerError",
+    "json-file, max-file, hidden, CannotStartContainerError",
+    "syslog, syslog-address, tcp://127.0.0.47:1, CannotStartContainerError"
+  })
+  void aReasonNamesLogOptionsButHasNoPartOfTheirValues(
+      String driver, String option, String value, String kind) throws Exception {
+    String fields =
+        "{'hostConfig': {'LogConfig': {'Type': '%s', 'Config': {'%s': '%s'}}}}"
+            .formatted(driver, option, value);
+    assertThat(run("{}", container(fields, "true")).ended().last("main").reason())
+        .doesNotContain("hidden", "127.0.0.47")
+        .contains(kind, driver, option);
+  }
+
+  @Test
+  void aContainerWithLogOptionsIsToldItsOtherFaults() throws Exception {
+    String fields =
+        """
+        {'config': {'WorkingDir': 'relative'},
+         'hostConfig': {'LogConfig': {'Type': 'json-file', 'Config': {'max-size': '1m'}}}}
+        """;
+    assertThat(run("{}", container(fields, "true")).ended().last("main").reason())
+        .contains("CannotCreateContainerError", "relative");
+  }
+
   @Test
   void eachTaskPullsItsImageAndUsesTheCachedOneIfThatFails() throws Exception {
     try (TestRegistry registry = new TestRegistry();
-        DockerRuntime pulling = engine.runtime(ImagePull.ALWAYS)) {
+        DockerRuntime pulling = engine.runtime(ImagePull.ALWAYS, folder)) {
       ObjectNode main = SamplePayloads.container("{}").put("image", registry.image());
       registry.push(1);
       assertThat(new Run(task("{}", main), pulling).ended().last("main").reason())

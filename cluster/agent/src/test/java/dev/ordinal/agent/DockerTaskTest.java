@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.link.ManagerCalls;
+import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.manager.testing.EcsClient;
@@ -12,10 +13,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +52,7 @@ class DockerTaskTest {
         new Agent(
             new ManagerCalls(http, List.of(endpoint)),
             new Agent.Machine("default", 1_024, 2_000, List.of()),
-            engine.runtime(ImagePull.NEVER),
+            engine.runtime(ImagePull.NEVER, folder),
             Optional.of(folder.resolve("instance")));
     agent.start();
     await()
@@ -181,6 +184,65 @@ class DockerTaskTest {
                 "cat",
                 "/data/log"))
         .containsExactly("db", "migrate with correct horse", "app", "app stops", "db stops");
+  }
+
+  @Test
+  void aTaskThatWasEndedWhileTheAgentWasAwayIsRemovedWithItsCgroup() {
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': '%s', 'networkMode': 'awsvpc', 'memory': '64',
+         'containerDefinitions': [{'name': 'app', 'image': '%s', 'command': ['sleep', '600']}]}
+        """
+            .formatted(engine.name(), TestEngine.IMAGE));
+    String task = ecs.run("{'taskDefinition': '%s'}".formatted(engine.name()));
+    String instance = awaitStatus(task, "RUNNING").path("containerInstanceArn").asString();
+    agent.close();
+    ecs.call(
+        "DeregisterContainerInstance",
+        "{'containerInstance': '%s', 'force': true}".formatted(instance));
+    startAgent();
+    await().atMost(Duration.ofMinutes(1)).until(() -> engine.containers().isEmpty());
+    String cgroup = "ordinal-" + task.substring(task.lastIndexOf('/') + 1).replace("-", "");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() ->
+            !Files.exists(Path.of("/sys/fs/cgroup", cgroup))
+                && !Files.exists(Path.of("/sys/fs/cgroup/memory", cgroup)));
+  }
+
+  @Test
+  void anUnknownTaskIsRemovedOnlyIfItStaysExitedAndIsOfThisCluster() throws Exception {
+    agent.close();
+    leave("default", "exited");
+    leave("other", "foreign");
+    leave("default", "running");
+    TestEngine.docker("start", engine.name() + "-running");
+    URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
+    try (DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder)) {
+      Leftovers leftovers =
+          new Leftovers(new ManagerCalls(http, List.of(endpoint)), "default", runtime);
+      Predicate<String> ofOtherTests = task -> !task.contains(engine.name());
+      leftovers.delete(ofOtherTests);
+      assertThat(engine.containers()).hasSize(3);
+      leftovers.delete(ofOtherTests);
+    }
+    assertThat(engine.containers())
+        .containsExactlyInAnyOrder(engine.name() + "-foreign", engine.name() + "-running");
+  }
+
+  /** Creates a container of a task that the manager does not know. */
+  private void leave(String cluster, String suffix) {
+    String name = engine.name() + "-" + suffix;
+    String task = "arn:aws:ecs:us-east-1:012345678910:task/%s/%s".formatted(cluster, name);
+    TestEngine.docker(
+        "create",
+        "--name=" + name,
+        "--network=none",
+        "--label=com.amazonaws.ecs.task-arn=" + task,
+        TestEngine.IMAGE,
+        "sleep",
+        "600");
   }
 
   private String common() {

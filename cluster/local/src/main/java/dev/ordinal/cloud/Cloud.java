@@ -79,7 +79,7 @@ final class Cloud implements AutoCloseable {
         size.in(CLUSTER, agents.size(), type, Attribute.of(Capabilities.CLOUD_UP, null));
     ContainerRuntime runtime =
         docker.isPresent()
-            ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get())
+            ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get(), folder)
             : new ProcessRuntime(folder, PATIENCE);
     agents.add(new Agent(calls, machine, runtime, Optional.of(folder.resolve("instance"))));
     agents.getLast().start();

@@ -67,7 +67,7 @@ class CloudRestartTest {
           new Agent(
               new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
               LocalMachine.USUAL.in("default", 0, "t2.micro"),
-              engine.runtime(ImagePull.NEVER),
+              engine.runtime(ImagePull.NEVER, folder),
               Optional.of(folder.resolve("instance")));
       agent.start();
     }

@@ -57,8 +57,8 @@ class DockerDeploymentTest {
       Site site =
           new Site(new EcsClient(manager.port()), HttpClient.newHttpClient(), proxy.front());
       site.ecs().call("CreateCluster", "{}");
-      try (Agent one = site.agent(manager, engine);
-          Agent other = site.agent(manager, engine)) {
+      try (Agent one = site.agent(manager, engine, folder);
+          Agent other = site.agent(manager, engine, folder)) {
         one.start();
         other.start();
         site.create(site.register(engine, "good", "true"));
@@ -71,12 +71,12 @@ class DockerDeploymentTest {
   }
 
   private record Site(EcsClient ecs, HttpClient http, URI front) {
-    Agent agent(TestManager manager, TestEngine engine) {
+    Agent agent(TestManager manager, TestEngine engine, Path folder) {
       return new Agent(
           new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
           new Agent.Machine(
               "default", 1_024, 1_024, List.of(Attribute.of(Traffic.ADDRESS, "127.0.0.1"))),
-          engine.runtime(ImagePull.NEVER),
+          engine.runtime(ImagePull.NEVER, folder),
           Optional.empty());
     }
 

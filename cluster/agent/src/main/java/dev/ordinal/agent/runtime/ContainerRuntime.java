@@ -2,7 +2,9 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /** Runs containers. */
 public interface ContainerRuntime extends AutoCloseable {
@@ -15,10 +17,18 @@ public interface ContainerRuntime extends AutoCloseable {
   /** Deletes what is kept of the ended task with this ARN. Lasting volumes stay. */
   void forget(String task) throws InterruptedException;
 
-  /** The ARNs of tasks whose containers have all exited, and stay until {@link #forget}. */
-  default List<String> exitedTasks() throws InterruptedException {
-    return List.of();
+  /** Kills and deletes a task that an earlier agent left, and that its manager has given up. */
+  default void evict(String task) throws InterruptedException {
+    forget(task);
   }
+
+  /** The tasks that stay until they are deleted, by ARN, and whether a container of theirs runs. */
+  default Map<String, Boolean> keptTasks() throws InterruptedException {
+    return Map.of();
+  }
+
+  /** Deletes the files and images that have been unused for long enough. Call it regularly. */
+  default void sweep(Instant now) throws InterruptedException {}
 
   /** Stops all running containers, unless they can outlive the agent. */
   @Override

@@ -6,8 +6,18 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,20 +27,38 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Gets images into the engine. */
 final class DockerImages {
+  static final Duration SILENCE_MAX = Duration.ofMinutes(2);
+
   private static final Logger LOG = LoggerFactory.getLogger(DockerImages.class);
   private static final String FAILURE = "CannotPullContainerError: ";
 
   private final Engine engine;
   private final ImagePull when;
+  private final PulledImages pulled;
+  private final Duration silenceMax;
 
-  DockerImages(Engine engine, ImagePull when) {
+  /** When any pull last moved bytes. Docker lets a pull wait in silence while others download. */
+  private volatile long movedNanos = System.nanoTime();
+
+  /**
+   * @param file lists the images that were pulled
+   * @param silenceMax how long a pull may make no progress
+   */
+  DockerImages(Engine engine, ImagePull when, Path file, Duration silenceMax) {
     this.engine = engine;
     this.when = when;
+    this.pulled = new PulledImages(engine, file);
+    this.silenceMax = silenceMax;
   }
 
-  /** Returns when the engine has the container's image. */
-  void provide(PayloadMessage.OfContainer container) throws StartFailed, InterruptedException {
+  /** Returns when the engine has the container's image, which stays until {@link #release}. */
+  void provide(String task, PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    // Without a tag or a digest, Docker would pull all tags.
     String image = container.image();
+    String tagged =
+        image.substring(image.lastIndexOf('/') + 1).contains(":") ? image : image + ":latest";
+    pulled.hold(task, tagged);
     if (when != ImagePull.ALWAYS && isCached(image)) {
       return;
     }
@@ -38,14 +66,13 @@ final class DockerImages {
       throw new StartFailed(
           FAILURE + "Docker lacks %s, and the agent has --image-pull never".formatted(image));
     }
-    // Without a tag or a digest, Docker would pull all tags.
-    boolean isTagged = image.substring(image.lastIndexOf('/') + 1).contains(":");
     try {
+      Set<String> before = pulled.present();
       create(
           Request.builder()
-              .path(
-                  "/images/create?fromImage=" + Engine.escape(isTagged ? image : image + ":latest"))
+              .path("/images/create?fromImage=" + Engine.escape(tagged))
               .putHeader("X-Registry-Auth", login(container)));
+      pulled.add(tagged, before);
     } catch (Engine.Refused refused) {
       if (!isCached(image)) {
         throw new StartFailed(FAILURE + refused.getMessage());
@@ -54,6 +81,18 @@ final class DockerImages {
           .addKeyValue("image", image)
           .addKeyValue("cause", refused.getMessage())
           .log("a pull failed; using the cached image");
+    }
+  }
+
+  /** Call it when the task has ended. */
+  void release(String task) {
+    pulled.release(task);
+  }
+
+  /** Removes unused images, unless the agent could not pull them again. */
+  void sweep(Instant now) throws InterruptedException {
+    if (when != ImagePull.NEVER) {
+      pulled.sweep(now);
     }
   }
 
@@ -106,24 +145,58 @@ final class DockerImages {
   }
 
   private boolean isCached(String image) throws InterruptedException {
+    return engine.imageId(image).isPresent();
+  }
+
+  /** Cancels the request if it stalls. */
+  private void create(Request.Builder builder) throws Engine.Refused, InterruptedException {
+    Request request = builder.method(Request.Method.POST).build();
+    AtomicLong heardNanos = new AtomicLong(System.nanoTime());
+    FutureTask<Boolean> call =
+        new FutureTask<>(() ->
+            engine.send(request, response -> readProgress(Engine.lines(response), heardNanos)));
+    Thread.startVirtualThread(call);
     try {
-      JsonNode _ = engine.call(Request.Method.GET, "/images/" + Engine.escape(image) + "/json");
-      return true;
-    } catch (Engine.Refused missingOrInvalid) {
-      return false;
+      while (!awaitEnd(call, silenceMax.minus(silence(heardNanos.get())))) {
+        if (silence(heardNanos.get()).compareTo(silenceMax) >= 0) {
+          throw new Engine.Refused(
+              0, "the pull made no progress for %d seconds".formatted(silenceMax.toSeconds()));
+        }
+      }
+    } finally {
+      call.cancel(true);
     }
   }
 
-  private void create(Request.Builder request) throws Engine.Refused, InterruptedException {
-    engine.send(
-        request.method(Request.Method.POST).build(),
-        response -> readProgress(Engine.lines(response)));
+  private Duration silence(long heardNanos) {
+    long now = System.nanoTime();
+    return Duration.ofNanos(Math.min(now - heardNanos, now - movedNanos));
+  }
+
+  private static boolean awaitEnd(Future<Boolean> call, Duration time)
+      throws Engine.Refused, InterruptedException {
+    try {
+      return call.get(time.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException goesOn) {
+      return false;
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof Engine.Refused refused) {
+        throw refused;
+      }
+      throw new IllegalStateException(failed);
+    }
   }
 
   /** The status is 200 before the work is done, so an error comes as a line of the progress. */
-  private static boolean readProgress(BufferedReader lines) throws IOException, Engine.Refused {
+  private boolean readProgress(BufferedReader lines, AtomicLong heardNanos)
+      throws IOException, Engine.Refused {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      JsonNode error = JsonMapper.shared().readTree(line).path("errorDetail");
+      JsonNode progress = JsonMapper.shared().readTree(line);
+      heardNanos.set(System.nanoTime());
+      if (progress.path("progressDetail").has("current")) {
+        movedNanos = System.nanoTime();
+      }
+      JsonNode error = progress.path("errorDetail");
       if (error.isObject()) {
         throw new Engine.Refused(0, error.path("message").asString(""));
       }

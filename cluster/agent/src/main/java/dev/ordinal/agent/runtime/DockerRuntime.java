@@ -3,8 +3,10 @@ package dev.ordinal.agent.runtime;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,13 @@ public final class DockerRuntime implements ContainerRuntime {
   /**
    * @param network of the engine, for the network modes bridge and awsvpc; empty: its default
    * @param patience how long a container without a {@code stopTimeout} may take to stop
+   * @param folder gets the file that lists the images which this instance has pulled
    */
-  public DockerRuntime(Optional<String> network, Duration patience, ImagePull pull) {
+  public DockerRuntime(Optional<String> network, Duration patience, ImagePull pull, Path folder) {
     this.network = network;
     this.patience = patience;
-    this.images = new DockerImages(engine, pull);
+    this.images =
+        new DockerImages(engine, pull, folder.resolve("images"), DockerImages.SILENCE_MAX);
   }
 
   @Override
@@ -82,16 +86,40 @@ public final class DockerRuntime implements ContainerRuntime {
   }
 
   @Override
-  public List<String> exitedTasks() throws InterruptedException {
+  public void evict(String task) throws InterruptedException {
+    forget(task);
+    removeCgroup(task);
+  }
+
+  /** Removes the task's cgroup, if it has one. Its containers must have ended. */
+  void removeCgroup(String task) throws InterruptedException {
+    Optional<TaskCgroups> cgroups = cgroups();
+    try {
+      if (cgroups.isPresent()) {
+        cgroups.get().remove(ContainerSettings.id(task));
+      }
+    } catch (IOException e) {
+      LOG.atWarn().addKeyValue("task", task).setCause(e).log("a cgroup cannot be removed");
+    }
+  }
+
+  /** The pause container does not count as running. */
+  @Override
+  public Map<String, Boolean> keptTasks() throws InterruptedException {
     Map<String, Boolean> isRunning = new TreeMap<>();
     for (JsonNode container : containers(ContainerShape.TASK_LABEL)) {
       isRunning.merge(
           container.path("Labels").path(ContainerShape.TASK_LABEL).asString(),
-          !List.of("exited", "created", "dead").contains(container.path("State").asString("")),
+          !List.of("exited", "created", "dead").contains(container.path("State").asString(""))
+              && !ContainerShape.isPause(container.path("Labels")),
           Boolean::logicalOr);
     }
-    isRunning.values().removeIf(Boolean::booleanValue);
-    return List.copyOf(isRunning.keySet());
+    return isRunning;
+  }
+
+  @Override
+  public void sweep(Instant now) throws InterruptedException {
+    images.sweep(now);
   }
 
   private JsonNode containers(String label) throws InterruptedException {

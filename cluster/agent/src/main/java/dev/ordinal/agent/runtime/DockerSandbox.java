@@ -5,15 +5,11 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One task in Docker. All its state is in the engine, so any later agent can continue it. */
 final class DockerSandbox implements TaskSandbox {
-  private static final Logger LOG = LoggerFactory.getLogger(DockerSandbox.class);
-
   private final PayloadMessage.OfTask task;
   private final DockerRuntime runtime;
   private final Engine engine;
@@ -46,7 +42,7 @@ final class DockerSandbox implements TaskSandbox {
 
   @Override
   public void pull(PayloadMessage.OfContainer container) throws StartFailed, InterruptedException {
-    runtime.images().provide(container);
+    runtime.images().provide(task.arn(), container);
   }
 
   @Override
@@ -64,7 +60,8 @@ final class DockerSandbox implements TaskSandbox {
   /** Makes what the containers share, unless it is there. */
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
     String id = ContainerSettings.id(task.arn());
-    Optional<TaskCgroups> cgroups = cgroups();
+    Optional<TaskCgroups> cgroups =
+        runtime.cgroups().filter(_ -> ContainerShape.size(task).isLimited());
     try {
       if (cgroups.isPresent()) {
         cgroups.get().limit(id, ContainerShape.size(task));
@@ -81,10 +78,6 @@ final class DockerSandbox implements TaskSandbox {
     return shape;
   }
 
-  private Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return runtime.cgroups().filter(_ -> ContainerShape.size(task).isLimited());
-  }
-
   /** Creates the container unless it exists, and starts it unless it runs. */
   private void run(String container, ObjectNode request) throws StartFailed, InterruptedException {
     String name = Engine.escape(ContainerShape.name(task, container));
@@ -94,13 +87,14 @@ final class DockerSandbox implements TaskSandbox {
       }
     } catch (Engine.Refused refused) {
       if (!refused.is(Engine.CONFLICT)) { // Else the answer to an earlier attempt was lost.
-        throw new StartFailed("CannotCreateContainerError: " + refused.getMessage());
+        throw new StartFailed(
+            "CannotCreateContainerError: " + LogErrors.ofCreate(refused, request, engine));
       }
     }
     try {
       JsonNode _ = engine.call(Method.POST, path(task, container) + "/start");
     } catch (Engine.Refused refused) {
-      throw StartFailed.because(String.valueOf(refused.getMessage()));
+      throw StartFailed.because(LogErrors.ofStart(refused, request));
     }
   }
 
@@ -109,13 +103,9 @@ final class DockerSandbox implements TaskSandbox {
     if (ContainerShape.needsPause(task)) {
       engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
     }
-    Optional<TaskCgroups> cgroups = cgroups();
-    try {
-      if (cgroups.isPresent()) {
-        cgroups.get().remove(ContainerSettings.id(task.arn()));
-      }
-    } catch (IOException e) {
-      LOG.atWarn().addKeyValue("task", task.arn()).setCause(e).log("a cgroup cannot be removed");
+    if (ContainerShape.size(task).isLimited()) {
+      runtime.removeCgroup(task.arn());
     }
+    runtime.images().release(task.arn());
   }
 }

@@ -103,6 +103,16 @@ final class Engine implements AutoCloseable {
     }
   }
 
+  /** The ID of the image with this name or ID; empty: the engine lacks it. */
+  Optional<String> imageId(String image) throws InterruptedException {
+    try {
+      return Optional.of(
+          call(Method.GET, "/images/" + escape(image) + "/json").path("Id").asString());
+    } catch (Refused missingOrInvalid) {
+      return Optional.empty();
+    }
+  }
+
   /** Reads a path that every engine has. */
   JsonNode list(String path) throws InterruptedException {
     return inspect(path)

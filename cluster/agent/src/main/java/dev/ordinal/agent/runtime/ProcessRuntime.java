@@ -12,6 +12,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -32,18 +33,12 @@ public final class ProcessRuntime implements ContainerRuntime {
   /** The output of a task can be read for as long as the manager describes it by default. */
   private static final Duration KEPT = Duration.ofDays(1);
 
-  /** Between two looks at all folders. */
-  private static final Duration PAUSE = Duration.ofHours(1);
-
   private final Path folder;
   private final Duration patience;
   private final ProcessMarks marks = new ProcessMarks();
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
-
-  /** When {@link #forget} last looked; 0: never. */
-  private long sweptNanos;
 
   /**
    * @param folder gets a folder for each container, with its output
@@ -82,23 +77,26 @@ public final class ProcessRuntime implements ContainerRuntime {
     running.remove(home);
   }
 
+  /** Keeps the task's folder for {@link #sweep}. */
+  @Override
+  public void forget(String task) {}
+
   /** Deletes the folders of all tasks that ended a day ago, also with an earlier agent. */
   @Override
-  public synchronized void forget(String task) {
-    if (sweptNanos != 0 && System.nanoTime() - sweptNanos < PAUSE.toNanos()) {
+  public void sweep(Instant now) {
+    if (!Files.exists(folder)) {
       return;
     }
-    sweptNanos = System.nanoTime();
     try (DirectoryStream<Path> tasks = Files.newDirectoryStream(folder, Files::isDirectory)) {
-      tasks.forEach(this::deleteIfOld);
+      tasks.forEach(task -> deleteIfOld(task, now));
     } catch (IOException | DirectoryIteratorException e) {
       LOG.atWarn().setCause(e).log("the folders of ended tasks cannot be listed");
     }
   }
 
-  private void deleteIfOld(Path task) {
+  private void deleteIfOld(Path task, Instant now) {
     try {
-      if (running.keySet().stream().noneMatch(home -> home.startsWith(task)) && isOld(task)) {
+      if (running.keySet().stream().noneMatch(home -> home.startsWith(task)) && isOld(task, now)) {
         MoreFiles.deleteRecursively(task, RecursiveDeleteOption.ALLOW_INSECURE);
       }
     } catch (IOException | UncheckedIOException e) {
@@ -106,8 +104,8 @@ public final class ProcessRuntime implements ContainerRuntime {
     }
   }
 
-  private static boolean isOld(Path task) throws IOException {
-    long kept = System.currentTimeMillis() - KEPT.toMillis();
+  private static boolean isOld(Path task, Instant now) throws IOException {
+    long kept = now.minus(KEPT).toEpochMilli();
     try (Stream<Path> files = Files.walk(task, 2)) {
       return files.allMatch(file -> file.toFile().lastModified() < kept);
     }

@@ -320,7 +320,7 @@ class ProcessRuntimeTest {
     }
     TaskSandbox silent = runtime.sandbox(task("silent", "{}", container("{}")));
     silent.release();
-    runtime.forget("silent");
+    runtime.sweep(Instant.now());
     assertThat(folder.toFile().list())
         .containsExactlyInAnyOrder("silent", "new", "running", "instance");
   }

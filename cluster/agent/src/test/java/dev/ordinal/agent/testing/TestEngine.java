@@ -8,6 +8,7 @@ import dev.ordinal.agent.runtime.ImagePull;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,8 @@ public final class TestEngine implements AutoCloseable {
   }
 
   /** A runtime on the test's network that stops containers within a second. */
-  public DockerRuntime runtime(ImagePull pull) {
-    return new DockerRuntime(Optional.of(name), Duration.ofSeconds(1), pull);
+  public DockerRuntime runtime(ImagePull pull, Path folder) {
+    return new DockerRuntime(Optional.of(name), Duration.ofSeconds(1), pull, folder);
   }
 
   /** Runs the Docker client, and returns the lines of its output. */

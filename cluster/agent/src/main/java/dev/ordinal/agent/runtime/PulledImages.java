@@ -1,0 +1,136 @@
+package dev.ordinal.agent.runtime;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The images that pulls of this instance have brought into the engine. It removes those that stay
+ * unused, and no others. A file keeps the list for the next agent, one ID and name a line.
+ */
+final class PulledImages {
+  static final Duration UNUSED_MAX = Duration.ofHours(3);
+
+  private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
+
+  private final Engine engine;
+  private final Path file;
+
+  /** The names under which each image was pulled, by its ID. */
+  private final SetMultimap<String, String> names = HashMultimap.create();
+
+  /** The first of the sweeps in a row that found an image unused, by its ID. */
+  private final Map<String, Instant> unusedSince = new HashMap<>();
+
+  /** The images of unfinished tasks, by task. A container may wait long before it is created. */
+  private final SetMultimap<String, String> held =
+      Multimaps.synchronizedSetMultimap(HashMultimap.create());
+
+  PulledImages(Engine engine, Path file) {
+    this.engine = engine;
+    this.file = file;
+    try {
+      List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+      lines.stream()
+          .map(line -> line.split(" ", 2))
+          .filter(words -> words.length == 2)
+          .forEach(words -> names.put(words[0], words[1]));
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the list of pulled images cannot be read; they will stay");
+    }
+  }
+
+  /** Keeps the image of this name until the task is released. */
+  synchronized void hold(String task, String name) throws InterruptedException {
+    held.put(task, name);
+    engine.imageId(name).ifPresent(unusedSince::remove);
+  }
+
+  void release(String task) {
+    held.removeAll(task);
+  }
+
+  /** The IDs of all images in the engine. */
+  Set<String> present() throws InterruptedException {
+    return ids("/images/json?all=true", "Id");
+  }
+
+  /**
+   * Records a pull, unless somebody else had brought the image.
+   *
+   * @param before what was {@link #present} before the pull
+   */
+  synchronized void add(String name, Set<String> before) throws InterruptedException {
+    Optional<String> own =
+        engine.imageId(name).filter(id -> names.containsKey(id) || !before.contains(id));
+    if (own.isPresent() && names.put(own.get(), name)) {
+      save();
+    }
+  }
+
+  /** Removes the images that no container and no task has used for {@link #UNUSED_MAX}. */
+  synchronized void sweep(Instant now) throws InterruptedException {
+    Set<String> used = ids("/containers/json?all=true", "ImageID");
+    for (String name : held.values().toArray(String[]::new)) {
+      engine.imageId(name).ifPresent(used::add);
+    }
+    unusedSince.keySet().removeAll(used);
+    for (String id : List.copyOf(names.keySet())) {
+      if (!used.contains(id)
+          && !unusedSince.computeIfAbsent(id, _ -> now).plus(UNUSED_MAX).isAfter(now)) {
+        remove(id);
+      }
+    }
+  }
+
+  /** Uses no force. An image that somebody has given another tag stays, and is theirs from now. */
+  private void remove(String id) throws InterruptedException {
+    for (String name : names.get(id)) {
+      if (engine.imageId(name).equals(Optional.of(id))) {
+        engine.delete("/images/" + Engine.escape(name));
+      }
+    }
+    String path = "/images/" + Engine.escape(id);
+    if (engine.inspect(path + "/json").filter(it -> it.path("RepoTags").isEmpty()).isPresent()) {
+      engine.delete(path);
+    }
+    names.removeAll(id);
+    unusedSince.remove(id);
+    save();
+  }
+
+  private Set<String> ids(String path, String field) throws InterruptedException {
+    return engine
+        .list(path)
+        .valueStream()
+        .map(each -> each.path(field).asString(""))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private void save() {
+    Path draft = file.resolveSibling(file.getFileName() + ".new");
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      Files.write(
+          draft, names.entries().stream().map(it -> it.getKey() + " " + it.getValue()).toList());
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the list of pulled images cannot be written");
+    }
+  }
+}
