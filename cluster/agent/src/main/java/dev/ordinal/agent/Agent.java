@@ -36,6 +36,7 @@ public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
   private static final String REGISTER = "RegisterContainerInstance";
   private static final long PAUSE_MILLIS = 500;
+  private static final long READY_PAUSE_MILLIS = 50;
   private static final long MENDING_MILLIS = 5_000;
   private static final long REMEMBERED_MILLIS = 60_000;
   private static final Duration TIDY_PAUSE = Duration.ofMinutes(10);
@@ -110,6 +111,45 @@ public final class Agent implements AutoCloseable {
   /** Completes with the reason if the manager refuses this instance. */
   public CompletableFuture<String> refusal() {
     return refusal.copy();
+  }
+
+  /**
+   * Waits until the manager places tasks on this instance.
+   *
+   * @return false if the time has run out first
+   * @throws EcsException if the manager refuses this instance
+   */
+  public boolean awaitReady(Duration time) throws InterruptedException {
+    long begun = System.nanoTime();
+    while (connection == null || !isDescribedAsConnected(manager.within(time))) {
+      if (refusal.isDone()) {
+        throw EcsException.client("%s", refusal.join());
+      }
+      if (System.nanoTime() - begun > time.toNanos()) {
+        return false;
+      }
+      TimeUnit.MILLISECONDS.sleep(READY_PAUSE_MILLIS);
+    }
+    return true;
+  }
+
+  /** The manager stores a connection only after it has accepted it. */
+  private boolean isDescribedAsConnected(ManagerCalls limited) throws InterruptedException {
+    try {
+      return limited
+          .call(
+              "DescribeContainerInstances",
+              Map.of(
+                  "cluster",
+                  machine.cluster(),
+                  "containerInstances",
+                  identity.read().stream().toList()))
+          .at("/containerInstances/0/agentConnected")
+          .asBoolean(false);
+    } catch (EcsException unanswered) {
+      // A key may have the rights of an agent alone.
+      return unanswered.isOfTheCaller();
+    }
   }
 
   /** Repeats a call while its author is refused, as a clock, key or right may be corrected. */

@@ -41,6 +41,9 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   private static final int CPU_UNITS_A_CORE = 1_024;
   private static final long BYTES_A_MIB = 1 << 20;
 
+  /** Scripts wait for the first line of the output, and may start the manager only then. */
+  private static final Duration READY_PATIENCE = Duration.ofSeconds(10);
+
   /** Leaves memory for everything else on the machine. */
   private static final double MEMORY_SHARE = 0.8;
 
@@ -139,7 +142,7 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     if (!docker && (network != null || imagePull != ImagePull.ALWAYS)) {
       throw new IllegalArgumentException("--docker-network and --image-pull need --docker");
     }
@@ -158,6 +161,9 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
             Optional.of(folder.resolve("instance")));
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(agent::close));
     agent.start();
+    if (!agent.awaitReady(READY_PATIENCE)) {
+      System.err.printf("not connected to %s yet; the agent keeps trying%n", managers);
+    }
     System.out.printf("serves the cluster %s: %d CPU units, %d MiB%n", cluster, cpu, memory);
     throw EcsException.client("%s", agent.refusal().join());
   }

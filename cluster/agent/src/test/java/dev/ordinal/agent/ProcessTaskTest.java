@@ -1,6 +1,7 @@
 package dev.ordinal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.link.ManagerCalls;
@@ -94,6 +95,29 @@ class ProcessTaskTest {
         .path(0)
         .path("remainingResources")
         .path(resource);
+  }
+
+  @Test
+  void anAgentIsReadyOnlyWhenItsInstanceCanTakeTasks() throws Exception {
+    List<URI> managers = List.of(URI.create("http://127.0.0.1:" + manager.port()));
+    try (Agent second = fresh(managers, "default");
+        Agent misled = fresh(managers, "no-such-cluster")) {
+      assertThat(second.awaitReady(Duration.ZERO)).isFalse();
+      second.start();
+      assertThat(second.awaitReady(Duration.ofMinutes(2))).isTrue();
+      assertThat(connected()).isEqualTo(2);
+      misled.start();
+      assertThatThrownBy(() -> misled.awaitReady(Duration.ofMinutes(2)))
+          .hasMessageContaining("ClusterNotFound");
+    }
+  }
+
+  private Agent fresh(List<URI> managers, String cluster) {
+    return new Agent(
+        new ManagerCalls(http, managers),
+        new Agent.Machine(cluster, 1_024, 1_000, List.of()),
+        new ProcessRuntime(folder.resolve(cluster), Duration.ZERO),
+        Optional.empty());
   }
 
   @Test

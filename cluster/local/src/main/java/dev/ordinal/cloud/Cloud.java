@@ -8,7 +8,6 @@ import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.blox.Blox;
 import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -32,7 +31,6 @@ final class Cloud implements AutoCloseable {
   private static final String CLUSTER = "default";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final LocalCluster store;
   private final Manager manager;
   private final ServiceScheduler services;
   private final Blox daemons;
@@ -41,25 +39,25 @@ final class Cloud implements AutoCloseable {
   private final List<Agent> agents = new ArrayList<>();
 
   /**
-   * Begins without instances. {@code store} is closed with this; port 0 is any free one.
+   * Begins without instances. Port 0 is any free one.
    *
+   * @param store the addresses of its replicas
    * @param secretKey the file with the key of secrets; empty: tasks can have none
    */
-  Cloud(LocalCluster store, int managerPort, int bloxPort, Optional<Path> secretKey)
+  Cloud(List<String> store, int managerPort, int bloxPort, Optional<Path> secretKey)
       throws InterruptedException {
-    this.store = store;
     this.manager =
         Manager.start(
             new Manager.Settings(
-                store.addresses(),
+                store,
                 loopback(managerPort),
                 REALM,
                 Map.of(),
                 Manager.Settings.INSTANCES_MAX,
                 Manager.Settings.STOPPED_KEPT,
                 secretKey));
-    this.services = ServiceScheduler.start(store.addresses(), REALM, ServiceScheduler.Pace.USUAL);
-    this.daemons = Blox.start(store.addresses(), loopback(bloxPort), REALM, Health.HEALTHY_AFTER);
+    this.services = ServiceScheduler.start(store, REALM, ServiceScheduler.Pace.USUAL);
+    this.daemons = Blox.start(store, loopback(bloxPort), REALM, Health.HEALTHY_AFTER);
     this.calls = new ManagerCalls(http, List.of(URI.create(endpoint())));
     var _ = calls.call("CreateCluster", Map.of("clusterName", CLUSTER));
   }
@@ -85,6 +83,15 @@ final class Cloud implements AutoCloseable {
     agents.getLast().start();
   }
 
+  /** Waits until every instance can take tasks. */
+  void awaitReady() throws InterruptedException {
+    for (Agent agent : agents) {
+      while (!agent.awaitReady(PATIENCE)) {
+        System.err.println("an instance cannot take tasks yet; still waiting");
+      }
+    }
+  }
+
   /** The URL for {@code --endpoint-url}. */
   String endpoint() {
     return endpoint(manager.port());
@@ -106,6 +113,5 @@ final class Cloud implements AutoCloseable {
     services.close();
     manager.close();
     http.shutdownNow();
-    store.close();
   }
 }

@@ -122,18 +122,22 @@ final class CloudUp extends Verb {
     Supervisor supervisor = new Supervisor(System.err::println);
     LocalCluster store = LocalCluster.start(launcher, layout, false);
     store.replicas().forEach(supervisor::watch);
-    Cloud cloud = new Cloud(store, port, bloxPort, Optional.of(secretKey));
+    Cloud cloud = new Cloud(store.addresses(), port, bloxPort, Optional.of(secretKey));
     LocalMachine size = new LocalMachine(instanceCpu, instanceMemory);
     Optional<ImagePull> images = docker ? Optional.of(imagePull) : Optional.empty();
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
-    return serve(
-        firstSteps(cloud, certificates).stripTrailing(),
+    Runnable stop =
         () -> {
           supervisor.close();
           cloud.close();
-        });
+          store.close();
+        };
+    // The wait is long if Docker does not answer, so Ctrl-C must already end the replicas.
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(stop));
+    cloud.awaitReady();
+    return serve(firstSteps(cloud, certificates).stripTrailing(), () -> {});
   }
 
   private static void checkFree(String option, int port, LocalCluster.Layout layout) {
