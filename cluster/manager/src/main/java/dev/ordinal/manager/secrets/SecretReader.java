@@ -97,8 +97,10 @@ public final class SecretReader {
         return keys(name).decrypt(name, SecretStore.ciphertext(row));
       }
     }
+    String others = String.join("' and '", names.subList(1, names.size()));
     throw new UnusableSecretException(
-        "secret '%s' is missing; store it with 'ordinal cluster secret put'", names.getFirst());
+        "secret '%s' is missing%s; store it with 'ordinal cluster secret put'",
+        names.getFirst(), others.isEmpty() ? "" : ", also under '" + others + "'");
   }
 
   private Map<Key, Row> rows(List<String> names) throws UnusableSecretException {

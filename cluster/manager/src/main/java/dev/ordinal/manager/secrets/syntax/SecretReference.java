@@ -21,8 +21,12 @@ public record SecretReference(List<String> names, @Nullable String jsonKey) {
   private static final Pattern ARN =
       Pattern.compile("(arn:[^:]*:([^:]*):[^:]*:[^:]*:)(.*)", Pattern.DOTALL);
 
-  /** Secrets Manager ends an ARN with a hyphen and six random characters. */
-  private static final Pattern RANDOM_SUFFIX = Pattern.compile("(.+)-[A-Za-z0-9]{6}");
+  /**
+   * Secrets Manager ends an ARN with a hyphen and six random characters. An upper-case letter after
+   * the first tells them from a word: {@code db-reader} must not get the value of {@code db}.
+   */
+  private static final Pattern RANDOM_SUFFIX =
+      Pattern.compile("(.+)-(?=.{1,5}[A-Z])[A-Za-z0-9]{6}");
 
   private static final String CURRENT_STAGE = "AWSCURRENT";
 

@@ -35,10 +35,11 @@ class SecretSyntaxTest {
     assertThat(reference.jsonKey()).isEqualTo(jsonKey);
   }
 
-  @Test
-  void theWholeArnComesFirstAndAWordOfSixLettersIsTriedAsItStands() {
-    assertThat(SecretReference.parse(MANAGER + "app-secret:user::").names())
-        .containsExactly(MANAGER + "app-secret", "app-secret", "app");
+  @ParameterizedTest
+  @ValueSource(strings = {"db-reader", "db-Reader", "db-prod01", "db-202401"})
+  void theWholeArnComesFirstAndAWordIsNotTakenForARandomSuffix(String name) {
+    assertThat(SecretReference.parse(MANAGER + name + ":user::").names())
+        .containsExactly(MANAGER + name, name);
   }
 
   @ParameterizedTest
