@@ -43,7 +43,9 @@ public final class FieldTable {
     /** A request with it is refused, unless its value is neutral. */
     REFUSED,
     /** It is not in the service model, but clients send it. */
-    EXTRA
+    EXTRA,
+    /** It is dropped: no description has a place for it, and an agent must not be refused. */
+    IGNORED
   }
 
   /** What has fields. */

@@ -40,10 +40,6 @@ class FieldTableTest {
   private static final Path PAGE = Path.of("..", "..", "docs", "containers", "compatibility.md");
   private static final String GENERATED = "<!-- generated: everything below -->\n";
 
-  /** Its row says why it is accepted and not read. */
-  private static final String UNREAD =
-      "RegisterContainerInstance.instanceIdentityDocumentSignature";
-
   private final List<String> problems = new ArrayList<>();
 
   @Test
@@ -98,7 +94,7 @@ class FieldTableTest {
         new EcsApi(new ApiContext(null, realm, InstantSource.system(), 1)).requestTypes();
     assertThat(types.keySet()).containsExactlyElementsOf(named(Kind.OPERATION, Kind.REPORT));
     types.forEach((name, type) -> compare(owner(name), type));
-    assertThat(problems).containsExactly(UNREAD);
+    assertThat(problems).isEmpty();
   }
 
   private void compare(Owner owner, Class<?> type) {
@@ -126,6 +122,15 @@ class FieldTableTest {
       }
     }
     return components;
+  }
+
+  @Test
+  void onlyTheSignatureOfAmazonsAgentIsIgnored() {
+    assertThat(FieldTable.ECS.rows())
+        .filteredOn(row -> row.support() == Support.IGNORED)
+        .flatMap(Row::fields)
+        .map(Field::name)
+        .containsExactly("instanceIdentityDocumentSignature");
   }
 
   @Test
