@@ -220,6 +220,18 @@ class ManagedResourcesTest {
   }
 
   @Test
+  void aRepeatedCreateCapacityProviderLeavesTheTags() {
+    String create =
+        "{'name': 'again', 'autoScalingGroupProvider': {'autoScalingGroupArn': 'g'}, 'tags': [%s]}";
+    ecs.call("CreateCapacityProvider", create.formatted("{'key': 'team', 'value': 'a'}"));
+    assertThat(
+            ecs.error("CreateCapacityProvider", create.formatted("{'key': 'team', 'value': 'b'}")))
+        .contains("exists already");
+    assertThat(ecs.call("CreateCapacityProvider", create.formatted("")).findValuesAsString("value"))
+        .containsExactly("a");
+  }
+
+  @Test
   void tasksReportTheDefaultProviderWhichCannotBeDeletedWhileAClusterHasIt() {
     provider("fleet");
     String put =

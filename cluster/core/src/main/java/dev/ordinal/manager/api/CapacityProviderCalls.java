@@ -58,20 +58,23 @@ record CapacityProviderCalls(ApiContext site) {
     List<Tag> tags = Tags.checked(asked.tags());
     site.store()
         .update(draft -> {
-          if (draft
-              .capacityProvider(name)
-              .filter(present -> !present.equals(created))
-              .isPresent()) {
-            throw EcsException.client(
-                "The capacity provider %s exists already. Use UpdateCapacityProvider.", name);
-          } else if (draft.capacityProviders().filter(each -> !each.equals(created)).count()
-              >= STORED_MAX) {
+          ResourceName resource = ResourceName.ofCapacityProvider(name);
+          Optional<CapacityProvider> present = draft.capacityProvider(name);
+          if (present.isPresent()) {
+            if (!present.get().equals(created) || !draft.tags(resource).containsAll(tags)) {
+              throw EcsException.client(
+                  "The capacity provider %s exists already."
+                      + " Use UpdateCapacityProvider or TagResource.",
+                  name);
+            }
+            return;
+          } else if (draft.capacityProviders().count() >= STORED_MAX) {
             throw EcsException.client(
                 "There are %d capacity providers, which is the limit. Delete one first.",
                 STORED_MAX);
           }
           draft.put(created);
-          draft.setTags(ResourceName.ofCapacityProvider(name), tags);
+          draft.setTags(resource, tags);
         });
     return new One(Described.of(created, site.store().latest(), true));
   }
