@@ -33,14 +33,22 @@ final class DeletedDefinitions {
     seen.definitions()
         .filter(each -> isDue(each, moment))
         .forEach(each -> due.put(each.name(), Keys.definition(each.family(), each.revision())));
+    // A service's history can name a revision for ever. That must not cost a full scan each time.
+    removeNamed(seen, Keys.SERVICES.under(), due);
+    removeNamed(seen, KeyRange.prefix(Keys.ROOT.text()), due);
+    return List.copyOf(due.values());
+  }
+
+  /** Reads {@code range} only while some revision is still due. */
+  private static void removeNamed(Catalog seen, KeyRange range, Map<String, Key> due) {
     if (!due.isEmpty()) {
       seen.view()
-          .scan(KeyRange.prefix(Keys.ROOT.text()))
+          .scan(range)
+          .takeWhile(_ -> !due.isEmpty())
           .filter(row -> !Keys.DEFINITIONS.has(row.key()))
           .flatMap(DeletedDefinitions::names)
           .forEach(due::remove);
     }
-    return List.copyOf(due.values());
   }
 
   private static boolean isDue(TaskDefinition definition, Moment moment) {
