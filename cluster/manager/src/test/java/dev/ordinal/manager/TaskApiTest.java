@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.testing.EcsClient;
@@ -115,6 +116,41 @@ class TaskApiTest {
                 operation,
                 "{'cluster': 'default', %s}".formatted(arns.replace("/default/", "/other/"))))
         .endsWith("is for cluster other, but the request is for cluster default.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          DeleteCluster       | 'cluster': 'ARN:cluster/default'
+          DescribeClusters    | 'clusters': ['default', 'ARN:cluster/default']
+          UpdateService       | 'service': 'ARN:service/default/web', 'desiredCount': 0
+          StopTask            | 'task': 'ARN:task/1'
+          ListTagsForResource | 'resourceArn': 'ARN:cluster/default'
+          """)
+  void anArnOfAnotherRegionOrAccountIsRefused(String operation, String fields) {
+    for (String realm : new String[] {"eu-west-1:012345678910", "us-east-1:111122223333"}) {
+      assertThat(ecs.error(operation, "{" + fields.replace("ARN", "arn:aws:ecs:" + realm) + "}"))
+          .contains("InvalidParameterException", "this manager serves us-east-1 and 012345678910");
+    }
+  }
+
+  @Test
+  void arnsThatWereGivenWithAnotherRegionStayValid() {
+    Realm other = new Realm("ap-south-1", "1");
+    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "scheduler")) {
+      TaskDefinition job = store.current().usableDefinition("job");
+      TaskTemplate tasks = TaskTemplate.of("default", job, PlacementRules.of("g", job), null);
+      var _ = new TaskLauncher(store, other).start(tasks, List.of("far"), false);
+    }
+    JsonNode task = task("far");
+    assertThat(task.path("taskArn").asString()).contains("ap-south-1");
+    String stop =
+        "{'cluster': %s, 'task': %s}".formatted(task.path("clusterArn"), task.path("taskArn"));
+    assertThat(ecs.call("StopTask", stop).at("/task/desiredStatus").asString())
+        .isEqualTo("STOPPED");
   }
 
   @Test

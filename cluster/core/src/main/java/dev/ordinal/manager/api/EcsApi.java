@@ -10,8 +10,10 @@ import java.util.function.BiFunction;
 /** The operations of the ECS API, by name. */
 public final class EcsApi {
   private final SortedMap<String, Operation<?>> operations = new TreeMap<>();
+  private final ForeignArns foreignArns;
 
   public EcsApi(ApiContext site) {
+    this.foreignArns = new ForeignArns(site);
     addClusters(new ClusterCalls(site));
     addInstances(new InstanceCalls(site), new Registration(site), new AttributeCalls(site));
     addDefinitions(new DefinitionCalls(site));
@@ -28,8 +30,10 @@ public final class EcsApi {
 
   /** An operation and the type of its request. */
   private record Operation<T>(Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
-    private String answer(String body, ApiRequest request) {
-      return ApiRequest.JSON.write(answer.apply(ApiRequest.JSON.read(body, type), request));
+    private String answer(String body, ApiRequest request, ForeignArns foreignArns) {
+      T asked = ApiRequest.JSON.read(body, type);
+      foreignArns.check(body);
+      return ApiRequest.JSON.write(answer.apply(asked, request));
     }
   }
 
@@ -48,7 +52,7 @@ public final class EcsApi {
           operation,
           String.join(", ", operations.keySet()));
     }
-    return known.answer(body, request);
+    return known.answer(body, request, foreignArns);
   }
 
   /** The record to which each operation's request is bound. */

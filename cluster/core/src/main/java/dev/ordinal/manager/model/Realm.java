@@ -4,12 +4,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The region and account in Amazon resource names (ARNs). The ARN of a service, task or container
  * instance has a long form, which contains the cluster, and a short one. Both are accepted.
  */
 public record Realm(String region, String account) {
+  private static final Pattern ARN = Pattern.compile("arn:[^:]*:ecs:([^:]*):([^:]*):");
+
   /** What has an ARN. */
   public enum Kind {
     CLUSTER,
@@ -26,6 +30,12 @@ public record Realm(String region, String account) {
     public String word() {
       return word;
     }
+  }
+
+  /** The region and account in {@code text}; empty if it is not an ARN of ECS. */
+  public static Optional<Realm> of(String text) {
+    Matcher arn = ARN.matcher(text);
+    return arn.lookingAt() ? Optional.of(new Realm(arn.group(1), arn.group(2))) : Optional.empty();
   }
 
   public String arn(Kind kind, String name) {
