@@ -151,8 +151,7 @@ record ServiceSteps(ServiceEvents events) {
   void crowded(ServiceDemand demand, Situation situation) {
     for (String place : demand.daemonPlaces(situation.instances().values())) {
       Instance instance = Objects.requireNonNull(situation.instances().get(place));
-      List<String> missing =
-          demand.need().attributes().stream().filter(each -> !instance.meets(each)).toList();
+      List<String> missing = instance.lacks(demand.need());
       if (!missing.isEmpty()) {
         events.tellOnce(
             UNPLACED

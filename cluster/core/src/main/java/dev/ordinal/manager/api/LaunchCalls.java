@@ -101,17 +101,10 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
             : "token/%s/%s".formatted(cluster, asked.clientToken());
     List<String> possible =
         IntStream.range(0, STARTED_MAX).mapToObj(index -> TaskTemplate.id(origin, index)).toList();
+    ClientToken token = ApiRequest.clientToken(asked.clientToken(), asked);
     possible.forEach(
-        id -> seen.task(cluster, id).ifPresent(task -> requireSameRequest(asked, task.value())));
+        id -> seen.task(cluster, id).ifPresent(task -> task.value().requireSameRequest(token)));
     return possible.subList(0, count);
-  }
-
-  private static void requireSameRequest(Run asked, Task task) {
-    ClientToken first = task.setup().request().clientToken();
-    if (first != null) {
-      boolean _ =
-          first.isRepeatedBy(ApiRequest.clientToken(asked.clientToken(), asked), task.taskArn());
-    }
   }
 
   private TaskCalls.Tasks answer(Run asked, TaskLauncher.Started started) {
@@ -119,8 +112,6 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
     Catalog now = site.store().latest();
     List<Versioned<Task>> tasks =
         started.tasks().stream().flatMap(id -> now.task(cluster, id).stream()).toList();
-    // Another request with this token may have been faster.
-    tasks.forEach(task -> requireSameRequest(asked, task.value()));
     return new TaskCalls.Tasks(
         tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
         started.reasons().entrySet().stream()

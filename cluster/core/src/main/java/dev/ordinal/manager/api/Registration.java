@@ -74,10 +74,7 @@ record Registration(ApiContext site) {
     }
   }
 
-  /**
-   * Registers a new instance or updates a known one. A known instance keeps attributes that are not
-   * sent again.
-   */
+  /** Registers a new instance or updates a known one. */
   InstanceCalls.One register(Register asked, ApiRequest request) {
     String cluster = Cluster.nameIn(asked.cluster());
     Catalog seen = site.store().current();
@@ -128,9 +125,7 @@ record Registration(ApiContext site) {
     draft.setTags(name, Tags.with(draft.tags(name), ApiRequest.orEmpty(asked.tags())));
     // If this request is a retry, the first one has created the instance.
     if (draft.registered(cluster, id).isPresent()) {
-      ContainerInstance back =
-          resized(draft, cluster, id, fresh).withAttributes(fresh.attributes());
-      draft.put(cluster, id, fresh.versionInfo() == null ? back : back.with(fresh.versionInfo()));
+      draft.put(cluster, id, resized(draft, cluster, id, fresh).registeredAgain(fresh));
     } else {
       draft.put(cluster, id, fresh);
       draft.createRoom(cluster, id, fresh, taken(fresh));

@@ -14,10 +14,12 @@ import java.util.TreeSet;
  * @param cpu units, 1,024 a core
  * @param memory MiB
  * @param ports the ports requested by number, such as {@code tcp/80}
+ * @param gpus the IDs of those that it was given
  */
-record Demand(long cpu, long memory, List<String> ports) {
+record Demand(long cpu, long memory, List<String> ports, List<String> gpus) {
   Demand {
     ports = List.copyOf(ports);
+    gpus = List.copyOf(gpus);
   }
 
   static Demand of(Task task, TaskDefinition definition) {
@@ -38,6 +40,7 @@ record Demand(long cpu, long memory, List<String> ports) {
     return new Demand(
         task.cpu() == null ? cpu : Long.parseLong(task.cpu()),
         task.memory() == null ? memory : Long.parseLong(task.memory()),
-        List.copyOf(ports));
+        List.copyOf(ports),
+        task.gpuIds());
   }
 }

@@ -107,6 +107,7 @@ final class Machine {
     check(Resource.CPU, freeCpu, Demand::cpu, room -> room.room().cpu(), found);
     check(Resource.MEMORY, freeMemory, Demand::memory, room -> room.room().memory(), found);
     checkPorts(found);
+    checkGpus(found);
   }
 
   private void check(
@@ -129,6 +130,18 @@ final class Machine {
           demanded,
           kept);
     }
+  }
+
+  private void checkGpus(Findings found) {
+    SortedMap<String, String> owners = new TreeMap<>();
+    demands.forEach((task, demand) -> {
+      for (String gpu : demand.gpus()) {
+        String other = owners.put(gpu, task);
+        if (other != null) {
+          found.add(RuleViolation.Kind.GPU, "%s gave GPU %s to %s and %s", name, gpu, other, task);
+        }
+      }
+    });
   }
 
   /** Compares pairs of port and task, so a port that two tasks demand is always found. */

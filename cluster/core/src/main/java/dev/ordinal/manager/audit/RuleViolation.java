@@ -25,7 +25,9 @@ public record RuleViolation(long order, Kind kind, String detail) {
     /** Two tasks hold a seat that only one may have ({@link Promises#seat}). */
     TWICE,
     /** Only some tasks of a gang were started. */
-    PARTED
+    PARTED,
+    /** A GPU was given twice. */
+    GPU
   }
 
   @Override

@@ -165,12 +165,13 @@ public class Catalog {
     List<Row> ports = view.scan(Keys.PORTS.under(cluster, id)).toList();
     List<Row> tasks = view.scan(Keys.PLACED.under(cluster, id)).toList();
     ContainerInstance instance = documents.read(row, ContainerInstance.class);
+    List<String> gpus = Gpus.free(this, cluster, id, instance);
     Free free =
         new Free(
             cpu.map(each -> each.counter().value()).orElse(0L),
             memory.map(each -> each.counter().value()).orElse(0L),
             new TreeSet<>(ports.stream().map(each -> port(each.key())).toList()),
-            Gpus.free(this, cluster, id, instance).size());
+            gpus.size());
     long version =
         Stream.of(Stream.of(row), agent.stream(), cpu.stream(), ports.stream(), tasks.stream())
             .flatMap(Function.identity())
@@ -184,7 +185,8 @@ public class Catalog {
         version,
         agent.isPresent(),
         free,
-        tasks.stream().map(each -> documents.read(each, Placed.class)).toList());
+        tasks.stream().map(each -> documents.read(each, Placed.class)).toList(),
+        gpus);
   }
 
   private static Port port(Key key) {

@@ -13,7 +13,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,9 +51,7 @@ final class Gpus {
 
   /** The rows that the launch of {@code task} creates. */
   static List<Key> wantedBy(Task task) {
-    return task.progress().containers().stream()
-        .flatMap(
-            each -> Objects.requireNonNullElse(each.spec().gpuIds(), List.<String>of()).stream())
+    return task.gpuIds().stream()
         .map(gpu -> Keys.gpu(task.clusterName(), task.instanceId(), gpu))
         .toList();
   }

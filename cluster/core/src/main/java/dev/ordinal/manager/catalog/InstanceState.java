@@ -1,12 +1,15 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Port;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +19,7 @@ import java.util.TreeMap;
  *
  * @param id the last part of its ARN
  * @param version the order ID of the last change of any of it
+ * @param freeGpus the IDs of the GPUs that no task has
  */
 public record InstanceState(
     String cluster,
@@ -24,13 +28,28 @@ public record InstanceState(
     long version,
     boolean agentConnected,
     Free free,
-    List<Placed> tasks) {
+    List<Placed> tasks,
+    List<String> freeGpus) {
   public InstanceState {
     tasks = List.copyOf(tasks);
+    freeGpus = List.copyOf(freeGpus);
+  }
+
+  /** Without GPUs. */
+  @Released
+  public InstanceState(
+      String cluster,
+      String id,
+      ContainerInstance instance,
+      long version,
+      boolean agentConnected,
+      Free free,
+      List<Placed> tasks) {
+    this(cluster, id, instance, version, agentConnected, free, tasks, List.of());
   }
 
   public InstanceState with(ContainerInstance other) {
-    return new InstanceState(cluster, id, other, version, agentConnected, free, tasks);
+    return new InstanceState(cluster, id, other, version, agentConnected, free, tasks, freeGpus);
   }
 
   /**
@@ -38,7 +57,7 @@ public record InstanceState(
    * connection.
    */
   InstanceState changedAt(long order) {
-    return new InstanceState(cluster, id, instance, order, agentConnected, free, tasks);
+    return new InstanceState(cluster, id, instance, order, agentConnected, free, tasks, freeGpus);
   }
 
   /** The number of its tasks with this status. */
@@ -48,11 +67,17 @@ public record InstanceState(
 
   /** The free resources, in the form of the API. */
   public List<Resource> remainingResources() {
-    return List.of(
-        Resource.amount(Resource.CPU, free.cpu()),
-        Resource.amount(Resource.MEMORY, free.memory()),
-        Resource.taken(Resource.PORTS, taken(Port.Protocol.TCP)),
-        Resource.taken(Resource.PORTS_UDP, taken(Port.Protocol.UDP)));
+    List<Resource> resources =
+        new ArrayList<>(
+            List.of(
+                Resource.amount(Resource.CPU, free.cpu()),
+                Resource.amount(Resource.MEMORY, free.memory()),
+                Resource.taken(Resource.PORTS, taken(Port.Protocol.TCP)),
+                Resource.taken(Resource.PORTS_UDP, taken(Port.Protocol.UDP))));
+    if (!instance.gpuIds().isEmpty()) {
+      resources.add(Resource.taken(Resource.GPU, freeGpus));
+    }
+    return List.copyOf(resources);
   }
 
   private List<String> taken(Port.Protocol protocol) {
@@ -89,6 +114,7 @@ public record InstanceState(
         agentConnected,
         version == null ? "" : version,
         machine == null ? "" : machine,
-        instance.registeredAt().millis());
+        instance.registeredAt().millis(),
+        Capabilities.runsContainers(instance));
   }
 }

@@ -28,8 +28,7 @@ final class ObstacleDetail {
   }
 
   private static String attributes(Need need, Instance instance) {
-    List<String> missing =
-        need.attributes().stream().filter(each -> !instance.meets(each)).toList();
+    List<String> missing = instance.lacks(need);
     return "the instance lacks the attribute%s %s"
         .formatted(missing.size() == 1 ? "" : "s", String.join(", ", missing));
   }
@@ -44,7 +43,7 @@ final class ObstacleDetail {
     String text =
         "the task needs %d CPU units and %d MiB, the instance has %d and %d in all"
             .formatted(need.cpu(), need.memory(), cpu, memory);
-    if (state.forPlacement().meets(Capabilities.CLOUD_UP)) {
+    if (state.instance().has(Capabilities.CLOUD_UP)) {
       text +=
           "; start 'ordinal cloud up' with"
               + (need.cpu() > cpu ? " --instance-cpu " + need.cpu() : "")

@@ -4,9 +4,11 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.placement.Needs;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -89,28 +91,34 @@ public record TaskLauncher(
    * Starts those tasks that do not exist yet, until no instance has room.
    *
    * @param together start all or none
+   * @throws EcsException if a different request with the same token has started one of them
    */
   public Started start(TaskTemplate tasks, List<String> ids, boolean together) {
-    return start(tasks.cluster(), ids, together, (plan, id) -> plan.place(tasks, id));
+    return start(tasks, ids, together, (plan, id) -> plan.place(tasks, id));
   }
 
   /** The same on chosen instances, by task ID. */
   public Started startOn(TaskTemplate tasks, SequencedMap<String, String> places) {
     return start(
-        tasks.cluster(),
+        tasks,
         List.copyOf(places.keySet()),
         false,
         (plan, id) -> plan.placeOn(tasks, id, Objects.requireNonNull(places.get(id))));
   }
 
   private Started start(
-      String cluster,
+      TaskTemplate tasks,
       List<String> ids,
       boolean together,
       BiFunction<LaunchPlan, String, Optional<Launch>> placing) {
+    String cluster = tasks.cluster();
+    TaskRequest request = tasks.options().request();
+    ClientToken token = request == null ? null : request.clientToken();
     Catalog seen = store.latest();
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       Catalog now = seen;
+      ids.forEach(
+          id -> now.task(cluster, id).ifPresent(task -> task.value().requireSameRequest(token)));
       List<String> missing = ids.stream().filter(id -> now.task(cluster, id).isEmpty()).toList();
       if (missing.isEmpty()) {
         return new Started(ids, new TreeMap<>());
@@ -119,11 +127,13 @@ public record TaskLauncher(
       List<Launch> launches =
           missing.stream().flatMap(id -> placing.apply(plan, id).stream()).toList();
       boolean isInVain = together && launches.size() < missing.size();
+      // If another request with this token takes the first ID, none of these tasks may start.
+      boolean claimsToken = token != null && missing.size() == ids.size();
       if (launches.isEmpty() || isInVain) {
         List<String> present = new ArrayList<>(ids);
         present.removeAll(missing);
         return new Started(present, plan.reasons(), plan.details());
-      } else if (store.launch(now, launches, together)) {
+      } else if (store.launch(now, launches, together || claimsToken)) {
         seen = store.latest();
       } else {
         giveWay(attempt);

@@ -62,6 +62,21 @@ public final class Capabilities {
 
   private Capabilities() {}
 
+  /** Whether the attribute of this name says what an agent can do. */
+  static boolean isCapability(String attribute) {
+    return attribute.startsWith(NEW) || attribute.startsWith(OLD);
+  }
+
+  /** Whether the attribute of this name says that an agent can mount a kind of volume. */
+  public static boolean isOfVolumes(String attribute) {
+    return attribute.equals(EFS) || attribute.startsWith(volumeDriver(""));
+  }
+
+  /** Whether an instance uses {@code repositoryCredentials} to pull images. */
+  public static boolean logsIn(ContainerInstance instance) {
+    return instance.has(REGISTRY_CREDENTIALS) && runsContainers(instance);
+  }
+
   public static String logDriver(String driver) {
     return OLD + "logging-driver." + driver;
   }

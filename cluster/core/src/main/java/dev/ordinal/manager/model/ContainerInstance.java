@@ -111,6 +111,29 @@ public record ContainerInstance(
     return with(status, versionInfo, resources, attributes);
   }
 
+  /**
+   * Returns the instance after its agent has registered again as {@code fresh}. Capabilities and
+   * GPUs are replaced; other attributes stay unless they are sent again.
+   */
+  public ContainerInstance registeredAgain(ContainerInstance fresh) {
+    List<Resource> resources = new ArrayList<>(registeredResources);
+    resources.removeIf(each -> each.name().equals(Resource.GPU));
+    if (!fresh.gpuIds().isEmpty()) {
+      resources.add(Resource.taken(Resource.GPU, fresh.gpuIds()));
+    }
+    return with(
+            status,
+            fresh.versionInfo == null ? versionInfo : fresh.versionInfo,
+            resources,
+            attributes.stream().filter(each -> !Capabilities.isCapability(each.name())).toList())
+        .withAttributes(fresh.attributes);
+  }
+
+  /** Whether it has the attribute of this name. */
+  public boolean has(String attribute) {
+    return attributes.stream().anyMatch(each -> each.name().equals(attribute));
+  }
+
   private SortedMap<String, Attribute> byName() {
     SortedMap<String, Attribute> byName = new TreeMap<>();
     attributes.forEach(attribute -> byName.put(attribute.name(), attribute));

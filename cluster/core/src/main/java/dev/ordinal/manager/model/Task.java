@@ -372,6 +372,23 @@ public record Task(
     return progress.lastStatus == TaskStatus.RUNNING;
   }
 
+  /**
+   * Checks a request that finds this task under one of its IDs.
+   *
+   * @throws EcsException if a different request with this token has started the task
+   */
+  public void requireSameRequest(@Nullable ClientToken token) {
+    ClientToken first = setup().request().clientToken();
+    boolean _ = first != null && first.isRepeatedBy(token, taskArn());
+  }
+
+  /** The IDs of the GPUs that its containers were given. */
+  public List<String> gpuIds() {
+    return progress().containers().stream()
+        .flatMap(each -> Lists.copyOrEmpty(each.spec().gpuIds()).stream())
+        .toList();
+  }
+
   /** When it stopped, in milliseconds since 1970; 0: it has not. */
   public long stoppedMillis() {
     return progress.stoppedAt == null ? 0 : progress.stoppedAt.millis();

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.placement;
 
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.Task;
@@ -48,6 +49,7 @@ public final class Needs {
   private static Need of(TaskDefinition definition, long cpu, long memory) {
     List<ContainerDefinition> containers = definition.containerDefinitions();
     boolean onHost = "host".equals(definition.networkMode());
+    List<String> required = definition.requiresAttributes().stream().map(Attribute::name).toList();
     return new Need(
         cpu,
         memory,
@@ -57,11 +59,12 @@ public final class Needs {
             .map(mapping -> port(mapping, onHost))
             .distinct()
             .toList(),
+        required.stream().filter(name -> !Capabilities.isOfVolumes(name)).toList(),
+        containers.stream().mapToInt(ContainerDefinition::gpus).sum(),
         Stream.concat(
-                definition.requiresAttributes().stream().map(Attribute::name),
+                required.stream().filter(Capabilities::isOfVolumes),
                 RequiredAttributes.ofPlatform(definition))
-            .toList(),
-        containers.stream().mapToInt(ContainerDefinition::gpus).sum());
+            .toList());
   }
 
   private static Port port(PortMapping mapping, boolean onHost) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.placement;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.Collection;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class NoEffect {
   public static Optional<String> on(ContainerInstance instance, TaskDefinition definition) {
     NoEffect found = new NoEffect(instance);
     found.look(definition);
-    definition.containerDefinitions().forEach(found::look);
+    definition.containerDefinitions().forEach(each -> found.look(each, definition));
     return Optional.of(String.join(", ", found.fields)).filter(text -> !text.isEmpty());
   }
 
@@ -35,29 +36,86 @@ public final class NoEffect {
       add("pidMode", "task".equals(definition.pidMode()));
       add("ipcMode", definition.ipcMode() != null && !definition.ipcMode().equals("host"));
       add("networkMode", "none".equals(definition.networkMode()));
-    } else if (!has(Capabilities.TASK_LIMITS)) {
+    } else if (!instance.has(Capabilities.NAMESPACES)) {
+      add("pidMode", definition.pidMode());
+      add("ipcMode", definition.ipcMode());
+    }
+    if (!instance.has(Capabilities.TASK_LIMITS)) {
       add("cpu", definition.cpu());
       add("memory", definition.memory());
     }
-    if (definition.runtimePlatform() != null && !has(Capabilities.CPU_ARCHITECTURE)) {
-      add("runtimePlatform", definition.runtimePlatform().cpuArchitecture());
-    }
+    add("runtimePlatform", RequiredAttributes.ofPlatform(definition).anyMatch(this::isUnmet));
+    definition.volumes().forEach(this::look);
   }
 
-  private void look(ContainerDefinition container) {
+  /** Whether the instance has another value than {@code NAME=VALUE}, or no architecture. */
+  private boolean isUnmet(String platform) {
+    return instance.attributes().stream()
+        .filter(each -> platform.startsWith(each.name() + "="))
+        .findFirst()
+        .map(each -> !platform.equals(each.name() + "=" + each.value()))
+        .orElseGet(() -> platform.startsWith(Capabilities.CPU_ARCHITECTURE));
+  }
+
+  private void look(TaskDefinition.Volume volume) {
+    boolean mounts = Capabilities.runsContainers(instance);
+    // Ordinal's agent uses a volume of its instance in place of the file system.
+    if (!mounts || instance.has(Capabilities.TASK_NETWORK)) {
+      add("efsVolumeConfiguration", volume.efsVolumeConfiguration());
+    }
+    var docker = volume.dockerVolumeConfiguration();
+    add(
+        "dockerVolumeConfiguration",
+        docker != null && !(mounts && instance.has(Capabilities.volumeDriver(docker.driver()))));
+  }
+
+  private void look(ContainerDefinition container, TaskDefinition definition) {
+    lookAtLifecycle(container);
     // Every agent has this attribute, except Ordinal's of release 0.2.0 and before.
-    boolean isOld = !has(Capabilities.ORDERING);
+    boolean isOld = !instance.has(Capabilities.ORDERING);
     if (!Capabilities.runsContainers(instance)) {
       lookAsProcess(container, isOld);
-    } else if (isOld) {
+    } else {
+      lookAtSwap(container, definition);
+    }
+    if (isOld) {
       add("interactive", container.interactive());
       add("pseudoTerminal", container.pseudoTerminal());
     }
+    if (!Capabilities.logsIn(instance)) {
+      add("repositoryCredentials", container.repositoryCredentials());
+    }
     // Ordinal's agent keeps the output on the instance.
-    if (isOld || has(Capabilities.TASK_NETWORK)) {
+    if (isOld || instance.has(Capabilities.TASK_NETWORK)) {
       ContainerDefinition.LogConfiguration log = container.logConfiguration();
       add("logConfiguration", log != null && log.logDriver().startsWith("aws"));
       add("firelensConfiguration", container.firelensConfiguration());
+    }
+  }
+
+  private void lookAtLifecycle(ContainerDefinition container) {
+    if (!instance.has(Capabilities.HEALTH_CHECK)) {
+      add("healthCheck", container.healthCheck());
+    }
+    if (!instance.has(Capabilities.ORDERING)) {
+      add("dependsOn", container.dependsOn());
+      add("startTimeout", container.startTimeout());
+      add("stopTimeout", container.stopTimeout());
+    }
+    if (!instance.has(Capabilities.RESTART_POLICY)) {
+      add(
+          "restartPolicy",
+          container.restartPolicy() != null && container.restartPolicy().enabled());
+    }
+  }
+
+  /** Docker limits swap only together with memory, and swappiness goes only with that limit. */
+  private void lookAtSwap(ContainerDefinition container, TaskDefinition definition) {
+    LinuxParameters linux = container.linuxParameters();
+    boolean hasLimit = container.memory() != null || definition.memory() != null;
+    if (linux != null && (!hasLimit || linux.maxSwap() == null)) {
+      add("linuxParameters.maxSwap", linux.maxSwap());
+      add("linuxParameters.swappiness", linux.swappiness());
     }
   }
 
@@ -73,10 +131,10 @@ public final class NoEffect {
     add("links", container.links());
     add("linuxParameters", container.linuxParameters());
     add("logConfiguration", container.logConfiguration());
+    add("memory", container.memory());
     add("mountPoints", container.mountPoints());
     add("pseudoTerminal", container.pseudoTerminal());
     add("readonlyRootFilesystem", container.readonlyRootFilesystem());
-    add("repositoryCredentials", container.repositoryCredentials());
     add("systemControls", container.systemControls());
     add("volumesFrom", container.volumesFrom());
     if (isOld) {
@@ -97,9 +155,5 @@ public final class NoEffect {
     if (isSet) {
       fields.add(field);
     }
-  }
-
-  private boolean has(String attribute) {
-    return instance.attributes().stream().anyMatch(each -> each.name().equals(attribute));
   }
 }

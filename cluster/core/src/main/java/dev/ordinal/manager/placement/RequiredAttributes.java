@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The attributes that an instance needs to run the tasks of a definition. They keep a task from an
- * agent that would ignore one of its fields and then run it wrongly.
+ * The attributes that an instance needs to run the tasks of a definition. A field requires one only
+ * if the task cannot work without it, or would lose data. {@link NoEffect} names the other fields.
  */
 public final class RequiredAttributes {
   private final SortedSet<String> names = new TreeSet<>();
@@ -25,8 +25,6 @@ public final class RequiredAttributes {
   public static List<Attribute> of(TaskDefinition definition) {
     RequiredAttributes required = new RequiredAttributes();
     required.addIf(definition.isAwsvpc(), Capabilities.TASK_NETWORK);
-    required.addIf(
-        definition.pidMode() != null || definition.ipcMode() != null, Capabilities.NAMESPACES);
     definition.containerDefinitions().forEach(required::add);
     definition.volumes().forEach(required::add);
     return required.names.stream().map(name -> Attribute.of(name, null)).toList();
@@ -51,16 +49,6 @@ public final class RequiredAttributes {
 
   private void add(ContainerDefinition container) {
     addIf(Boolean.TRUE.equals(container.privileged()), Capabilities.PRIVILEGED);
-    addIf(container.healthCheck() != null, Capabilities.HEALTH_CHECK);
-    addIf(container.repositoryCredentials() != null, Capabilities.REGISTRY_CREDENTIALS);
-    addIf(
-        (container.dependsOn() != null && !container.dependsOn().isEmpty())
-            || container.startTimeout() != null
-            || container.stopTimeout() != null,
-        Capabilities.ORDERING);
-    addIf(
-        container.restartPolicy() != null && container.restartPolicy().enabled(),
-        Capabilities.RESTART_POLICY);
     addIf(
         container.portMappings().stream().anyMatch(port -> port.containerPortRange() != null),
         Capabilities.PORT_RANGE);
@@ -71,8 +59,12 @@ public final class RequiredAttributes {
 
   private void add(Volume volume) {
     addIf(volume.efsVolumeConfiguration() != null, Capabilities.EFS);
-    if (volume.dockerVolumeConfiguration() != null) {
-      names.add(Capabilities.volumeDriver(volume.dockerVolumeConfiguration().driver()));
+    var docker = volume.dockerVolumeConfiguration();
+    if (docker != null) {
+      // Every agent can give a task a local volume that ends with the task.
+      addIf(
+          "shared".equals(docker.scope()) || !"local".equals(docker.driver()),
+          Capabilities.volumeDriver(docker.driver()));
     }
   }
 

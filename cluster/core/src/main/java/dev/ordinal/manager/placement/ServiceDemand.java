@@ -91,6 +91,6 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
   private boolean canRunAny(Instance instance) {
     return instance.taskGroups().contains(rules.group())
         || Stream.concat(Stream.of(need), earlier.stream())
-            .anyMatch(each -> each.attributes().stream().allMatch(instance::meets));
+            .anyMatch(each -> instance.lacks(each).isEmpty());
   }
 }

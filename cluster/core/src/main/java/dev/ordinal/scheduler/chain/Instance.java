@@ -3,10 +3,12 @@ package dev.ordinal.scheduler.chain;
 import dev.ordinal.scheduler.query.Subject;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +35,19 @@ public record Instance(
    * Who runs the tasks there.
    *
    * @param ec2InstanceId empty if it never told
+   * @param runsContainers false: it runs tasks as processes
    */
   public record Agent(
-      boolean connected, String version, String ec2InstanceId, long registeredAtMillis) {}
+      boolean connected,
+      String version,
+      String ec2InstanceId,
+      long registeredAtMillis,
+      boolean runsContainers) {
+    /** One that runs containers. */
+    public Agent(boolean connected, String version, String ec2InstanceId, long registeredAtMillis) {
+      this(connected, version, ec2InstanceId, registeredAtMillis, true);
+    }
+  }
 
   /** The same with so much more room, in units of 1,024 a core and in MiB. */
   public Instance withRoom(long cpu, long memory) {
@@ -65,8 +77,15 @@ public record Instance(
     return new Instance(id, takesTasks, agent, more, attributes, fewer);
   }
 
-  /** Whether it has {@code attribute}, one of {@link Need#attributes}. */
-  public boolean meets(String attribute) {
+  /** The attributes that a task with this need requires and that it does not have. */
+  public List<String> lacks(Need need) {
+    List<String> ofContainers = agent.runsContainers() ? need.containerAttributes() : List.of();
+    return Stream.concat(need.attributes().stream(), ofContainers.stream())
+        .filter(attribute -> !meets(attribute))
+        .toList();
+  }
+
+  private boolean meets(String attribute) {
     int sign = attribute.indexOf('=');
     if (sign < 0) {
       return attributes.containsKey(attribute);

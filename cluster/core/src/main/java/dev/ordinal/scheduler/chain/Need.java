@@ -8,18 +8,26 @@ import java.util.List;
  * @param cpu units, 1,024 a core
  * @param memory MiB
  * @param ports those it asked for by number
- * @param attributes that the instance must have, of any value; {@code NAME=VALUE}: if it has that
- *     attribute, then with this value
+ * @param attributes that the instance must have, of any value
  * @param gpus how many it has for itself
+ * @param containerAttributes that the instance must have only if it runs containers; {@code
+ *     NAME=VALUE}: if it has that attribute, then with this value
  */
-public record Need(long cpu, long memory, List<Port> ports, List<String> attributes, int gpus) {
+public record Need(
+    long cpu,
+    long memory,
+    List<Port> ports,
+    List<String> attributes,
+    int gpus,
+    List<String> containerAttributes) {
   public Need {
     ports = List.copyOf(ports);
     attributes = List.copyOf(attributes);
+    containerAttributes = List.copyOf(containerAttributes);
   }
 
-  /** Without GPUs. */
+  /** Without GPUs, and the same on every kind of instance. */
   public Need(long cpu, long memory, List<Port> ports, List<String> attributes) {
-    this(cpu, memory, ports, attributes, 0);
+    this(cpu, memory, ports, attributes, 0, List.of());
   }
 }

@@ -167,7 +167,7 @@ public final class Planner {
       return Obstacle.INACTIVE;
     } else if (!instance.isAgentConnected()) {
       return Obstacle.AGENT;
-    } else if (!need.attributes().stream().allMatch(instance::meets)) {
+    } else if (!instance.lacks(need).isEmpty()) {
       return Obstacle.ATTRIBUTE;
     } else if (free.cpu() < need.cpu()) {
       return Obstacle.CPU;

@@ -141,6 +141,33 @@ class ClusterAuditTest {
   }
 
   @Test
+  void aGpuIsGivenToOneTaskOfItsInstance() {
+    put(
+        "definitions/gpu/0000000001",
+        "{'taskDefinitionArn': 'gpu:1', 'family': 'gpu', 'revision': 1, 'status': 'ACTIVE'}");
+    startWithGpu("a", "one");
+    startWithGpu("b", "two");
+    count("pending", 2);
+    assertThat(commit()).isEmpty();
+    startWithGpu("c", "one");
+    count("pending", 3);
+    assertBroken(Kind.GPU);
+  }
+
+  private void startWithGpu(String id, String instance) {
+    put(
+        "tasks/c/" + id,
+        """
+        {'taskArn': '%1$s', 'clusterArn': 'c', 'taskDefinitionArn': 'gpu:1', 'group': '%1$s',
+         'containerInstanceArn': '%2$s', 'overrides': {}, 'createdAt': 1,
+         'lastStatus': 'PENDING', 'desiredStatus': 'RUNNING', 'containers': [
+           {'containerArn': 'x', 'name': 'x', 'lastStatus': 'PENDING', 'gpuIds': ['0']}]}
+        """
+            .formatted(id, instance));
+    put("placed/c/%s/%s".formatted(instance, id), "{}");
+  }
+
+  @Test
   void aTaskThatStopsAndAnInstanceThatGoesLeaveNothingBehind() {
     task("first", "one", "web", "STOPPED", "STOPPED");
     delete("placed/c/one/first");

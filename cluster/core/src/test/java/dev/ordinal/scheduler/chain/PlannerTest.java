@@ -120,7 +120,9 @@ class PlannerTest {
             100,
             100,
             List.of(HTTP),
-            obstacle == Obstacle.ATTRIBUTE ? List.of("gpu") : List.of(ZONE));
+            obstacle == Obstacle.ATTRIBUTE ? List.of("gpu") : List.of(ZONE),
+            obstacle == Obstacle.GPU ? 1 : 0,
+            List.of());
     String zone = obstacle == Obstacle.MEMBER_OF ? "b" : "a";
     InstanceQuery query = InstanceQuery.parse("attribute:" + ZONE + " == " + zone);
     assertThat(

@@ -55,7 +55,7 @@ public final class AgentSession {
 
   private long heartbeatNanos = System.nanoTime();
 
-  /** Whether a task was not sent because the store did not answer. */
+  /** Whether a task was not sent. The next heartbeat tries it again. */
   private boolean isDelayed;
 
   /**
@@ -168,10 +168,12 @@ public final class AgentSession {
         try {
           messages
               .of(task)
-              .ifPresent(message -> {
-                tasks.add(message);
-                told.put(task.taskArn(), desired);
-              });
+              .ifPresentOrElse(
+                  message -> {
+                    tasks.add(message);
+                    told.put(task.taskArn(), desired);
+                  },
+                  () -> isDelayed = true);
         } catch (OrdinalException | EcsException unavailable) {
           isDelayed = true;
           LOG.atWarn()

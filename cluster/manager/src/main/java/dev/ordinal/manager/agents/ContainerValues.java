@@ -52,13 +52,19 @@ record ContainerValues(
     for (ContainerDefinition.Secret option : orEmpty(log == null ? null : log.secretOptions())) {
       values.logOptions.put(option.name(), secrets.value(option.valueFrom()));
     }
+    return values;
+  }
+
+  /** The same with the login at the image's registry, if the container names one. */
+  ContainerValues withLogin(ContainerDefinition container, SecretReader secrets)
+      throws UnusableSecretException {
     if (container.repositoryCredentials() == null) {
-      return values;
+      return this;
     }
     String login = container.repositoryCredentials().credentialsParameter();
     return new ContainerValues(
-        values.environment,
-        values.logOptions,
+        environment,
+        logOptions,
         new PayloadMessage.RegistryAuthentication(
             secrets.member(login, "username"), secrets.member(login, "password")));
   }

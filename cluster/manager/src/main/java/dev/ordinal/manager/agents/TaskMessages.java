@@ -4,7 +4,9 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +24,13 @@ import org.slf4j.LoggerFactory;
 record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
   private static final Logger LOG = LoggerFactory.getLogger(TaskMessages.class);
 
+  private static final String NO_GPUS =
+      "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
+
   /**
-   * The message for {@code task}. A task that lacks a secret to start is told to stop instead.
+   * The message for {@code task}. A task that lacks a secret to start, or its GPUs, is stopped.
    *
-   * @return empty if the task has changed in the store, so that a later payload has it
+   * @return empty if the task is left to a later payload
    * @throws OrdinalException if a secret cannot be read now
    */
   Optional<PayloadMessage.OfTask> of(Task task) {
@@ -33,23 +39,39 @@ record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
     if (task.progress().isToStop()) {
       return Optional.of(withoutSecrets(task, definition));
     }
+    if (lacksGpus(task, definition)) {
+      fail(task, NO_GPUS, _ -> true);
+      return Optional.empty();
+    }
+    ContainerInstance instance =
+        catalog.instance(task.clusterName(), task.instanceId()).orElseThrow();
     Map<ContainerDefinition, ContainerValues> values = new HashMap<>();
     for (ContainerDefinition container : definition.containerDefinitions()) {
       try {
+        ContainerValues own =
+            ContainerValues.withSecrets(container, Payloads.overrides(task, container), secrets);
         values.put(
-            container,
-            ContainerValues.withSecrets(container, Payloads.overrides(task, container), secrets));
+            container, Capabilities.logsIn(instance) ? own.withLogin(container, secrets) : own);
       } catch (UnusableSecretException unusable) {
         if (task.isRunning()) {
-          // Its containers have their secrets. An agent that has restarted only takes them over.
-          return Optional.of(withoutSecrets(task, definition));
+          // Its containers have their secrets. After a restart, Ordinal's agent only takes them
+          // over. Other agents would create a lost container again, without its secrets.
+          return instance.has(Capabilities.TASK_NETWORK)
+              ? Optional.of(withoutSecrets(task, definition))
+              : Optional.empty();
         }
-        fail(task, "container %s: %s".formatted(container.name(), unusable.getMessage()));
+        String why = "container %s: %s".formatted(container.name(), unusable.getMessage());
+        fail(task, why, now -> !now.isRunning());
         return Optional.empty();
       }
     }
     return Optional.of(
         Payloads.of(task, definition, each -> Objects.requireNonNull(values.get(each))));
+  }
+
+  private static boolean lacksGpus(Task task, TaskDefinition definition) {
+    return task.gpuIds().isEmpty()
+        && definition.containerDefinitions().stream().anyMatch(each -> each.gpus() > 0);
   }
 
   private static PayloadMessage.OfTask withoutSecrets(Task task, TaskDefinition definition) {
@@ -58,7 +80,7 @@ record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
   }
 
   /** The agent ends the task, because an earlier connection may have delivered it. */
-  private void fail(Task task, String why) {
+  private void fail(Task task, String why, Predicate<Task> still) {
     LOG.atWarn()
         .addKeyValue("task", task.taskArn())
         .addKeyValue("reason", Printable.of(why))
@@ -67,7 +89,7 @@ record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
     boolean _ =
         store.changeIf(
             now ->
-                now.task(cluster, task.id()).filter(each -> !each.value().isRunning()).isPresent(),
+                now.task(cluster, task.id()).filter(each -> still.test(each.value())).isPresent(),
             draft -> draft.stop(cluster, task.id(), Task.FAILED_TO_INITIALIZE + why));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.Catalog;
@@ -9,18 +10,28 @@ import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Need;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,6 +42,13 @@ import tools.jackson.databind.json.JsonMapper;
 /** Where the tasks of a definition are placed, and what their agent is sent. */
 class DefinitionPlacementTest {
   private static final String ONE_GPU = "'resourceRequirements': [{'type': 'GPU', 'value': '1'}]";
+  private static final List<Attribute> OLD_DOCKER =
+      List.of(Attribute.of(Capabilities.PRIVILEGED, null));
+  private static final String LASTING =
+      """
+      'volumes': [{'name': 'a', 'dockerVolumeConfiguration': {'scope': 'shared', 'driver': '%s'}},
+                  {'name': 'b', 'efsVolumeConfiguration': {'fileSystemId': 'fs-1'}}]
+      """;
 
   @TempDir private static Path folder;
   private static TestManager manager;
@@ -112,11 +130,11 @@ class DefinitionPlacementTest {
 
   @Test
   void anOldAgentGetsNoTaskThatItWouldRunWronglyAndTheMissingAttributesAreNamed() {
-    String id = cluster("old", List.of());
-    register("old", "'networkMode': 'awsvpc'", "'memory': 8, 'stopTimeout': 1");
+    String id = cluster("old", OLD_DOCKER);
+    register("old", "'networkMode': 'awsvpc', " + LASTING.formatted("local"), "'memory': 8");
     String missing =
-        "the instance lacks the attributes ecs.capability.container-ordering,"
-            + " ecs.capability.ordinal.task-network";
+        "the instance lacks the attributes ecs.capability.ordinal.task-network,"
+            + " ecs.capability.docker-plugin.local, ecs.capability.efs";
     assertThat(failure(run("old", 1))).isEqualTo("ATTRIBUTE: " + missing);
     assertThat(PlacementExplanation.of(store.current(), "old", "old", List.of()).details())
         .containsEntry(id, missing);
@@ -130,7 +148,140 @@ class DefinitionPlacementTest {
         "'memory': '8'",
         "'user': 'a', 'hostname': 'h', 'logConfiguration': {'logDriver': 'awslogs'}");
     assertThat(run("processes", 1).at("/tasks/0/attributes"))
-        .hasToString("[{\"name\":\"ordinal.no-effect\",\"value\":\"hostname, logConfiguration\"}]");
+        .hasToString(
+            "[{\"name\":\"ordinal.no-effect\","
+                + "\"value\":\"hostname, logConfiguration, memory\"}]");
+  }
+
+  private static String noEffect(String cluster) {
+    JsonNode started = run(cluster, 1);
+    assertThat(started.path("failures")).isEmpty();
+    return started
+        .at("/tasks/0/attributes")
+        .valueStream()
+        .filter(each -> each.path("name").asString().equals("ordinal.no-effect"))
+        .map(each -> each.path("value").asString())
+        .findFirst()
+        .orElse("");
+  }
+
+  @Test
+  void whatAnOldAgentRanIsStillPlacedThereWhenItIsRegisteredAnew() {
+    String ofTask =
+        "'pidMode': 'task', 'volumes': [{'name': 'a', 'dockerVolumeConfiguration': {}}]";
+    String ofContainer =
+        """
+        'memory': 8, 'healthCheck': {'command': ['CMD', 'true']}, 'stopTimeout': 5,
+        'restartPolicy': {'enabled': true}, 'repositoryCredentials': {'credentialsParameter': 'x'}
+        """;
+    cluster("before", OLD_DOCKER);
+    register("before", ofTask, ofContainer);
+    assertThat(noEffect("before"))
+        .isEqualTo(
+            "dockerVolumeConfiguration, healthCheck, pidMode, repositoryCredentials,"
+                + " restartPolicy, stopTimeout");
+    cluster("today", Capabilities.ofDocker());
+    register("today", ofTask, ofContainer);
+    assertThat(noEffect("today")).isEmpty();
+  }
+
+  @Test
+  void processesNeedNeitherVolumeDriversNorAnArchitecture() {
+    cluster("laptop", Capabilities.ofProcesses(), Capabilities.architecture("aarch64"));
+    register(
+        "laptop",
+        "'cpu': '256', 'runtimePlatform': {'cpuArchitecture': 'X86_64'}, "
+            + LASTING.formatted("rexray/ebs"),
+        "'memory': 8");
+    assertThat(noEffect("laptop"))
+        .isEqualTo(
+            "cpu, dockerVolumeConfiguration, efsVolumeConfiguration, memory, runtimePlatform");
+  }
+
+  @Test
+  void dockerNamesALocalEfsVolumeAndSwapWithoutAMemoryLimit() {
+    cluster("swap", Capabilities.ofDocker());
+    register(
+        "swap",
+        LASTING.formatted("local"),
+        "'memoryReservation': 8, 'linuxParameters': {'maxSwap': 8, 'swappiness': 1}");
+    assertThat(noEffect("swap"))
+        .isEqualTo("efsVolumeConfiguration, linuxParameters.maxSwap, linuxParameters.swappiness");
+  }
+
+  @Test
+  void aReturningInstanceHasOnlyTheCapabilitiesAndGpusThatItRegistersNow() {
+    String id = cluster("back", Capabilities.ofDocker(), Attribute.of("rack", "1"));
+    register("back", "'memory': '8'", ONE_GPU);
+    assertThat(run("back", 1).findValues("gpuIds")).hasToString("[[\"a\"]]");
+    JsonNode back =
+        ecs.call(
+                "RegisterContainerInstance",
+                """
+                {'cluster': 'back', 'containerInstanceArn': '%s', 'totalResources':
+                  [{'name': 'CPU', 'integerValue': 1024}, {'name': 'MEMORY', 'integerValue': 1024}],
+                 'attributes': [{'name': 'ecs.capability.efs'}],
+                 'platformDevices': [{'id': 'a', 'type': 'GPU'}, {'id': 'd', 'type': 'GPU'}]}
+                """
+                    .formatted(id))
+            .path("containerInstance");
+    assertThat(back.path("attributes").findValuesAsString("name"))
+        .containsExactly("ecs.capability.efs", "rack");
+    assertThat(back.at("/remainingResources/4/name").asString()).isEqualTo("GPU");
+    assertJson(back.at("/remainingResources/4/stringSetValue"), "['d']");
+    assertThat(run("back", 2).findValues("gpuIds")).hasToString("[[\"d\"]]");
+  }
+
+  private static TaskTemplate template(String cluster) {
+    TaskDefinition definition = store.current().usableDefinition(cluster);
+    return TaskTemplate.of(cluster, definition, PlacementRules.of("g", definition), null);
+  }
+
+  @Test
+  void aTaskThatAnOldSchedulerPlacedWithoutItsGpusIsStopped() {
+    String id = cluster("blind", List.of());
+    register("blind", "'memory': '8'", ONE_GPU);
+    Launch launch =
+        new TaskLauncher(store, manager.realm()).launch(template("blind"), "t", List.of(id));
+    Launch old = new Launch(launch.places(), new Need(0, 8, List.of(), List.of()), false, false);
+    assertThat(store.launch(store.current(), List.of(old), true)).isTrue();
+    TaskMessages messages =
+        new TaskMessages(store, store.current(), new SecretReader(client, Optional.empty()));
+    assertThat(messages.of(launch.places().getFirst())).isEmpty();
+    JsonNode task =
+        ecs.call("DescribeTasks", "{'cluster': 'blind', 'tasks': ['t']}").at("/tasks/0");
+    assertThat(task.path("desiredStatus").asString()).isEqualTo("STOPPED");
+    assertThat(task.path("stoppedReason").asString()).contains("needs GPUs");
+  }
+
+  @Test
+  void aRequestThatLosesItsTokenWhileItPlansStartsNoTask() {
+    String id = cluster("token", List.of());
+    register("token", "'memory': '8'", "'cpu': 1");
+    Function<String, TaskTemplate> request =
+        digest ->
+            template("token")
+                .with(
+                    new TaskOptions(
+                        null,
+                        null,
+                        null,
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new TaskRequest(new ClientToken("t", digest), null, null)));
+    TaskLauncher rival = new TaskLauncher(store, manager.realm());
+    // A launcher reads its clock after it has looked for existing tasks, and before it commits.
+    InstantSource overtaking =
+        () -> {
+          var _ = rival.start(request.apply("one"), List.of("0"), false);
+          return Instant.EPOCH;
+        };
+    TaskLauncher slow = new TaskLauncher(store, manager.realm(), overtaking, new Random(1));
+    assertThatThrownBy(() -> slow.start(request.apply("three"), List.of("0", "1", "2"), false))
+        .hasMessageContaining("was used by a different request");
+    assertThat(store.current().tasksOn("token", id)).hasSize(1);
   }
 
   @Test
@@ -172,9 +323,7 @@ class DefinitionPlacementTest {
     String id = cluster("race", List.of());
     register("race", "'memory': '8'", ONE_GPU);
     Catalog seen = store.current();
-    TaskDefinition definition = seen.usableDefinition("race");
-    TaskTemplate tasks =
-        TaskTemplate.of("race", definition, PlacementRules.of("g", definition), null);
+    TaskTemplate tasks = template("race");
     TaskLauncher launcher = new TaskLauncher(store, manager.realm());
     List<Launch> launches =
         List.of("a", "b", "c", "d").stream()

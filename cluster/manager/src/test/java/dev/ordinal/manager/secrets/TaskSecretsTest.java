@@ -7,6 +7,8 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
@@ -14,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What agents receive of secrets, and what everybody else sees. */
 class TaskSecretsTest {
@@ -89,13 +93,17 @@ class TaskSecretsTest {
   }
 
   private String register() {
+    return register(Capabilities.ofDocker());
+  }
+
+  private String register(List<Attribute> capabilities) {
     String request =
         """
-        {'cluster': '%s', 'totalResources': [
+        {'cluster': '%s', 'attributes': %s, 'totalResources': [
            {'name': 'CPU', 'type': 'INTEGER', 'integerValue': 1024},
            {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 1024}]}
         """
-            .formatted(cluster);
+            .formatted(cluster, JsonMapper.shared().writeValueAsString(capabilities));
     return ecs.call("RegisterContainerInstance", request)
         .at("/containerInstance/containerInstanceArn")
         .asString();
@@ -103,20 +111,13 @@ class TaskSecretsTest {
 
   /** Starts a task with one container that has {@code fields}. */
   private String start(String instance, String fields, String overrides) {
-    JsonNode defined =
-        ecs.call(
-            "RegisterTaskDefinition",
-            """
-            {'family': '%s',
-             'containerDefinitions': [{'name': 'web', 'image': 'x', 'memory': 8, %s}]}
-            """
-                .formatted(cluster, fields));
-    for (JsonNode needed : defined.at("/taskDefinition/requiresAttributes")) {
-      ecs.call(
-          "PutAttributes",
-          "{'cluster': '%s', 'attributes': [{'name': %s, 'targetId': '%s'}]}"
-              .formatted(cluster, needed.path("name"), instance));
-    }
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': '%s',
+         'containerDefinitions': [{'name': 'web', 'image': 'x', 'memory': 8, %s}]}
+        """
+            .formatted(cluster, fields));
     await()
         .until(() ->
             ecs.call(
@@ -210,6 +211,63 @@ class TaskSecretsTest {
       assertThat(stopped.path("stopCode").asString()).isEqualTo("TaskFailedToStart");
       assertThat(stopped.path("stoppedReason").asString())
           .startsWith("ResourceInitializationError: container web: secret 'nowhere' is missing");
+    }
+  }
+
+  @Test
+  void aMissingSecretIsNotReplacedByOneWithAShorterName() throws Exception {
+    manager.putSecret("shop", VALUE);
+    String instance = register();
+    try (Connection agent = new Connection(instance)) {
+      String task = startWithSecret(instance, "arn:aws:secretsmanager:r:1:secret:shop-reader");
+
+      assertThat(agent.next().toString()).doesNotContain(VALUE);
+      assertThat(report(task, "STOPPED").path("stoppedReason").asString())
+          .contains(":secret:shop-reader' is missing, also under 'shop-reader';");
+    }
+  }
+
+  @Test
+  void environmentFilesOfAnOverrideReplaceThoseOfTheDefinition() throws Exception {
+    manager.putSecret("b/defined.env", "A=defined\nB=defined");
+    manager.putSecret("b/override.env", "A=override");
+    String files = "'environmentFiles': [{'type': 's3', 'value': 'arn:aws:s3:::b/%s.env'}]";
+    String instance = register();
+    try (Connection agent = new Connection(instance)) {
+      start(instance, files.formatted("defined"), files.formatted("override"));
+
+      assertThat(agent.next().at("/containers/0/environment")).hasToString("{\"A\":\"override\"}");
+    }
+  }
+
+  @Test
+  void anAgentThatCannotLogInAtARegistryNeedsNoLogin() throws Exception {
+    String instance = register(List.of());
+    try (Connection agent = new Connection(instance)) {
+      start(instance, "'repositoryCredentials': {'credentialsParameter': 'none'}", "'cpu': 1");
+
+      assertThat(agent.next().path("desiredStatus").asString()).isEqualTo("RUNNING");
+    }
+  }
+
+  @Test
+  void anOldAgentIsNeverToldToRunATaskWithoutItsSecret() throws Exception {
+    manager.putSecret("revoked", VALUE);
+    String instance = register(List.of());
+    String task;
+    try (Connection agent = new Connection(instance)) {
+      task = startWithSecret(instance, "revoked");
+      assertThat(agent.next().toString()).contains(VALUE);
+      report(task, "RUNNING");
+      start(instance, "'essential': true", "'cpu': 1");
+    }
+    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build()) {
+      assertThat(new SecretStore(client).delete("revoked")).isTrue();
+    }
+    try (Connection again = new Connection(instance)) {
+      assertThat(again.next().path("arn").asString()).isNotEqualTo(task);
+      ecs.call("StopTask", "{'cluster': '%s', 'task': '%s'}".formatted(cluster, task));
+      assertThat(again.next().path("desiredStatus").asString()).isEqualTo("STOPPED");
     }
   }
 

@@ -131,7 +131,7 @@ public final class Rollout {
         && free.gpus() + before.gpus() >= need.gpus()
         && need.ports().stream()
             .allMatch(port -> before.ports().contains(port) || !free.takenPorts().contains(port))
-        && need.attributes().stream().allMatch(instance::meets);
+        && instance.lacks(need).isEmpty();
   }
 
   /**

@@ -254,7 +254,7 @@ class DaemonPlannerTest {
   @CsvSource({"missing, 0", "stack=test, 0", "stack, 1"})
   void aGoodTaskStaysAndReturnsWhereTheNewestLacksAnAttributeOrAGpu(String attribute, int gpus) {
     Service service = service(0).deploying("log:3", new Moment(1));
-    Need need = new Need(1, 1, List.of(), List.of(attribute), gpus);
+    Need need = new Need(1, 1, List.of(), List.of(), gpus, List.of(attribute));
     String good = service.deployments().getLast().id();
     instance("a", true, "prod");
     task("a", good, TaskStatus.RUNNING);
@@ -267,7 +267,7 @@ class DaemonPlannerTest {
   @Test
   void anAttributeWithAValueIsMetAsInPlacement() {
     Service service = service(0);
-    Need need = new Need(1, 1, List.of(), List.of("stack=prod", "ecs.os-type=linux"));
+    Need need = new Need(1, 1, List.of(), List.of(), 0, List.of("stack=prod", "ecs.os-type=linux"));
     instance("a", true, "prod");
     assertThat(new ServiceDemand(need, DEMAND.rules()).daemonPlaces(instances.values()))
         .containsExactly("a");
