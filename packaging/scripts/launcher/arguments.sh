@@ -5,6 +5,13 @@ print_help() {
   printf '%s\n' "$(<"$scripts/help.txt")"
 }
 
+print_run_help() {
+  printf '%s\n' \
+    "Usage: ordinal run FILE.java [ARGUMENT...]" \
+    "Compiles one Java file, and runs it with the client library and the scheduler kit." \
+    "The arguments go to its main method. See docs/start/first-program.md."
+}
+
 # The version is the start of the help text. An archive records its commit in a file.
 print_version() {
   local help commit=

@@ -135,7 +135,7 @@ final class Calls {
     private final long deadlineNanos = System.nanoTime() + timeout.toNanos();
     private final Backoff backoff = new Backoff();
     private boolean failedBefore;
-    private @Nullable OrdinalException lastCause;
+    private @Nullable Failure lastFailure;
 
     /** A replica that has applied more than the last one asked. It gets the next attempt only. */
     private @Nullable String ahead;
@@ -178,8 +178,9 @@ final class Calls {
 
     private void onFailure(String address, Failure failure) {
       failedBefore = true;
-      OrdinalException cause = mostInformative(failure.cause());
-      replicas.failed(cause);
+      Failure reported = mostInformative(failure);
+      OrdinalException cause = reported.cause();
+      replicas.failed(reported);
       switch (failure.remedy()) {
         case NONE -> {
           future.completeExceptionally(cause);
@@ -204,12 +205,13 @@ final class Calls {
     }
 
     /** Prefers the previous failure if the last attempt merely ran into the call's deadline. */
-    private OrdinalException mostInformative(OrdinalException cause) {
-      OrdinalException before = lastCause;
+    private Failure mostInformative(Failure failure) {
+      Failure before = lastFailure;
       boolean isCutShort =
-          cause.kind() == OrdinalException.Kind.TIMED_OUT && System.nanoTime() >= deadlineNanos;
-      lastCause = isCutShort && before != null ? before : cause;
-      return lastCause;
+          failure.cause().kind() == OrdinalException.Kind.TIMED_OUT
+              && System.nanoTime() >= deadlineNanos;
+      lastFailure = isCutShort && before != null ? before : failure;
+      return lastFailure;
     }
 
     private void askTheLeader(String address, @Nullable String leader) {

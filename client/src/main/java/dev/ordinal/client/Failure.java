@@ -21,6 +21,16 @@ record Failure(
     return remedy == Remedy.WAIT && cause.kind() == OrdinalException.Kind.REFUSED;
   }
 
+  /** Why a transaction was never sent, if this was the last failure before its deadline. */
+  String problem() {
+    if (remedy != Remedy.ASK_THE_LEADER) {
+      return "no replica could be reached: " + cause.getMessage();
+    }
+    return leader == null
+        ? "no leader was found in time: " + cause.getMessage()
+        : "the leader at %s did not answer in time".formatted(leader);
+  }
+
   enum Remedy {
     /** Another replica leads, or none: nothing was done here. */
     ASK_THE_LEADER,

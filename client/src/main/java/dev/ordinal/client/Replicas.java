@@ -199,8 +199,8 @@ final class Replicas {
     problem = "the store did not answer in time: send less at once, or allow a longer timeout";
   }
 
-  void failed(OrdinalException cause) {
-    problem = "no replica could be reached: " + cause.getMessage();
+  void failed(Failure failure) {
+    problem = failure.problem();
   }
 
   private String after(String address) {

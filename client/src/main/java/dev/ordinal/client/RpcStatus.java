@@ -201,6 +201,10 @@ final class RpcStatus {
       return (address.isEmpty() ? "" : address + ": ") + ofTls.get();
     }
     String text = description == null ? status.getCode().name() : plain(description);
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      // gRPC describes the timer of one attempt, which is not the timeout that the user chose.
+      text = "no answer in time";
+    }
     if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
       text += ": " + cause.getMessage();
     }

@@ -68,6 +68,27 @@ class RpcStatusTest {
   }
 
   @Test
+  void aTimeoutIsNotDescribedInTheWordsOfGrpc() {
+    Status late =
+        Status.DEADLINE_EXCEEDED.withDescription("CallOptions deadline exceeded after 3s");
+    assertThat(new RpcStatus(late, null).failure("a:1").cause())
+        .hasMessage("no answer in time (a:1)");
+  }
+
+  @Test
+  void aReplicaThatRedirectsIsNotCalledUnreachable() {
+    NotLeader elsewhere =
+        NotLeader.newBuilder().setLeader(LeaderHint.newBuilder().setAddress("b:2")).build();
+    assertThat(status(Status.Code.UNAVAILABLE, elsewhere).failure("a:1").problem())
+        .isEqualTo("the leader at b:2 did not answer in time");
+    NotLeader nobody = NotLeader.getDefaultInstance();
+    assertThat(status(Status.Code.UNAVAILABLE, nobody).failure("a:1").problem())
+        .startsWith("no leader was found in time: ");
+    assertThat(status(Status.Code.UNAVAILABLE).failure("a:1").problem())
+        .startsWith("no replica could be reached: ");
+  }
+
+  @Test
   void anUnknownOutcomeAndALostSessionAreToldApart() {
     OutcomeUnknown unknown = OutcomeUnknown.getDefaultInstance();
     ErrorInfo session = ErrorInfo.newBuilder().setReason("SESSION_UNKNOWN").build();

@@ -144,7 +144,10 @@ class ServerMainTest {
   @Test
   void aDirectoryThatWasNeverFormattedIsRefused() {
     assertThat(server()).isEqualTo(ServerExit.UNFORMATTED.code());
-    assertThat(said()).contains("is not formatted: run 'ordinal format' once");
+    assertThat(said())
+        .contains(
+            "is not formatted: run 'ordinal format' once",
+            "'ordinal format --join' with its old number");
   }
 
   @Test

@@ -127,7 +127,8 @@ public final class DataDirectory {
           Reason.UNFORMATTED,
           dir
               + " is not formatted: run 'ordinal format' once for a new node; if this node lost"
-              + " its disk, replace it by a new one instead");
+              + " its disk, run 'ordinal format --join' with its old number, and start it with"
+              + " --address and --join");
     }
     if (formats.size() == 1) {
       // Corruption would not have changed both copies in the same way.

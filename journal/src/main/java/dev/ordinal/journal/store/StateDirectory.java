@@ -191,7 +191,8 @@ final class StateDirectory {
         Reason.UNFORMATTED,
         "%s %s: run 'ordinal format' once for a new node, in an empty directory; if this node lost"
                 .formatted(dir, why)
-            + " its disk, replace it by a new one instead");
+            + " its disk, run 'ordinal format --join' with its old number, and start it with"
+            + " --address and --join");
   }
 
   /** Translates RocksDB's failure to open {@code dir}. */

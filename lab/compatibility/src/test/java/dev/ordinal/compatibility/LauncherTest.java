@@ -52,6 +52,17 @@ class LauncherTest {
     assertThat(shell("bash ordinal get")).contains(" -XX:OnOutOfMemoryError=echo ", "KILL %p -");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"run --help", "run -h", "help run"})
+  void runHasHelp(String words) throws Exception {
+    assertThat(shell("bash ordinal " + words)).startsWith("Usage: ordinal run FILE.java");
+  }
+
+  @Test
+  void nettyDoesNotSearchForAHardwareAddress() throws Exception {
+    assertThat(shell("bash ordinal get")).contains("-Dio.netty.machineId=");
+  }
+
   private Path jdk(String name, String version) throws IOException {
     Path home = folder.resolve(name);
     Program.script(Files.createDirectories(home.resolve("bin")).resolve("java"), "echo \"$@\"");

@@ -178,7 +178,7 @@ public enum ErrorReason {
   DENIED(
       Code.PERMISSION_DENIED,
       "The caller lacks a right, or writes the store's own keys.",
-      "Ask for the right; 'ordinal access' grants it.",
+      "Ask for the right; 'ordinal access grant' gives it.",
       ""),
   SHARE_EXHAUSTED(
       Code.RESOURCE_EXHAUSTED,

@@ -261,7 +261,8 @@ public final class Errors {
   public static RequestFailure denied(String identity, String why) {
     return error(
         ErrorReason.DENIED,
-        "%s is refused: %s; 'ordinal access' shows and gives rights".formatted(identity, why));
+        "%s is refused: %s; 'ordinal access show' lists rights, 'ordinal access grant' adds one"
+            .formatted(identity, why));
   }
 
   /** {@code identity} uses {@code has} of its {@code share}, and asks for {@code more}. */

@@ -21,6 +21,18 @@ final class CommandReference {
 
   private static final String SERVER = "ordinal server";
 
+  /** The launcher does this verb itself. The options are those of the scheduler kit. */
+  private static final String RUN = "ordinal run";
+
+  private static final String RUN_HELP =
+      """
+      `ordinal run FILE.java [ARGUMENT…]` compiles one Java file, and runs it with the client \
+      library and the scheduler kit. The arguments go to its `main` method. See \
+      [your first program](../start/first-program.md).
+
+      A program that uses the [scheduler kit](../develop/schedulers.md) takes these arguments:\
+      """;
+
   private final Map<String, CommandSpec> verbs = new TreeMap<>(Commands.byName());
   private final Set<List<String>> common = new LinkedHashSet<>();
 
@@ -73,7 +85,8 @@ final class CommandReference {
         String.join(" ", spec(verb).usageMessage().description())
             .replace("%%", "%")
             .replace("%n", " ");
-    String start = "### %s\n\n%s\n\n".formatted(verb, Markdown.text(help));
+    String start =
+        "### %s\n\n%s\n\n".formatted(verb, verb.equals(RUN) ? RUN_HELP : Markdown.text(help));
     if (verb.equals(SERVER)) {
       return start + "Its options are the [settings](settings.md).\n\n";
     }
