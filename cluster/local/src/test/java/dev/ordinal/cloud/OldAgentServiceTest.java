@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.services.TaskFacts;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -28,7 +32,8 @@ class OldAgentServiceTest {
         var _ = ServiceScheduler.start(manager.storeAddresses(), manager.realm(), PACE)) {
       EcsClient ecs = new EcsClient(manager.port());
       ecs.call("CreateCluster", "{}");
-      presence.connected("default", registerInstance(ecs), "connection");
+      String instance = registerInstance(ecs);
+      presence.connected("default", instance, "connection");
       ecs.call(
           "RegisterTaskDefinition",
           """
@@ -48,6 +53,17 @@ class OldAgentServiceTest {
           .untilAsserted(() ->
               assertThat(ecs.call("DescribeServices", "{'services': ['web']}").toString())
                   .contains("COMPLETED", "steady state", "have no effect: healthCheck."));
+
+      // After the agent's upgrade, nobody waits for a health that the old container never reports.
+      ecs.call(
+          "PutAttributes",
+          "{'attributes': [{'name': '%s', 'targetId': '%s'}]}"
+              .formatted(Capabilities.HEALTH_CHECK, instance));
+      try (ClusterStore store = new ClusterStore(client)) {
+        Catalog upgraded = store.current();
+        Task task = upgraded.tasksOn("default", instance).getFirst().value();
+        assertThat(new TaskFacts(upgraded, task.createdAt()).checkTime(task)).isEmpty();
+      }
     }
   }
 

@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.services.plan.Situation;
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,10 +45,12 @@ public record TaskFacts(Catalog seen, Moment now) {
         .plusSeconds(Objects.requireNonNullElse(check.startPeriod(), 0));
   }
 
+  /** A container that an old agent has started has no check, also after the agent is upgraded. */
   private boolean runsChecks(Task task) {
-    return seen.instance(task.clusterName(), task.instanceId()).stream()
-        .flatMap(instance -> instance.attributes().stream())
-        .anyMatch(attribute -> attribute.name().equals(Capabilities.HEALTH_CHECK));
+    return !NoEffect.includes(task, "healthCheck")
+        && seen.instance(task.clusterName(), task.instanceId()).stream()
+            .flatMap(instance -> instance.attributes().stream())
+            .anyMatch(attribute -> attribute.name().equals(Capabilities.HEALTH_CHECK));
   }
 
   boolean isOnHost(Task task) {

@@ -4,11 +4,14 @@ import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.LinuxParameters;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the fields of a definition that have no effect on an instance that can run its tasks. */
@@ -29,6 +32,14 @@ public final class NoEffect {
     found.look(definition);
     definition.containerDefinitions().forEach(each -> found.look(each, definition));
     return Optional.of(String.join(", ", found.fields)).filter(text -> !text.isEmpty());
+  }
+
+  /** Whether {@code field} had no effect on the task's instance when the task was placed. */
+  public static boolean includes(Task task, String field) {
+    return task.setup().attributes().stream()
+        .filter(each -> each.name().equals(ATTRIBUTE))
+        .flatMap(each -> Stream.ofNullable(each.value()))
+        .anyMatch(fields -> List.of(fields.split(", ")).contains(field));
   }
 
   private void look(TaskDefinition definition) {
