@@ -99,22 +99,7 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- There are only tests here: the folder of main classes on the class path does not exist. -->
-            <arg>-Xlint:-path</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- There is no jar to install. -->
+        <!-- The module has only tests. -->
         <artifactId>maven-install-plugin</artifactId>
         <configuration>
           <skip>true</skip>
