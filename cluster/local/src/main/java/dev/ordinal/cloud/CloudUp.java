@@ -128,14 +128,11 @@ final class CloudUp extends Verb {
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
-    Runnable stop =
-        () -> {
-          supervisor.close();
-          cloud.close();
-          store.close();
-        };
-    // The wait is long if Docker does not answer, so Ctrl-C must already end the replicas.
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(stop));
+    // The wait is long if Docker does not answer, so Ctrl-C must already stop everything.
+    store.beforeStopping(() -> {
+      supervisor.close();
+      cloud.close();
+    });
     cloud.awaitReady();
     return serve(firstSteps(cloud, certificates).stripTrailing(), () -> {});
   }

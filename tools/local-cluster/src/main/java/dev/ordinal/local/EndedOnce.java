@@ -2,7 +2,7 @@ package dev.ordinal.local;
 
 /** Runs a cleanup exactly once: on close or in a shutdown hook, whichever comes first. */
 public final class EndedOnce implements AutoCloseable {
-  private final Runnable end;
+  private Runnable end;
   private final Thread atExit = Thread.ofPlatform().name("at-exit").unstarted(this::end);
   private boolean ended;
 
@@ -15,6 +15,19 @@ public final class EndedOnce implements AutoCloseable {
     EndedOnce guard = new EndedOnce(end);
     Runtime.getRuntime().addShutdownHook(guard.atExit);
     return guard;
+  }
+
+  /** Runs {@code first} before the cleanup. A hook of its own would run at the same time. */
+  public synchronized void precedeWith(Runnable first) {
+    Runnable then = end;
+    end =
+        () -> {
+          try {
+            first.run();
+          } finally {
+            then.run();
+          }
+        };
   }
 
   private synchronized void end() {

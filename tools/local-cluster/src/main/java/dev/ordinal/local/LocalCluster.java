@@ -306,6 +306,11 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
+  /** Runs {@code stopClients} before the replicas stop, on close and in the shutdown hook. */
+  public void beforeStopping(Runnable stopClients) {
+    end.precedeWith(stopClients);
+  }
+
   /**
    * Stops every replica for good, and deletes a temporary folder. A shutdown hook does the same.
    */

@@ -30,13 +30,15 @@ class EndedOnceTest {
     // Process.destroy() would close its output too.
     assertThat(process.toHandle().destroy()).isTrue();
 
-    assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ended");
+    assertThat(process.inputReader(StandardCharsets.UTF_8).lines())
+        .containsExactly("first", "ended");
   }
 
   /** A program that does nothing until it is told to end. */
   static final class Patient {
     public static void main(String[] arguments) throws InterruptedException {
-      EndedOnce _ = EndedOnce.by(() -> System.out.println("ended"));
+      EndedOnce.by(() -> System.out.println("ended"))
+          .precedeWith(() -> System.out.println("first"));
       System.out.println("ready");
       Thread.currentThread().join();
     }
