@@ -123,7 +123,7 @@ class LeaseTest {
     commit(client, Transaction.blind().confirm(free, -3, taken).put(key, Value.of("1")).build());
     taken.close();
 
-    assertThat(forgotten.lost().join()).isEqualTo("its time of PT10S is over");
+    assertThat(forgotten.lost().join()).isEqualTo("its time of 10 s is over");
     await()
         .atMost(PATIENCE)
         .until(

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +72,10 @@ final class HeldLease implements Lease {
   }
 
   String whyOver() {
+    String time = BigDecimal.valueOf(ttl.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
     return keptAlive
-        ? "no keep-alive was acknowledged within its time to live of " + ttl
-        : "its time of " + ttl + " is over";
+        ? "no keep-alive was acknowledged within its time to live of " + time
+        : "its time of " + time + " is over";
   }
 
   boolean isDue(long nowNanos) {

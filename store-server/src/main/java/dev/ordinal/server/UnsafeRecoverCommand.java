@@ -66,7 +66,10 @@ final class UnsafeRecoverCommand implements Runnable {
         "node %d goes on alone, in history %s. Start its server. Never start"
             + " another%nformer member on its old disk. Format each of them again, in an"
             + " empty directory:%n  ordinal format --cluster %s --join --history %s"
-            + " --profile %s --node N --dir DIR%nand add them: ordinal member add N,"
+            + " --profile %s --node N --dir DIR%nStart each, with its TLS"
+            + " options and this node's address for peers:%n"
+            + "  ordinal server --dir DIR --node N --address PEER/CLIENT --join HOST:PORT%n"
+            + "Then add them: ordinal member add N,"
             + " ordinal member promote N%n",
         alone.identity().nodeId(),
         history,

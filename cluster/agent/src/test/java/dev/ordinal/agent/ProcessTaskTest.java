@@ -347,7 +347,8 @@ class ProcessTaskTest {
         """);
     String task = ecs.run("{'taskDefinition': 'typo'}");
     JsonNode stopped = awaitStatus(task, "STOPPED");
-    assertThat(stopped.path("stoppedReason").asString()).isEqualTo("Task failed to start");
+    assertThat(stopped.path("stoppedReason").asString())
+        .startsWith("Task failed to start: container main: CannotStartContainerError: ");
     assertThat(stopped.path("containers").path(0).path("reason").asString())
         .startsWith("CannotStartContainerError: ")
         .contains("slep");

@@ -271,6 +271,7 @@ class ServiceDeploymentTest {
             tasks("logged").size() == 2
                 && service("logged").at("/events/0/message").asString().endsWith(Service.STEADY));
     assertThat(service("logged").path("events").toString())
+        .containsOnlyOnce("runs tasks on (container-instance ")
         .containsOnlyOnce("where these have no effect: logConfiguration.");
   }
 

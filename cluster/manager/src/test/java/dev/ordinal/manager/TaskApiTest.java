@@ -267,6 +267,19 @@ class TaskApiTest {
   }
 
   @Test
+  void aTaskThatFailedToStartHasTheReasonOfItsContainer() {
+    String arn = ecs.run("{'taskDefinition': 'job'}");
+    report(
+        arn,
+        """
+        'status': 'STOPPED', 'reason': 'Task failed to start',
+        'containers': [{'containerName': 'main', 'status': 'STOPPED', 'reason': 'no image'}]
+        """);
+    assertThat(task(arn).path("stoppedReason").asString())
+        .isEqualTo("Task failed to start: container main: no image");
+  }
+
+  @Test
   void onlyTheTaskOfAServiceIsProtectedAndOnlyUntilItsTime() {
     String update = "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': %s}";
     assertThat(

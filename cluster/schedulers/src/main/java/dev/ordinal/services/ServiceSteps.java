@@ -63,7 +63,7 @@ record ServiceSteps(ServiceEvents events) {
     }
     instanceByFields.forEach((fields, instance) ->
         events.tellOncePerDeployment(
-            "has started a task on (container-instance %s), where these have no effect: %s."
+            "runs tasks on (container-instance %s), where these have no effect: %s."
                 .formatted(instance, fields)));
   }
 

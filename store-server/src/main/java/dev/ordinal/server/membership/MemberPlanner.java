@@ -216,7 +216,8 @@ public final class MemberPlanner {
         ("node %d is not connected to the leader, node %d; the nodes waiting to join"
                     + " are %s: format it with")
                 .formatted(node, view.leader(), view.guests().keySet())
-            + " --join and start it with 'ordinal server --join HOST:PORT', then ask again");
+            + " --join and start it with 'ordinal server --address PEER/CLIENT --join HOST:PORT',"
+            + " then ask again");
   }
 
   private MemberPlan.Refused notAMember(int node) {

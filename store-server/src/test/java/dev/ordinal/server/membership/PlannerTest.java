@@ -52,8 +52,8 @@ class PlannerTest {
             new MemberPlan.Refused(
                 MemberPlan.Reason.NODE_NOT_CONNECTED,
                 "node 4 is not connected to the leader, node 1; the nodes waiting to join are"
-                    + " [5]: format it with --join and start it with 'ordinal server --join"
-                    + " HOST:PORT', then ask again"));
+                    + " [5]: format it with --join and start it with 'ordinal server"
+                    + " --address PEER/CLIENT --join HOST:PORT', then ask again"));
     assertThat(refusal(planner().replace(3, 4))).isEqualTo(MemberPlan.Reason.NODE_NOT_CONNECTED);
     assertThat(refusal(planner().promote(4))).isEqualTo(MemberPlan.Reason.NOT_A_MEMBER);
   }

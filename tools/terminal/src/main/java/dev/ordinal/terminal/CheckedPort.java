@@ -18,7 +18,8 @@ public final class CheckedPort implements ITypeConverter<String> {
     Matcher port = PORT.matcher(address);
     if (port.matches()) {
       NumberRange ports =
-          new NumberRange("the port of '%s'".formatted(address), BigDecimal.ONE, PORT_MAX, true);
+          new NumberRange(
+              "the port of '%s'".formatted(address), BigDecimal.ONE, PORT_MAX, true, "");
       Optional<String> objection = ports.objection(new BigInteger(port.group(1)));
       if (objection.isPresent()) {
         throw new TypeConversionException(objection.get());

@@ -17,8 +17,10 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param min inclusive
  * @param max inclusive
  * @param hasMax false if only the type limits the number
+ * @param hint advice that ends the error; may be empty
  */
-public record NumberRange(String name, BigDecimal min, BigDecimal max, boolean hasMax) {
+public record NumberRange(
+    String name, BigDecimal min, BigDecimal max, boolean hasMax, String hint) {
   /** Empty if {@code argument} declares no range. */
   public static Optional<NumberRange> of(ArgSpec argument) {
     if (!(argument.userObject() instanceof AnnotatedElement declared)) {
@@ -28,7 +30,8 @@ public record NumberRange(String name, BigDecimal min, BigDecimal max, boolean h
         argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
     Within.Decimal decimal = declared.getAnnotation(Within.Decimal.class);
     if (decimal != null) {
-      return Optional.of(new NumberRange(name, exact(decimal.min()), exact(decimal.max()), true));
+      return Optional.of(
+          new NumberRange(name, exact(decimal.min()), exact(decimal.max()), true, ""));
     }
     Within whole = declared.getAnnotation(Within.class);
     if (whole == null) {
@@ -40,7 +43,7 @@ public record NumberRange(String name, BigDecimal min, BigDecimal max, boolean h
     long min = isInt ? Math.max(whole.min(), Integer.MIN_VALUE) : whole.min();
     long max = isInt ? Math.min(whole.max(), Integer.MAX_VALUE) : whole.max();
     return Optional.of(
-        new NumberRange(name, exact(min), exact(max), whole.max() != Long.MAX_VALUE));
+        new NumberRange(name, exact(min), exact(max), whole.max() != Long.MAX_VALUE, whole.hint()));
   }
 
   /** The error for the first number in {@code value} that is out of range; empty if none is. */
@@ -71,6 +74,7 @@ public record NumberRange(String name, BigDecimal min, BigDecimal max, boolean h
         minSuffices
             ? "at least " + min.toPlainString()
             : min.toPlainString() + " to " + max.toPlainString();
-    return "%s must be %s, was %s".formatted(name, allowed, number.toPlainString());
+    return "%s must be %s, was %s%s"
+        .formatted(name, allowed, number.toPlainString(), hint.isEmpty() ? "" : "; " + hint);
   }
 }

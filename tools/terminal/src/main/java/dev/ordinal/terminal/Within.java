@@ -14,6 +14,9 @@ public @interface Within {
 
   long max() default Long.MAX_VALUE;
 
+  /** Advice that ends the error for a value outside the range. */
+  String hint() default "";
+
   /** The same for a number that may have a fraction. */
   @Retention(RetentionPolicy.RUNTIME)
   @interface Decimal {

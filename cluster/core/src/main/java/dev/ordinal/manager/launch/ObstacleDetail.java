@@ -41,7 +41,7 @@ final class ObstacleDetail {
       return Optional.empty();
     }
     String text =
-        "the task needs %d CPU units and %d MiB, the instance has %d and %d in all"
+        "the task needs %d CPU units and %d MiB, the instance has %d CPU units and %d MiB in all"
             .formatted(need.cpu(), need.memory(), cpu, memory);
     if (state.instance().has(Capabilities.CLOUD_UP)) {
       text +=

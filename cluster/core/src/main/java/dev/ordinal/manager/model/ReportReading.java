@@ -1,7 +1,6 @@
 package dev.ordinal.manager.model;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,13 +48,23 @@ public record ReportReading(TaskDefinition definition) {
     String reason = report.reason() == null || report.reason().isBlank() ? null : report.reason();
     if (!ran) {
       return after.stoppedFor(
-          Task.StopCode.TASK_FAILED_TO_START, Objects.requireNonNullElse(reason, FAILED_TO_START));
+          Task.StopCode.TASK_FAILED_TO_START,
+          reason == null || reason.equals(FAILED_TO_START) ? failedToStart(essential) : reason);
     }
     if (reason == null || reason.equals(FAILED_TO_START)) {
       boolean isLost = reason != null && essential.stream().noneMatch(ReportReading::hasExited);
       reason = isLost ? LOST : Task.CONTAINER_EXITED;
     }
     return after.stoppedFor(Task.StopCode.ESSENTIAL_CONTAINER_EXITED, reason);
+  }
+
+  /** Adds the reason of the first essential container that has one and never ran. */
+  private static String failedToStart(List<Container> essential) {
+    return essential.stream()
+        .filter(each -> !hasExited(each) && each.reason() != null && !each.reason().isBlank())
+        .findFirst()
+        .map(each -> "%s: container %s: %s".formatted(FAILED_TO_START, each.name(), each.reason()))
+        .orElse(FAILED_TO_START);
   }
 
   /** Docker also gives an exit code to a container that it could not start. */

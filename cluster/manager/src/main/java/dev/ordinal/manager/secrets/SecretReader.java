@@ -99,8 +99,14 @@ public final class SecretReader {
     }
     String others = String.join("' and '", names.subList(1, names.size()));
     throw new UnusableSecretException(
-        "secret '%s' is missing%s; store it with 'ordinal cluster secret put'",
-        names.getFirst(), others.isEmpty() ? "" : ", also under '" + others + "'");
+        "secret '%s' is missing%s; store it with 'ordinal cluster secret put %s'",
+        names.getFirst(), others.isEmpty() ? "" : ", also under '" + others + "'", toPut(names));
+  }
+
+  /** The name to suggest: the one in the ARN, or a placeholder if a shell would interpret it. */
+  private static String toPut(List<String> names) {
+    String name = names.get(names.size() > 1 ? 1 : 0);
+    return name.matches("\\w[\\w/.+=@-]*") ? name : "NAME";
   }
 
   private Map<Key, Row> rows(List<String> names) throws UnusableSecretException {

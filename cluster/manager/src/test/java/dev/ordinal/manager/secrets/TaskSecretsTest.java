@@ -223,7 +223,8 @@ class TaskSecretsTest {
 
       assertThat(agent.next().toString()).doesNotContain(VALUE);
       assertThat(report(task, "STOPPED").path("stoppedReason").asString())
-          .contains(":secret:shop-reader' is missing, also under 'shop-reader';");
+          .contains(":secret:shop-reader' is missing, also under 'shop-reader';")
+          .endsWith("store it with 'ordinal cluster secret put shop-reader'");
     }
   }
 

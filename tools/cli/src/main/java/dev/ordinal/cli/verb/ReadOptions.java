@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 
 /** Which order ID a verb reads at. */
 final class ReadOptions {
-  @Within(min = 0)
+  @Within(min = 0, hint = "it is an order ID, and 'ordinal status' shows the newest")
   @Option(
       names = "--at",
       paramLabel = "ORDER",

@@ -87,6 +87,12 @@ class VerbsTest {
   }
 
   @Test
+  void aNegativeOrderIdIsNotTakenAsRelative() {
+    assertThat(run("get", "k", "--at", "-3")).isEqualTo(ExitCode.USAGE.code());
+    assertThat(said.toString()).contains("was -3; it is an order ID, and 'ordinal status' shows");
+  }
+
+  @Test
   void aRawValueIsPrintedAsItIs() {
     byte[] value = {0, (byte) 0xff, '\n'};
     var _ = client.commit(Transaction.blind().put(Key.of("k"), Value.of(value)).build());
