@@ -120,7 +120,7 @@ final class CloudUp extends Verb {
     Path certificates = folder.resolve("certs");
     Launcher launcher = tls ? LocalTls.switchOn(plain, certificates) : plain;
     Supervisor supervisor = new Supervisor(System.err::println);
-    LocalCluster store = LocalCluster.start(launcher, layout, false);
+    LocalCluster store = LocalCluster.start(launcher.ignoringCtrlC(), layout, false);
     store.replicas().forEach(supervisor::watch);
     Cloud cloud = new Cloud(store.addresses(), port, bloxPort, Optional.of(secretKey));
     LocalMachine size = new LocalMachine(instanceCpu, instanceMemory);

@@ -46,6 +46,16 @@ public record Launcher(List<String> words, List<String> serverOptions) {
     return new Launcher(words, List.of(options));
   }
 
+  /**
+   * The same, for processes that ignore SIGINT. A terminal sends Ctrl-C to a program's children
+   * too, so only then can the program choose when they stop.
+   */
+  public Launcher ignoringCtrlC() {
+    List<String> wrapped = new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+    wrapped.addAll(words);
+    return new Launcher(wrapped, serverOptions);
+  }
+
   /** The whole command for a verb and its arguments. */
   public List<String> command(List<String> arguments) {
     List<String> command = new ArrayList<>(words);

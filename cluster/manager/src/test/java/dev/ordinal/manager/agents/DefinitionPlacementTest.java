@@ -299,6 +299,7 @@ class DefinitionPlacementTest {
     register("small", "'memory': '2 GB'", "'cpu': 1");
     assertThat(failure(run("small", 1)))
         .startsWith("RESOURCE:MEMORY")
+        .containsPattern("the instance has \\d+ CPU units and \\d+ MiB in all")
         .endsWith("start 'ordinal cloud up' with --instance-memory 2048");
   }
 
