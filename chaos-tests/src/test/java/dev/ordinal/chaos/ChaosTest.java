@@ -53,7 +53,7 @@ class ChaosTest {
 
   /** To whoever has the certificate of this process. */
   private static void giveRights(List<String> addresses) {
-    try (OrdinalClient client = OrdinalClient.builder(addresses).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(addresses).build()) {
       String identity = client.access().rules().identity();
       var _ =
           client

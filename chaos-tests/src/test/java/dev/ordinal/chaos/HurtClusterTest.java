@@ -39,7 +39,7 @@ class HurtClusterTest {
   @BeforeAll
   void start(@TempDir Path folder) throws InterruptedException {
     cluster = ProcessCluster.start(Servers.faultyLauncher(), NODES, folder);
-    client = OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).connect();
+    client = OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).build();
     members = new Members(client);
   }
 

@@ -42,7 +42,7 @@ class LeaderLossTest {
   void start(@TempDir Path folder) throws InterruptedException {
     cluster = Servers.start(folder);
     for (int i = 0; i < CLIENTS; i++) {
-      clients.add(OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).connect());
+      clients.add(OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).build());
     }
   }
 

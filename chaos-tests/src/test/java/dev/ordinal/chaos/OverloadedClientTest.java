@@ -47,7 +47,7 @@ class OverloadedClientTest {
             OrdinalClient.builder(List.of(server.server().address().toString()))
                 .commitTimeout(PATIENCE)
                 .unary(unary)
-                .connect()) {
+                .build()) {
       List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
       for (int i = 0; i < COMMITS; i++) {
         outcomes.add(client.commitAsync(put("k" + i)));

@@ -71,9 +71,7 @@ public final class Servers {
 
   /** A client that waits for a commit as long as a busy machine may need. */
   static OrdinalClient connect(LocalCluster cluster) {
-    return OrdinalClient.builder(cluster.addresses())
-        .commitTimeout(Duration.ofMinutes(2))
-        .connect();
+    return OrdinalClient.builder(cluster.addresses()).commitTimeout(Duration.ofMinutes(2)).build();
   }
 
   /** Waits until one of them says that it leads, and names it. */

@@ -103,7 +103,13 @@ public final class ClientBuilder {
     return StoreClient.start(settings());
   }
 
-  /** The same as {@link #build}. */
+  /**
+   * The same as {@link #build}.
+   *
+   * @deprecated use {@link #build}: despite its name, this method does not connect
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester") // the client does not depend on Error Prone's annotations
   public OrdinalClient connect() {
     return build();
   }

@@ -55,7 +55,7 @@ final class UnsafeRecoverCommand implements Runnable {
         found.identity().nodeId(),
         found.identity().clusterId(),
         found.identity().historyId(),
-        found.recovered().stretch().configuration().voters(),
+        found.recovered().range().configuration().voters(),
         found.recovered().accepted(),
         found.accepted(),
         found.recovered().decided());

@@ -92,7 +92,7 @@ class AdministratorTest {
   private OrdinalClient as(String identity) {
     return OrdinalClient.builder(cluster.addresses())
         .tls(TlsSettings.of(certificate(new CertificateSubject.Client(identity))))
-        .connect();
+        .build();
   }
 
   private boolean mayAdminister(String identity) {
@@ -109,7 +109,7 @@ class AdministratorTest {
     Transaction put = Transaction.blind().put(task, Value.of("v")).build();
     try (OrdinalClient alice = as("alice");
         OrdinalClient bob = as("bob");
-        OrdinalClient nobody = OrdinalClient.builder(cluster.addresses()).tls(null).connect()) {
+        OrdinalClient nobody = OrdinalClient.builder(cluster.addresses()).tls(null).build()) {
       assertThat(alice.access().rules().identity()).isEqualTo("alice");
       assertThat(alice.access().rules().rules()).contains(new AccessRule.Enforced());
       assertThatThrownBy(() -> bob.snapshot().get(task)).hasMessageContaining("bob is refused");

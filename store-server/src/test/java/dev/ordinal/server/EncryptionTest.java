@@ -110,7 +110,7 @@ class EncryptionTest {
     return OrdinalClient.builder(addresses)
         .tls(certificate == null ? null : TlsSettings.of(certificate))
         .readTimeout(Duration.ofSeconds(6))
-        .connect();
+        .build();
   }
 
   private static String refusal(TestCluster cluster, @Nullable Path certificate) {

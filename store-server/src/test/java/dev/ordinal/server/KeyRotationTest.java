@@ -64,7 +64,7 @@ class KeyRotationTest {
     AccessChanges.add(admin, List.of(old.rule(), next.rule()));
     Path file = folder.resolve("token");
     writeToken(file, old);
-    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).token(file).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).token(file).build()) {
       Queue<OrderId> heard = new ConcurrentLinkedQueue<>();
       var _ = client.subscribe(OrderId.NONE, List.of(), change -> heard.add(change.order()));
       Lock lock = client.lock(Key.of("lock"), client.lease(Duration.ofSeconds(30)));
@@ -89,7 +89,7 @@ class KeyRotationTest {
     AccessChanges.add(admin, List.of(old.rule()));
     Path file = folder.resolve("token");
     writeToken(file, old);
-    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).token(file).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).token(file).build()) {
       assertThat(client.access().rules().identity()).isEqualTo("alice");
       writeToken(file, early);
       // The file is read again within a second.

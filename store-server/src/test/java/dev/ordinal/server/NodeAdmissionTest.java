@@ -81,7 +81,7 @@ class NodeAdmissionTest {
             .tls(certificate("admin"))
             .commitTimeout(Duration.ofMinutes(1))
             .readTimeout(Duration.ofMinutes(1))
-            .connect();
+            .build();
     List.of(1, 2, 3).forEach(node -> awaitBound(node, "node-" + node));
   }
 

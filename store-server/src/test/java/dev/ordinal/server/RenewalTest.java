@@ -136,7 +136,7 @@ class RenewalTest {
   private Renewed begin(ClientBuilder builder, Renewal renewal) throws IOException {
     Instant expired = Instant.now().plus(SHORT).plusSeconds(1);
     Queue<OrderId> heard = new ConcurrentLinkedQueue<>();
-    OrdinalClient client = builder.connect();
+    OrdinalClient client = builder.build();
     clients.add(client);
     var _ = client.subscribe(OrderId.NONE, List.of(), change -> heard.add(change.order()));
     OrderId first = client.commit(PUT).orThrow().order();

@@ -119,7 +119,7 @@ final class AgeingStore {
    */
   List<String> addMember(Launcher launcher) throws InterruptedException {
     try (LocalCluster replicas = LocalCluster.start(launcher, layout, false);
-        OrdinalClient client = OrdinalClient.builder(replicas.addresses()).connect()) {
+        OrdinalClient client = OrdinalClient.builder(replicas.addresses()).build()) {
       int node = replicas.join(cluster.toString()).node();
       for (MemberChange change :
           List.of(new MemberChange.Add(node), new MemberChange.Promote(node))) {

@@ -72,8 +72,7 @@ public final class ChaosRun {
   public static RunResult run(Scenario scenario, ChaosCluster cluster, Consumer<String> progress)
       throws InterruptedException {
     long beganNanos = System.nanoTime();
-    try (OrdinalClient operator =
-            OrdinalClient.builder(cluster.addresses()).name("chaos").connect();
+    try (OrdinalClient operator = OrdinalClient.builder(cluster.addresses()).name("chaos").build();
         Load load = Load.start(cluster.addresses(), scenario.clients(), scenario.seed())) {
       FaultScene scene = new FaultScene(cluster, operator, load, new Random(~scenario.seed()));
       ChaosRun run = new ChaosRun(scenario, progress, beganNanos, load, scene);

@@ -64,7 +64,7 @@ public final class Agreement {
 
   private void ask(String address) {
     try (OrdinalClient one =
-        OrdinalClient.builder(List.of(address)).readTimeout(PATIENCE).connect()) {
+        OrdinalClient.builder(List.of(address)).readTimeout(PATIENCE).build()) {
       // The replica itself must come so far, perhaps from a restart: a read would go to another.
       Value digest =
           await(address + " to come so far")

@@ -35,7 +35,7 @@ enum ClientProfile {
         .commitTimeout(patience)
         .readTimeout(patience)
         .unary(unary)
-        .connect();
+        .build();
   }
 
   boolean inSession() {

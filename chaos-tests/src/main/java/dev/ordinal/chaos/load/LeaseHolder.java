@@ -24,7 +24,7 @@ record LeaseHolder(int number, LoadContext context, Chance chance)
   public @Nullable Void call() throws InterruptedException {
     while (context.rest(chance, REST_MILLIS_MAX)) {
       try (OrdinalClient client =
-          OrdinalClient.builder(context.addresses()).readTimeout(PATIENCE).connect()) {
+          OrdinalClient.builder(context.addresses()).readTimeout(PATIENCE).build()) {
         hold(client);
       }
     }

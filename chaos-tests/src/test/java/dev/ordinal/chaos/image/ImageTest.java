@@ -62,7 +62,7 @@ class ImageTest {
   void replicasAgreeOnWhatClientsOfTheHostCommit() throws Exception {
     try (ContainerStore store = ContainerStore.start(image);
         OrdinalClient client =
-            OrdinalClient.builder(store.addresses()).commitTimeout(PATIENCE).connect()) {
+            OrdinalClient.builder(store.addresses()).commitTimeout(PATIENCE).build()) {
       Transaction greeting = Transaction.blind().put(Key.of("greeting"), Value.of("hello")).build();
       OrderId order = client.commit(greeting).orThrow().order();
       assertThat(Agreement.findings(client.addresses(), order)).isEmpty();

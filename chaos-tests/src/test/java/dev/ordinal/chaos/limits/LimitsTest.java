@@ -68,7 +68,7 @@ class LimitsTest {
   void nobodyElseNoticesWhoPassesALimit() throws Exception {
     try (LocalCluster cluster = Servers.startAsUsersDo(folder);
         OrdinalClient client =
-            OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).connect()) {
+            OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).build()) {
       ReplicaStatus leader = Leaders.present(client).getFirst();
       String address = cluster.addresses().get(leader.node() - 1);
       Bystander bystander = new Bystander(client);

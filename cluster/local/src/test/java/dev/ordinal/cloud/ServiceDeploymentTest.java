@@ -211,7 +211,7 @@ class ServiceDeploymentTest {
   @Test
   void settingsSurviveAWriterThatKnowsOnlyTheRecordOfTheService() {
     create("old", 0, "'healthCheckGracePeriodSeconds': 7, 'launchType': 'FARGATE'");
-    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).connect();
+    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build();
         ClusterStore store = new ClusterStore(client)) {
       var _ = store.current();
       store.update(draft -> {

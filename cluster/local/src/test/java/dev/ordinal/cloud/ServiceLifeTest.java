@@ -165,7 +165,7 @@ class ServiceLifeTest {
 
   @Test
   void noSchedulerStartsASecondTaskOfADaemonWhateverItHasSeen() {
-    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).connect();
+    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build();
         ClusterStore store = new ClusterStore(client)) {
       ServiceTasks tasks = tasks(store, InstantSource.system(), 1);
       Catalog before = store.current();
@@ -184,7 +184,7 @@ class ServiceLifeTest {
 
   @Test
   void twoSchedulersThatSawTheSameStartTheSameTasksOfTwoDeployments() {
-    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).connect();
+    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build();
         ClusterStore store = new ClusterStore(client)) {
       Catalog before = store.current();
       Service seen = unwatched(Service.REPLICA).deploying("site:1", new Moment(2));

@@ -43,7 +43,7 @@ public final class Manager implements AutoCloseable {
           Thread.ofPlatform().daemon().name("sweeper").factory());
 
   private Manager(Settings settings) {
-    this.client = OrdinalClient.builder(settings.store()).name("cluster-manager").connect();
+    this.client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
     this.store = new ClusterStore(client);
     this.presence = new Presence(client);
     ApiContext site =

@@ -47,7 +47,7 @@ class ReleasedRowsTest {
             Resources.getResource(ReleasedRowsTest.class, "rows-0.2.0.jsonl"),
             StandardCharsets.UTF_8)
         .forEach(line -> rows.operation(write(EcsClient.json(line))));
-    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build()) {
       assertThat(client.commit(rows.build())).isInstanceOf(Outcome.Committed.class);
     }
     ecs = new EcsClient(manager.port());

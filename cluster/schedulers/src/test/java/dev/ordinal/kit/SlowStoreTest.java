@@ -21,7 +21,7 @@ class SlowStoreTest {
         OrdinalClient client =
             OrdinalClient.builder(List.of("127.0.0.1:" + silent.getLocalPort()))
                 .readTimeout(timeout)
-                .connect();
+                .build();
         ClusterStore store = new ClusterStore(client)) {
       long begin = System.nanoTime();
       assertThatThrownBy(store::currentAtStart)

@@ -147,7 +147,7 @@ final class Acceptor {
   boolean isClosing() {
     long length = log.length();
     return length > log.base()
-        && length > local.membership().stretch().since()
+        && length > local.membership().range().since()
         && log.get(length).entry().kind() == Entry.Kind.STOP_SIGN;
   }
 
@@ -156,12 +156,12 @@ final class Acceptor {
    * write records the decision and accepts the first leader's ballot. So no lower ballot of that
    * configuration can exist, and this log equals that leader's.
    */
-  void enterStretch(Stretch next) {
+  void enterRange(ConfigurationRange next) {
     InvariantViolation.check(
         next.since() == log.length(), "I8: a stop-sign ends the log", next.since(), log.length());
     local.membership().enter(next);
     setBallots(next.firstBallot(), next.firstBallot());
-    local.groups().add(new LogChange.SetStretch(next));
+    local.groups().add(new LogChange.SetRange(next));
     matched = next.since();
   }
 

@@ -30,10 +30,10 @@ public sealed interface Installation {
    * @param recovered what the log holds now
    * @param applied the state machine's applied slot; 0 if there is no usable state
    * @param snapshot the last slot in the snapshot, with the hash of the log through it
-   * @param stretch the configuration in force after the snapshot
+   * @param range the configuration in force after the snapshot
    */
   static Installation of(
-      RecoveredState recovered, long applied, LogPoint snapshot, Stretch stretch) {
+      RecoveredState recovered, long applied, LogPoint snapshot, ConfigurationRange range) {
     if (recovered.decided() >= snapshot.slot()) {
       long base = recovered.extent().base().slot();
       return applied < base && base <= snapshot.slot() ? new StateNext() : new Needless();
@@ -44,9 +44,9 @@ public sealed interface Installation {
       changes.add(new LogChange.TruncateFrom(recovered.decided() + 1));
     }
     changes.add(new LogChange.RaiseBase(snapshot));
-    if (stretch.isAfter(recovered.stretch())) {
-      changes.add(new LogChange.SetStretch(stretch));
-      changes.add(atLeast(stretch.firstBallot(), recovered));
+    if (range.isAfter(recovered.range())) {
+      changes.add(new LogChange.SetRange(range));
+      changes.add(atLeast(range.firstBallot(), recovered));
     }
     return new LogFirst(changes);
   }

@@ -130,7 +130,7 @@ final class Learner {
   /** Writes the next configuration before the stop-sign is applied, so a restart finds both. */
   private void enterNext(LoggedEntry logged, List<Long> tickets) {
     Configuration next = ConfigurationCodec.decode(logged.entry().payload().bytes());
-    acceptor.enterStretch(new Stretch(logged.slot(), next));
+    acceptor.enterRange(new ConfigurationRange(logged.slot(), next));
     local.outbox().apply(logged, List.of(), local.groups().current());
     tickets.forEach(ticket -> local.outbox().answer(ticket, new RequestAnswer.Reconfigured(next)));
   }

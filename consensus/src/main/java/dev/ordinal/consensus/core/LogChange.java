@@ -31,10 +31,10 @@ public sealed interface LogChange {
   record RaiseBase(LogPoint base) implements LogChange {}
 
   /**
-   * Switches to the configuration of {@code stretch}, whose stop-sign is decided. It is in the same
+   * Switches to the configuration of {@code range}, whose stop-sign is decided. It is in the same
    * group as that decision, and no change of the previous configuration follows.
    */
-  record SetStretch(Stretch stretch) implements LogChange {}
+  record SetRange(ConfigurationRange range) implements LogChange {}
 
   /**
    * Records a lower bound of the decided slot, never beyond the log. A group has at most one, as

@@ -12,24 +12,24 @@ import java.util.List;
 final class Membership {
   private final int self;
   private final Incarnation incarnation;
-  private Stretch stretch;
+  private ConfigurationRange range;
   private boolean votes;
   private List<Integer> otherVoters = List.of();
 
-  Membership(int self, Incarnation incarnation, Stretch stretch) {
+  Membership(int self, Incarnation incarnation, ConfigurationRange range) {
     this.self = self;
     this.incarnation = incarnation;
-    this.stretch = stretch;
+    this.range = range;
     look();
   }
 
   /** Switches to {@code next}, whose stop-sign is decided. */
-  void enter(Stretch next) {
+  void enter(ConfigurationRange next) {
     long now = configuration().number();
     long then = next.configuration().number();
     InvariantViolation.check(
         now == 0 || then == now + 1, "I9: configurations follow each other", then, now + 1);
-    stretch = next;
+    range = next;
     look();
   }
 
@@ -37,12 +37,12 @@ final class Membership {
     return incarnation;
   }
 
-  Stretch stretch() {
-    return stretch;
+  ConfigurationRange range() {
+    return range;
   }
 
   Configuration configuration() {
-    return stretch.configuration();
+    return range.configuration();
   }
 
   /** Whether the configuration lists this node, with this disk, as a voter. */
@@ -61,7 +61,7 @@ final class Membership {
   }
 
   private void look() {
-    Configuration now = stretch.configuration();
+    Configuration now = range.configuration();
     votes = now.isVoter(self) && now.names(self, incarnation);
     otherVoters = now.voters().stream().filter(node -> node != self).toList();
   }

@@ -107,7 +107,7 @@ final class Proposer {
    * and the whole log is decided.
    */
   void startFirst() {
-    long since = local.membership().stretch().since();
+    long since = local.membership().range().since();
     proposeBarrier();
     peers.keySet().forEach(member -> feed(member, since));
     sendHeartbeats();

@@ -13,7 +13,7 @@ import java.util.List;
  * @param writeGroup the last durable write group; 0 on a fresh disk
  * @param promised no lower ballot may be promised or accepted
  * @param accepted the ballot in which the tail was accepted
- * @param stretch the current configuration; it began at or before {@code decided}
+ * @param range the current configuration; it began at or before {@code decided}
  * @param extent the base and the size of the log
  * @param decided everything through this slot is decided: the slot recorded on disk, or the applied
  *     slot if that is higher. The state machine is replayed to here before the first {@link
@@ -25,7 +25,7 @@ public record RecoveredState(
     long writeGroup,
     Ballot promised,
     Ballot accepted,
-    Stretch stretch,
+    ConfigurationRange range,
     Extent extent,
     long decided,
     EntryHash decidedHash,
@@ -38,10 +38,10 @@ public record RecoveredState(
     if (accepted.compareTo(promised) > 0) {
       throw new IllegalArgumentException("accepted " + accepted + " above promised " + promised);
     }
-    if (stretch.since() > decided) {
+    if (range.since() > decided) {
       throw new IllegalArgumentException(
           "the configuration starts after slot %d, beyond the decided slot %d"
-              .formatted(stretch.since(), decided));
+              .formatted(range.since(), decided));
     }
   }
 
@@ -62,7 +62,7 @@ public record RecoveredState(
         0,
         Ballot.NONE,
         Ballot.NONE,
-        Stretch.first(first),
+        ConfigurationRange.first(first),
         Extent.NONE,
         0,
         EntryHash.START,

@@ -58,7 +58,7 @@ public final class Replica {
     Ticks ticks = new Ticks();
     outbox = new Outbox();
     GroupCommit groups = new GroupCommit(outbox, ticks, recovered.writeGroup());
-    membership = new Membership(self, incarnation, recovered.stretch());
+    membership = new Membership(self, incarnation, recovered.range());
     local = new Local(self, membership, settings, ticks, outbox, groups);
     LogCompaction compaction = new LogCompaction(settings, recovered);
     acceptor = new Acceptor(local, compaction, recovered);

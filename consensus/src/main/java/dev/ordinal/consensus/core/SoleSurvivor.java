@@ -27,7 +27,7 @@ public final class SoleSurvivor {
    * @throws IllegalArgumentException if the disk knows no configuration
    */
   public static List<LogChange> changes(RecoveredState recovered, int node, Incarnation disk) {
-    Configuration last = recovered.stretch().configuration();
+    Configuration last = recovered.range().configuration();
     if (last.number() == 0) {
       throw new IllegalArgumentException(
           "this disk has not received any data from its cluster yet");
@@ -46,10 +46,10 @@ public final class SoleSurvivor {
     Configuration alone = alone(last, node, disk);
     Payload payload = Payload.wrap(ConfigurationCodec.encode(alone));
     LoggedEntry stopSign = LoggedEntry.after(hash, slot + 1, Entry.stopSign(payload));
-    Stretch next = new Stretch(stopSign.slot(), alone);
+    ConfigurationRange next = new ConfigurationRange(stopSign.slot(), alone);
     changes.add(new LogChange.Append(stopSign));
     changes.add(new LogChange.SetBallots(next.firstBallot(), next.firstBallot()));
-    changes.add(new LogChange.SetStretch(next));
+    changes.add(new LogChange.SetRange(next));
     changes.add(new LogChange.SetDecided(stopSign.slot()));
     return changes;
   }

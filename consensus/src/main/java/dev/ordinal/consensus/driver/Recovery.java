@@ -95,7 +95,7 @@ public final class Recovery {
         recovered.writeGroup(),
         recovered.promised(),
         recovered.accepted(),
-        recovered.stretch(),
+        recovered.range(),
         recovered.extent(),
         applied.slot(),
         applied.hash(),

@@ -36,7 +36,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private static final int APPLY_BEHIND_SLOTS = 8;
 
   private final Member member;
-  private final Surroundings surroundings;
+  private final DriverContext context;
   private final long startNanos = System.nanoTime();
   private final Replica replica;
   private final Inbox inbox;
@@ -64,15 +64,15 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   private volatile ReplicaView view;
 
   private ReplicaDriver(
-      Member member, RecoveredState recovered, Surroundings surroundings, DriverSettings settings) {
+      Member member, RecoveredState recovered, DriverContext context, DriverSettings settings) {
     this.member = member;
-    this.surroundings = surroundings;
+    this.context = context;
     RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
-    long boot = surroundings.log().boot();
+    long boot = context.log().boot();
     replica =
         new Replica(
             member.self(), member.incarnation(), boot, member.settings(), recovered, random);
-    runner = runnerOf(surroundings.transport(), settings);
+    runner = runnerOf(context.transport(), settings);
     inbox =
         new Inbox(
             settings.messages(),
@@ -80,13 +80,13 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
             recovered.writeGroup(),
             recovered.decided(),
             runner::wake);
-    outbox = new Outbox(surroundings.transport(), recovered.writeGroup(), System::nanoTime);
+    outbox = new Outbox(context.transport(), recovered.writeGroup(), System::nanoTime);
     StepLoop loop = runner instanceof StepLoop fused ? fused : null;
-    writer = new LogWriter(surroundings.log(), inbox, outbox, loop, this::fail);
-    applying = new ApplyRunner(surroundings.applier(), inbox, recovered, loop, this::fail);
+    writer = new LogWriter(context.log(), inbox, outbox, loop, this::fail);
+    applying = new ApplyRunner(context.applier(), inbox, recovered, loop, this::fail);
     reader =
         new DecidedReader(
-            surroundings.log(), surroundings.transport(), settings.catchUpBytesMax(), this::fail);
+            context.log(), context.transport(), settings.catchUpBytesMax(), this::fail);
     lease = LeaseClock.of(Clocks.SYSTEM, member.settings().timing());
     ticker = new Ticker(settings.tick(), System::nanoTime);
     seconds = new Ticker(Duration.ofSeconds(1), System::nanoTime);
@@ -114,14 +114,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
    * @throws StateMismatch if log and state machine do not belong together
    */
   public static ReplicaDriver start(
-      Member member, RecoveredState recovered, Surroundings surroundings, DriverSettings settings) {
-    RecoveredState start = new Recovery(surroundings.log(), surroundings.applier()).run(recovered);
-    ReplicaDriver driver = new ReplicaDriver(member, start, surroundings, settings);
+      Member member, RecoveredState recovered, DriverContext context, DriverSettings settings) {
+    RecoveredState start = new Recovery(context.log(), context.applier()).run(recovered);
+    ReplicaDriver driver = new ReplicaDriver(member, start, context, settings);
     driver.writer.start();
     driver.applying.start();
     driver.reader.start();
     driver.runner.start();
-    surroundings.transport().start(driver);
+    context.transport().start(driver);
     return driver;
   }
 
@@ -163,7 +163,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     if (!inbox.offerRequest(event, bytes)) {
       requestsRefused.incrementAndGet();
       int waiting = inbox.requestsWaiting();
-      surroundings.answers().answer(ticket, new RequestAnswer.Overloaded(waiting));
+      context.answers().answer(ticket, new RequestAnswer.Overloaded(waiting));
     }
   }
 
@@ -246,7 +246,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   }
 
   private void noteCompactable() {
-    long slot = surroundings.snapshots().compactableThrough();
+    long slot = context.snapshots().compactableThrough();
     if (slot > compactableThrough) {
       compactableThrough = slot;
       taken.add(new Event.Compactable(slot));
@@ -296,14 +296,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
       case Action.Persist persist -> writer.submit(persist);
       case Action.Apply apply -> applying.submit(apply);
       case Action.SendDecided request -> reader.submit(request);
-      case Action.FetchSnapshot(int from, long slot) -> surroundings.snapshots().fetch(from, slot);
+      case Action.FetchSnapshot(int from, long slot) -> context.snapshots().fetch(from, slot);
       case Action.SendReadAnswer(int to, Nonce nonce, long slot) ->
-          outbox.sendNow(to, new Message.ReadAnswer(nonce, slot, surroundings.applier().reached()));
+          outbox.sendNow(to, new Message.ReadAnswer(nonce, slot, context.applier().reached()));
       case Action.Answer(long ticket, RequestAnswer verdict) ->
-          surroundings.answers().answer(ticket, verdict);
+          context.answers().answer(ticket, verdict);
       case Action.Observe(var observation) -> {
         ObservationLog.log(member.self(), observation);
-        surroundings.observations().accept(observation);
+        context.observations().accept(observation);
       }
     }
   }
@@ -319,7 +319,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
           .addKeyValue("exitCode", reason.exitCode())
           .setCause(failure)
           .log("fatal error: this replica is halting");
-      surroundings.halt().halt(reason, failure);
+      context.halt().halt(reason, failure);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.log;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -64,14 +64,14 @@ final class EntryCodec {
   }
 
   static byte[] encode(HardState hard) {
-    byte[] configuration = ConfigurationCodec.encode(hard.stretch().configuration());
+    byte[] configuration = ConfigurationCodec.encode(hard.range().configuration());
     ByteBuffer value = ByteBuffer.allocate(CONFIGURATION_AT + configuration.length);
     value.position(CRC_BYTES).putLong(hard.group());
     put(value, hard.promised());
     put(value, hard.accepted());
     value.putLong(hard.decided()).putLong(hard.last());
     value.putLong(hard.base().slot()).put(hard.base().hash().toByteArray());
-    value.putLong(hard.stretch().since()).put(configuration);
+    value.putLong(hard.range().since()).put(configuration);
     return value.putInt(0, crc(HARD_KEY, value.array())).array();
   }
 
@@ -93,8 +93,8 @@ final class EntryCodec {
     long since = value.getLong();
     Configuration configuration =
         ConfigurationCodec.decode(Arrays.copyOfRange(bytes, CONFIGURATION_AT, bytes.length));
-    Stretch stretch = new Stretch(since, configuration);
-    return new HardState(group, promised, accepted, stretch, decided, point, last);
+    ConfigurationRange range = new ConfigurationRange(since, configuration);
+    return new HardState(group, promised, accepted, range, decided, point, last);
   }
 
   private static void put(ByteBuffer value, Ballot ballot) {

@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.log;
 
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.quorum.Configuration;
@@ -19,15 +19,15 @@ record HardState(
     long group,
     Ballot promised,
     Ballot accepted,
-    Stretch stretch,
+    ConfigurationRange range,
     long decided,
     LogPoint base,
     long last) {
   HardState {
-    if (stretch.since() > decided) {
+    if (range.since() > decided) {
       throw new IllegalArgumentException(
           "the configuration starts after slot %d, beyond the decided slot %d"
-              .formatted(stretch.since(), decided));
+              .formatted(range.since(), decided));
     }
     if (base.slot() > decided || decided > last) {
       throw new IllegalArgumentException(
@@ -39,7 +39,8 @@ record HardState(
   }
 
   static HardState formatted(Configuration first) {
-    return new HardState(0, Ballot.NONE, Ballot.NONE, Stretch.first(first), 0, LogPoint.START, 0);
+    return new HardState(
+        0, Ballot.NONE, Ballot.NONE, ConfigurationRange.first(first), 0, LogPoint.START, 0);
   }
 
   /**
@@ -51,7 +52,7 @@ record HardState(
     requireOrder("group", group + 1, nextGroup, nextGroup == group + 1);
     Ballot newPromised = promised;
     Ballot newAccepted = accepted;
-    Stretch newStretch = stretch;
+    ConfigurationRange newRange = range;
     long newDecided = decided;
     LogPoint newBase = base;
     long newLast = last;
@@ -84,9 +85,9 @@ record HardState(
           newDecided = Math.max(newDecided, raised.slot());
           newLast = Math.max(newLast, raised.slot());
         }
-        case LogChange.SetStretch(Stretch next) -> {
-          requireOrder("a configuration after", newStretch, next, next.isAfter(newStretch));
-          newStretch = next;
+        case LogChange.SetRange(ConfigurationRange next) -> {
+          requireOrder("a configuration after", newRange, next, next.isAfter(newRange));
+          newRange = next;
         }
         case LogChange.SetDecided(long slot) -> {
           requireOrder("decided from", newDecided, slot, slot >= newDecided);
@@ -95,7 +96,7 @@ record HardState(
       }
     }
     return new HardState(
-        nextGroup, newPromised, newAccepted, newStretch, newDecided, newBase, newLast);
+        nextGroup, newPromised, newAccepted, newRange, newDecided, newBase, newLast);
   }
 
   private static void requireOrder(String what, Object bound, Object was, boolean holds) {

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.log;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ public interface LogStore extends AutoCloseable {
   /** Where the log begins: nothing at or below this slot can be read. */
   LogPoint base();
 
-  /** The latest configuration in the log; see {@link LogChange.SetStretch}. */
-  Stretch stretch();
+  /** The latest configuration in the log; see {@link LogChange.SetRange}. */
+  ConfigurationRange range();
 
   /** The approximate disk usage of the entries, including compacted ones not yet deleted. */
   long bytes();

@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.log;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -47,7 +47,7 @@ public final class MemoryLog implements LogStore {
         }
         case LogChange.TruncateFrom(long slot) -> entries.tailMap(slot, true).clear();
         case LogChange.RaiseBase(LogPoint base) -> entries.headMap(base.slot(), true).clear();
-        case LogChange.SetBallots _, LogChange.SetStretch _, LogChange.SetDecided _ -> {}
+        case LogChange.SetBallots _, LogChange.SetRange _, LogChange.SetDecided _ -> {}
       }
     }
     state = next;
@@ -79,7 +79,7 @@ public final class MemoryLog implements LogStore {
         state.group(),
         state.promised(),
         state.accepted(),
-        state.stretch(),
+        state.range(),
         new RecoveredState.Extent(state.base(), bytes()),
         state.decided(),
         hashThrough(state.decided()),
@@ -92,8 +92,8 @@ public final class MemoryLog implements LogStore {
   }
 
   @Override
-  public synchronized Stretch stretch() {
-    return state.stretch();
+  public synchronized ConfigurationRange range() {
+    return state.range();
   }
 
   @Override

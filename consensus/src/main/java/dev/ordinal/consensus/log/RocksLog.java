@@ -1,8 +1,8 @@
 package dev.ordinal.consensus.log;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -189,7 +189,7 @@ public final class RocksLog implements LogStore {
             }
           }
           case LogChange.RaiseBase(LogPoint base) -> last = Math.max(last, base.slot());
-          case LogChange.SetBallots _, LogChange.SetStretch _, LogChange.SetDecided _ -> {}
+          case LogChange.SetBallots _, LogChange.SetRange _, LogChange.SetDecided _ -> {}
         }
       }
       commit(next);
@@ -288,7 +288,7 @@ public final class RocksLog implements LogStore {
         now.group(),
         now.promised(),
         now.accepted(),
-        now.stretch(),
+        now.range(),
         new RecoveredState.Extent(now.base(), bytes()),
         now.decided(),
         decidedHash,
@@ -301,8 +301,8 @@ public final class RocksLog implements LogStore {
   }
 
   @Override
-  public Stretch stretch() {
-    return state.stretch();
+  public ConfigurationRange range() {
+    return state.range();
   }
 
   @Override

@@ -13,13 +13,13 @@ final class Disk {
   private long group;
   private Ballot promised = Ballot.NONE;
   private Ballot accepted = Ballot.NONE;
-  private Stretch stretch;
+  private ConfigurationRange range;
   private LogPoint base = LogPoint.START;
   private long decided;
   private long boot;
 
   Disk(Configuration first) {
-    stretch = Stretch.first(first);
+    range = ConfigurationRange.first(first);
   }
 
   void write(Action.Persist persist) {
@@ -37,7 +37,7 @@ final class Disk {
           decided = Math.max(decided, raised.slot());
           entries.headMap(raised.slot(), true).clear();
         }
-        case LogChange.SetStretch(Stretch next) -> stretch = next;
+        case LogChange.SetRange(ConfigurationRange next) -> range = next;
         case LogChange.SetDecided(long slot) -> decided = slot;
       }
     }
@@ -57,13 +57,6 @@ final class Disk {
     EntryHash hash = last == null ? base.hash() : last.hash();
     List<LoggedEntry> tail = List.copyOf(entries.tailMap(decided, false).values());
     return new RecoveredState(
-        group,
-        promised,
-        accepted,
-        stretch,
-        new RecoveredState.Extent(base, 0),
-        decided,
-        hash,
-        tail);
+        group, promised, accepted, range, new RecoveredState.Extent(base, 0), decided, hash, tail);
   }
 }

@@ -61,8 +61,8 @@ class LogCompactionRulesTest {
   private static RecoveredState decidedThrough(long slot, long bytes) {
     LogPoint point = point(slot);
     RecoveredState.Extent extent = new RecoveredState.Extent(LogPoint.START, bytes);
-    Stretch stretch = Stretch.first(Subject.THREE);
-    return new RecoveredState(7, LEADER, LEADER, stretch, extent, slot, point.hash(), List.of());
+    ConfigurationRange range = ConfigurationRange.first(Subject.THREE);
+    return new RecoveredState(7, LEADER, LEADER, range, extent, slot, point.hash(), List.of());
   }
 
   @Test
@@ -109,7 +109,7 @@ class LogCompactionRulesTest {
   @Test
   void aSnapshotMovesTheLogThenTheStateAndOnlyForwards() {
     RecoveredState behind = recovered(ballot(7, 3), LEADER, 3, LOG.subList(0, 5));
-    Stretch first = behind.stretch();
+    ConfigurationRange first = behind.range();
     assertThat(Installation.of(behind, 3, point(9), first))
         .isEqualTo(new Installation.LogFirst(List.of(raised(9))));
     assertThat(Installation.of(behind, 3, point(5), first))
@@ -122,7 +122,7 @@ class LogCompactionRulesTest {
 
   @Test
   void aStateThatWasLostIsReplacedAndTheLogStays() {
-    Stretch first = Stretch.first(Subject.THREE);
+    ConfigurationRange first = ConfigurationRange.first(Subject.THREE);
     RecoveredState log =
         new RecoveredState(8, LEADER, LEADER, first, extent(5), 9, point(9).hash(), List.of());
     assertThat(Installation.of(log, 0, point(7), first)).isEqualTo(new Installation.StateNext());
@@ -136,7 +136,7 @@ class LogCompactionRulesTest {
   void whatContradictsASnapshotIsCut() {
     RecoveredState behind = recovered(LEADER, LEADER, 3, LOG.subList(0, 10));
     LogPoint other = new LogPoint(9, EntryHash.START);
-    assertThat(Installation.of(behind, 3, other, behind.stretch()))
+    assertThat(Installation.of(behind, 3, other, behind.range()))
         .isEqualTo(
             new Installation.LogFirst(
                 List.of(new LogChange.TruncateFrom(4), new LogChange.RaiseBase(other))));
@@ -145,14 +145,15 @@ class LogCompactionRulesTest {
   @Test
   void aSnapshotOfALaterConfigurationRaisesTheBallots() {
     RecoveredState behind = recovered(LEADER, LEADER, 3, LOG.subList(0, 3));
-    Stretch second =
-        new Stretch(8, dev.ordinal.consensus.quorum.Configuration.ofMajorities(2, List.of(1, 2)));
+    ConfigurationRange second =
+        new ConfigurationRange(
+            8, dev.ordinal.consensus.quorum.Configuration.ofMajorities(2, List.of(1, 2)));
     assertThat(Installation.of(behind, 3, point(9), second))
         .isEqualTo(
             new Installation.LogFirst(
                 List.of(
                     raised(9),
-                    new LogChange.SetStretch(second),
+                    new LogChange.SetRange(second),
                     new LogChange.SetBallots(second.firstBallot(), second.firstBallot()))));
   }
 

@@ -75,7 +75,7 @@ class MembershipRulesTest {
                 9,
                 List.of(
                     new LogChange.SetBallots(first, first),
-                    new LogChange.SetStretch(new Stretch(3, LED_BY_TWO)),
+                    new LogChange.SetRange(new ConfigurationRange(3, LED_BY_TWO)),
                     new LogChange.SetDecided(3))));
     assertThat(subject.replica.view().leader()).isEqualTo(2);
     assertThat(subject.replica.view().matched()).isEqualTo(3);
@@ -134,7 +134,7 @@ class MembershipRulesTest {
             7,
             FIRST,
             FIRST,
-            new Stretch(3, NEXT),
+            new ConfigurationRange(3, NEXT),
             RecoveredState.Extent.NONE,
             3,
             closing.getLast().hash(),
@@ -424,17 +424,10 @@ class MembershipRulesTest {
   /** A disk on which {@code configuration} has begun behind slot 3. */
   private static RecoveredState begun(Configuration configuration) {
     List<LoggedEntry> closing = append(AB, stopSign(configuration));
-    Stretch stretch = new Stretch(3, configuration);
-    Ballot first = stretch.firstBallot();
+    ConfigurationRange range = new ConfigurationRange(3, configuration);
+    Ballot first = range.firstBallot();
     return new RecoveredState(
-        7,
-        first,
-        first,
-        stretch,
-        RecoveredState.Extent.NONE,
-        3,
-        closing.getLast().hash(),
-        List.of());
+        7, first, first, range, RecoveredState.Extent.NONE, 3, closing.getLast().hash(), List.of());
   }
 
   private static LoggedEntry accepted(List<Action> effects) {

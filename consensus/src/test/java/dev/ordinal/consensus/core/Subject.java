@@ -171,7 +171,7 @@ final class Subject {
         7,
         promised,
         accepted,
-        Stretch.first(THREE),
+        ConfigurationRange.first(THREE),
         RecoveredState.Extent.NONE,
         decided,
         hash,

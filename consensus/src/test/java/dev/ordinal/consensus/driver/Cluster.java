@@ -64,8 +64,8 @@ final class Cluster implements AutoCloseable {
 
   private void start(int self, LogStore log, RecoveredState recovered) {
     Member member = new Member(self, new Incarnation(0, self), CALM);
-    Surroundings surroundings =
-        new Surroundings(
+    DriverContext context =
+        new DriverContext(
             log,
             network.transport(self),
             machine(self),
@@ -73,8 +73,7 @@ final class Cluster implements AutoCloseable {
             this::answer,
             _ -> {},
             (_, failure) -> halts.add(failure));
-    running.put(
-        self, new Running(ReplicaDriver.start(member, recovered, surroundings, settings), log));
+    running.put(self, new Running(ReplicaDriver.start(member, recovered, context, settings), log));
   }
 
   void stop(int member) {

@@ -1,7 +1,7 @@
 package dev.ordinal.consensus.driver;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.log.LogFailure;
@@ -30,8 +30,8 @@ record FullLog(LogStore log, long groupsMax) implements LogStore {
   }
 
   @Override
-  public Stretch stretch() {
-    return log.stretch();
+  public ConfigurationRange range() {
+    return log.range();
   }
 
   @Override

@@ -102,7 +102,7 @@ class HaltTest {
     return ReplicaDriver.start(
         new Member(1, new Incarnation(0, 1), settings),
         recovered,
-        new Surroundings(
+        new DriverContext(
             log,
             network.transport(1),
             applier,

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -28,7 +28,7 @@ class PartsTest {
           4,
           Ballot.NONE,
           Ballot.NONE,
-          Stretch.first(Configuration.NONE),
+          ConfigurationRange.first(Configuration.NONE),
           RecoveredState.Extent.NONE,
           0,
           EntryHash.START,

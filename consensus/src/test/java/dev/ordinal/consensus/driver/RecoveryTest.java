@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
@@ -51,7 +51,7 @@ class RecoveryTest {
                 1,
                 BALLOT,
                 BALLOT,
-                Stretch.first(CONFIGURATION),
+                ConfigurationRange.first(CONFIGURATION),
                 start.extent(),
                 4,
                 at(4).hash(),

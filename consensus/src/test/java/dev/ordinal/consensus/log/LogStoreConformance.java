@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -28,7 +28,7 @@ abstract class LogStoreConformance {
   /** What every disk is formatted for. */
   static final Configuration FIRST_CONFIGURATION = Configuration.ofMajorities(1, List.of(1, 2, 3));
 
-  private static final Stretch STRETCH = Stretch.first(FIRST_CONFIGURATION);
+  private static final ConfigurationRange STRETCH = ConfigurationRange.first(FIRST_CONFIGURATION);
 
   private final Chain chain = new Chain();
   private LogStore log = new MemoryLog(FIRST_CONFIGURATION);
@@ -113,10 +113,10 @@ abstract class LogStoreConformance {
   @Test
   void theNextConfigurationComesWithTheDecisionThatBeginsIt() {
     Configuration four = Configuration.ofMajorities(2, List.of(2, 3, 4));
-    Stretch next = new Stretch(2, four);
+    ConfigurationRange next = new ConfigurationRange(2, four);
     Ballot first = next.firstBallot();
     write(chain.append("a"), chain.append("b"));
-    LogChange.SetStretch begins = new LogChange.SetStretch(next);
+    LogChange.SetRange begins = new LogChange.SetRange(next);
 
     assertThatThrownBy(() -> log.write(2, List.of(begins, new LogChange.SetDecided(1))))
         .hasMessageContaining("beyond the decided slot");
@@ -125,7 +125,7 @@ abstract class LogStoreConformance {
     assertThatThrownBy(() -> log.write(3, List.of(begins)))
         .hasMessageContaining("expected a configuration after");
     reopen();
-    assertThat(recovered.stretch()).isEqualTo(next);
+    assertThat(recovered.range()).isEqualTo(next);
     assertThat(recovered.promised()).isEqualTo(new Ballot(2, 0, 2));
   }
 

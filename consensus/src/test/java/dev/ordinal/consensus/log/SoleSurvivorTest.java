@@ -32,9 +32,9 @@ class SoleSurvivorTest {
 
     assertThat(alone.decided()).isEqualTo(4);
     assertThat(alone.tail()).isEmpty();
-    assertThat(alone.stretch().since()).isEqualTo(4);
-    assertThat(alone.stretch().configuration().voters()).containsExactly(2);
-    assertThat(alone.stretch().configuration().names(2, DISK)).isTrue();
+    assertThat(alone.range().since()).isEqualTo(4);
+    assertThat(alone.range().configuration().voters()).containsExactly(2);
+    assertThat(alone.range().configuration().names(2, DISK)).isTrue();
     assertThat(log.read(1, 3, Long.MAX_VALUE)).isEqualTo(chain.run(1, 3));
   }
 
@@ -49,8 +49,8 @@ class SoleSurvivorTest {
     RecoveredState alone = survive();
 
     assertThat(alone.decided()).isEqualTo(2);
-    assertThat(alone.stretch().configuration().number()).isEqualTo(2);
-    assertThat(alone.stretch().configuration().voters()).containsExactly(2);
+    assertThat(alone.range().configuration().number()).isEqualTo(2);
+    assertThat(alone.range().configuration().voters()).containsExactly(2);
   }
 
   @Test

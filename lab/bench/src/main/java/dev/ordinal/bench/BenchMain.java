@@ -85,7 +85,7 @@ public final class BenchMain implements Callable<Integer> {
 
   private BenchReport measure(List<String> addresses) throws InterruptedException {
     try (OrdinalClient client =
-        OrdinalClient.builder(addresses).name("bench").unary(options.unary()).connect()) {
+        OrdinalClient.builder(addresses).name("bench").unary(options.unary()).build()) {
       return new BenchRun(options, client, System.err).measure();
     }
   }

@@ -195,7 +195,7 @@ public final class DataFolder implements AutoCloseable {
 
   /** The cluster configuration at the time it was opened. */
   public Configuration configuration() {
-    return recovered.stretch().configuration();
+    return recovered.range().configuration();
   }
 
   /** Flushes first, so that the next start has nothing to replay. */

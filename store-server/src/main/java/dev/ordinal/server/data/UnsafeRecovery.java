@@ -130,7 +130,7 @@ public final class UnsafeRecovery {
             failure -> {
               throw failure;
             });
-    if (folder.recovered().stretch().configuration().number() == 0) {
+    if (folder.recovered().range().configuration().number() == 0) {
       folder.close();
       throw refused("it has not replicated anything from its cluster yet");
     }

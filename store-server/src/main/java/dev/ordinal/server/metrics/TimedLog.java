@@ -1,7 +1,7 @@
 package dev.ordinal.server.metrics;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.log.LogFigures;
@@ -39,8 +39,8 @@ final class TimedLog implements LogStore {
   }
 
   @Override
-  public Stretch stretch() {
-    return log.stretch();
+  public ConfigurationRange range() {
+    return log.range();
   }
 
   @Override

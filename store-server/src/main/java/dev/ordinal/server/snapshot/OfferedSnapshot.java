@@ -1,7 +1,7 @@
 package dev.ordinal.server.snapshot;
 
 import com.google.protobuf.ByteString;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.consensus.quorum.ConfigurationCodec;
 import dev.ordinal.journal.state.Head;
@@ -132,15 +132,15 @@ public final class OfferedSnapshot {
     state.copyTo(copy);
     Map<String, SnapshotFile> files = digests(copy);
     Head head = RocksStateStore.label(copy, owner);
-    Stretch stretch = log.stretch();
-    if (stretch.since() > head.slot().slot()) {
+    ConfigurationRange range = log.range();
+    if (range.since() > head.slot().slot()) {
       return null;
     }
-    byte[] configuration = ConfigurationCodec.encode(stretch.configuration());
+    byte[] configuration = ConfigurationCodec.encode(range.configuration());
     SnapshotManifest manifest =
         label(SnapshotManifest.newBuilder(), head)
             .setConfiguration(ByteString.copyFrom(configuration))
-            .setConfigurationSince(stretch.since())
+            .setConfigurationSince(range.since())
             .setId(id)
             .addAllFiles(files.values())
             .build();

@@ -1,8 +1,8 @@
 package dev.ordinal.server.snapshot;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Installation;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.log.LogStore;
@@ -90,12 +90,12 @@ public final class SnapshotInstaller {
       throws IOException {
     LogPoint point =
         new LogPoint(waiting.getSlot(), EntryHash.of(waiting.getEntryHash().toByteArray()));
-    Stretch stretch =
-        new Stretch(
+    ConfigurationRange range =
+        new ConfigurationRange(
             waiting.getConfigurationSince(),
             ConfigurationCodec.decode(waiting.getConfiguration().toByteArray()));
     try (LogStore log = access.apply(open)) {
-      switch (Installation.of(recovered, applied(), point, stretch)) {
+      switch (Installation.of(recovered, applied(), point, range)) {
         case Installation.LogFirst(var changes) -> log.write(recovered.writeGroup() + 1, changes);
         case Installation.StateNext() -> {
           incoming.replace(state);

@@ -5,10 +5,10 @@ import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.driver.Answers;
 import dev.ordinal.consensus.driver.Applier;
+import dev.ordinal.consensus.driver.DriverContext;
 import dev.ordinal.consensus.driver.Halt;
 import dev.ordinal.consensus.driver.Member;
 import dev.ordinal.consensus.driver.ReplicaDriver;
-import dev.ordinal.consensus.driver.Surroundings;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.settings.FeatureLevel;
@@ -304,8 +304,8 @@ public final class StoreServer implements AutoCloseable {
     return wanted.withLogBytesMax(logBytesMax);
   }
 
-  private Surroundings surroundings(Applier applier, Answers answers) {
-    return new Surroundings(
+  private DriverContext surroundings(Applier applier, Answers answers) {
+    return new DriverContext(
         metrics.timed(folder.log()), peers, applier, snapshots, answers, this::observed, halt);
   }
 

@@ -94,7 +94,7 @@ public final class ClusterStore implements AutoCloseable {
   private static ClusterStore connect(
       List<String> addresses, String name, Function<ClusterStore, Catalog> read) {
     ClusterStore store =
-        new ClusterStore(OrdinalClient.builder(addresses).name(name).connect(), true);
+        new ClusterStore(OrdinalClient.builder(addresses).name(name).build(), true);
     try {
       Catalog _ = read.apply(store);
       return store;

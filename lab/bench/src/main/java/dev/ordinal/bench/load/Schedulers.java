@@ -82,7 +82,7 @@ final class Schedulers implements RowLoad, SchedulerListener {
   /** Each of the {@code schedulers} has a client of its own and {@code inFlight} transactions. */
   static Schedulers start(List<String> addresses, int schedulers, int inFlight)
       throws InterruptedException {
-    OrdinalClient client = OrdinalClient.builder(addresses).name("bench-mirror").connect();
+    OrdinalClient client = OrdinalClient.builder(addresses).name("bench-mirror").build();
     try {
       Schedulers started = new Schedulers(addresses, client);
       for (int index = 1; index <= schedulers; index++) {
@@ -98,7 +98,7 @@ final class Schedulers implements RowLoad, SchedulerListener {
 
   private void schedule(String name, int inFlight) {
     PlacementPolicy policy = PlacementPolicy.named("random");
-    try (OrdinalClient client = OrdinalClient.builder(addresses).name(name).connect()) {
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name(name).build()) {
       for (int list = 0; !threads.isShutdown(); list++) {
         String prefix = "%d/%s/%d/".formatted(begun.value(), name, list);
         List<PendingTask> tasks =

@@ -34,7 +34,7 @@ public final class OrdinalSystem implements TestedSystem {
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
     LocalCluster cluster = LocalCluster.start(setup.replicas(), null);
     OrdinalClient observer =
-        OrdinalClient.builder(cluster.addresses()).name("bench-observer").connect();
+        OrdinalClient.builder(cluster.addresses()).name("bench-observer").build();
     return new Running(cluster, observer);
   }
 
@@ -62,7 +62,7 @@ public final class OrdinalSystem implements TestedSystem {
               .name("bench")
               .unary(workload == BenchRow.PUT_UNARY)
               .transactAttempts(Integer.MAX_VALUE)
-              .connect());
+              .build());
     }
 
     @Override
@@ -100,10 +100,7 @@ public final class OrdinalSystem implements TestedSystem {
     /** With a new client: one that has failed waits longer and longer before it dials again. */
     private static boolean hasReached(String address, OrderId order) {
       try (OrdinalClient client =
-          OrdinalClient.builder(List.of(address))
-              .name("bench-restart")
-              .readTimeout(LOOK)
-              .connect()) {
+          OrdinalClient.builder(List.of(address)).name("bench-restart").readTimeout(LOOK).build()) {
         return client.status(address).current().compareTo(order) >= 0;
       } catch (OrdinalException away) {
         return false;

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.explore;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.simulation.invariant.DiskFacts;
@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param hashes of the log through each slot, from slot 1 on
  */
 record DiskContent(
-    Ballot promised, Ballot accepted, Stretch stretch, long decided, List<EntryHash> hashes)
+    Ballot promised,
+    Ballot accepted,
+    ConfigurationRange range,
+    long decided,
+    List<EntryHash> hashes)
     implements DiskFacts {
   DiskContent {
     hashes = List.copyOf(hashes);

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.explore;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.ReplicaView;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.simulation.invariant.Violation;
@@ -95,7 +95,7 @@ final class Judge {
    * Majorities are counted here, as the core's quorums are under test.
    */
   private void requireHeldByQuorum(GroupState state, List<EntryHash> chain) {
-    Stretch newest = newest(state);
+    ConfigurationRange newest = newest(state);
     for (int slot = 1; slot <= chain.size(); slot++) {
       Configuration voting = slot > newest.since() ? newest.configuration() : first;
       Set<Integer> holders = holders(state, voting, slot, chain.get(slot - 1));
@@ -118,10 +118,10 @@ final class Judge {
     return holders;
   }
 
-  private Stretch newest(GroupState state) {
-    Stretch newest = Stretch.first(first);
+  private ConfigurationRange newest(GroupState state) {
+    ConfigurationRange newest = ConfigurationRange.first(first);
     for (int index = 0; index < state.size(); index++) {
-      Stretch known = members.at(state.member(index)).disk().stretch();
+      ConfigurationRange known = members.at(state.member(index)).disk().range();
       newest = known.isAfter(newest) ? known : newest;
     }
     return newest;
@@ -129,7 +129,7 @@ final class Judge {
 
   /** I9: a voter of a configuration has everything decided before it. */
   private static void requirePrefix(MemberState member, List<EntryHash> chain) {
-    long since = member.disk().stretch().since();
+    long since = member.disk().range().since();
     for (int slot = 1; slot <= since; slot++) {
       if (slot > chain.size() || !member.disk().holds(slot, chain.get(slot - 1))) {
         throw new Violation(

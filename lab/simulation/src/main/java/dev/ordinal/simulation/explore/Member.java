@@ -92,7 +92,7 @@ final class Member {
     return new DiskContent(
         recovered.promised(),
         recovered.accepted(),
-        recovered.stretch(),
+        recovered.range(),
         recovered.decided(),
         entries.stream().map(LoggedEntry::hash).toList());
   }

@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.invariant;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -17,7 +17,7 @@ final class CompletePrefix implements Invariant {
   private final Configurations configurations;
 
   /** By disk; what is checked once stays true, because decided never decreases. */
-  private final Map<Integer, Stretch> checked = new TreeMap<>();
+  private final Map<Integer, ConfigurationRange> checked = new TreeMap<>();
 
   CompletePrefix(Decisions decisions, Configurations configurations) {
     this.decisions = decisions;
@@ -26,8 +26,8 @@ final class CompletePrefix implements Invariant {
 
   @Override
   public void onStart(int member, RecoveredState recovered) {
-    long number = recovered.stretch().configuration().number();
-    Stretch next = configurations.numbered(Math.max(number, 1) + 1);
+    long number = recovered.range().configuration().number();
+    ConfigurationRange next = configurations.numbered(Math.max(number, 1) + 1);
     if (next != null && recovered.decided() >= next.since()) {
       throw new Violation(
           NAME,
@@ -38,7 +38,7 @@ final class CompletePrefix implements Invariant {
 
   @Override
   public void onDurable(int member, DiskFacts disk) {
-    Stretch here = disk.stretch();
+    ConfigurationRange here = disk.range();
     long number = here.configuration().number();
     if (number == 0 || here.equals(checked.put(member, here))) {
       return;
@@ -58,7 +58,7 @@ final class CompletePrefix implements Invariant {
 
   @Override
   public void onClaim(int member, Message message, DiskFacts disk) {
-    long durable = disk.stretch().configuration().number();
+    long durable = disk.range().configuration().number();
     boolean votes =
         switch (message) {
           case Message.HeartbeatReply reply -> reply.matched() >= 0;

@@ -1,6 +1,6 @@
 package dev.ordinal.simulation.invariant;
 
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.quorum.Configuration;
@@ -18,37 +18,37 @@ import org.jspecify.annotations.Nullable;
  * Agreement} adds to the configurations, only the world to the disks.
  */
 final class Configurations {
-  private final List<Stretch> stretches = new ArrayList<>();
+  private final List<ConfigurationRange> stretches = new ArrayList<>();
   private final List<? extends DiskFacts> disks;
 
   /** {@code disks} 1, 2, …; may grow. */
   Configurations(Configuration first, List<? extends DiskFacts> disks) {
     this.disks = disks;
-    stretches.add(Stretch.first(first));
+    stretches.add(ConfigurationRange.first(first));
   }
 
   void onDecided(LoggedEntry logged) {
     if (logged.entry().kind() == Entry.Kind.STOP_SIGN) {
       byte[] next = logged.entry().payload().bytes();
-      stretches.add(new Stretch(logged.slot(), ConfigurationCodec.decode(next)));
+      stretches.add(new ConfigurationRange(logged.slot(), ConfigurationCodec.decode(next)));
     }
   }
 
-  Stretch latest() {
+  ConfigurationRange latest() {
     return stretches.getLast();
   }
 
   /** Null if no configuration {@code number} is decided. */
-  @Nullable Stretch numbered(long number) {
+  @Nullable ConfigurationRange numbered(long number) {
     boolean decided = number >= 1 && number <= stretches.size();
     return decided ? stretches.get(Math.toIntExact(number - 1)) : null;
   }
 
   /** Which configuration decides {@code slot}. */
   Configuration deciding(long slot) {
-    for (Stretch stretch : stretches.reversed()) {
-      if (stretch.since() < slot) {
-        return stretch.configuration();
+    for (ConfigurationRange range : stretches.reversed()) {
+      if (range.since() < slot) {
+        return range.configuration();
       }
     }
     throw new IllegalArgumentException("slots start at 1, was " + slot);

@@ -2,11 +2,11 @@ package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Nonce;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.HashMap;
 import java.util.Map;
@@ -96,20 +96,20 @@ final class ConfirmedReads implements Invariant {
   /** The leader on disk {@code member} has been heard by a quorum since {@code began}. */
   private void requireConfirmed(int member, long began, Object said) {
     Ballot ballot = leaderships.lastOf(member);
-    Stretch stretch = configurations.numbered(ballot.configuration());
+    ConfigurationRange range = configurations.numbered(ballot.configuration());
     Map<Integer, Long> echoes = echoed.getOrDefault(ballot, Map.of());
     Set<Integer> confirming = new TreeSet<>();
-    if (stretch != null) {
-      for (Configuration.Member voter : stretch.configuration().members()) {
+    if (range != null) {
+      for (Configuration.Member voter : range.configuration().members()) {
         int disk = Configurations.diskOf(voter);
-        boolean votes = Configurations.votes(stretch.configuration(), disk);
+        boolean votes = Configurations.votes(range.configuration(), disk);
         if (votes && (disk == member || echoes.getOrDefault(disk, 0L) > began)) {
           confirming.add(voter.node());
         }
       }
     }
-    boolean confirmed = stretch != null && stretch.configuration().quorums().decides(confirming);
-    boolean leased = leases && stretch != null && !isChallenged(ballot, stretch.configuration());
+    boolean confirmed = range != null && range.configuration().quorums().decides(confirming);
+    boolean leased = leases && range != null && !isChallenged(ballot, range.configuration());
     if (!confirmed && !leased) {
       throw new Violation(
           NAME,

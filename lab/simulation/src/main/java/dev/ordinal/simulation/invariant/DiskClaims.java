@@ -26,8 +26,7 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
           case Message.Proposal proposal -> accepts(disk, proposal.ballot());
           case Message.Accepted accepted -> holds(disk, accepted.ballot(), accepted.matched());
           case Message.HeartbeatReply reply -> holds(disk, reply.ballot(), reply.matched());
-          case Message.Closed closed ->
-              disk.stretch().configuration().number() >= closed.successor();
+          case Message.Closed closed -> disk.range().configuration().number() >= closed.successor();
           case Message.FromLeader _,
               Message.Transfer _,
               Message.Resigned _,

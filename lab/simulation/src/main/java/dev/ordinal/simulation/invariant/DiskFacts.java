@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ public interface DiskFacts {
   Ballot accepted();
 
   /** In which configuration, and since when. */
-  Stretch stretch();
+  ConfigurationRange range();
 
   /** The decided hint. */
   long decided();

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.Set;
 
@@ -21,15 +21,15 @@ final class ElectingQuorum extends AtElection {
 
   @Override
   void onElected(int member, Ballot ballot, long length) {
-    Stretch stretch = configurations.numbered(ballot.configuration());
-    if (stretch == null) {
+    ConfigurationRange range = configurations.numbered(ballot.configuration());
+    if (range == null) {
       throw new Violation(
           NAME, "disk %d leads %s, whose configuration is not decided".formatted(member, ballot));
     }
-    Configuration configuration = stretch.configuration();
+    Configuration configuration = range.configuration();
     Set<Integer> promised =
         configurations.voters(configuration, disk -> disk.promised().compareTo(ballot) >= 0);
-    boolean first = ballot.equals(stretch.firstBallot()) && configuration.number() > 1;
+    boolean first = ballot.equals(range.firstBallot()) && configuration.number() > 1;
     if (!first && !configuration.quorums().elects(promised)) {
       throw new Violation(
           NAME, "disk %d leads %s, promised by %s".formatted(member, ballot, promised));

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.RequestAnswer;
-import dev.ordinal.consensus.core.Stretch;
 import java.util.TreeSet;
 
 /** A caller who is told that a change of the membership was decided is told the truth. */
@@ -26,7 +26,7 @@ public final class MembershipAnswers {
       return false;
     }
     if (verdict instanceof RequestAnswer.Reconfigured(var configuration)) {
-      Stretch decided = configurations.numbered(configuration.number());
+      ConfigurationRange decided = configurations.numbered(configuration.number());
       if (decided == null || !decided.configuration().equals(configuration)) {
         throw new Violation(
             NAME, "ticket %d: %s, decided is %s".formatted(ticket, verdict, decided));

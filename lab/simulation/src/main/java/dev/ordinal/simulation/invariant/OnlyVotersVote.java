@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Message;
-import dev.ordinal.consensus.core.Stretch;
 
 /**
  * I23: what counts as a vote comes from the very disk that the configuration names as a voter's: no
@@ -20,10 +20,10 @@ record OnlyVotersVote(Configurations configurations) implements Invariant {
     if (!vote) {
       return;
     }
-    Stretch stretch = configurations.numbered(message.configuration());
-    if (stretch == null || !Configurations.votes(stretch.configuration(), member)) {
+    ConfigurationRange range = configurations.numbered(message.configuration());
+    if (range == null || !Configurations.votes(range.configuration(), member)) {
       throw new Violation(
-          NAME, "disk %d says %s in configuration %s".formatted(member, message, stretch));
+          NAME, "disk %d says %s in configuration %s".formatted(member, message, range));
     }
   }
 }

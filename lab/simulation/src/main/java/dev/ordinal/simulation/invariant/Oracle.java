@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.invariant;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.util.List;
 
@@ -67,7 +67,7 @@ public final class Oracle implements Invariant {
   }
 
   /** The configuration that was decided last. */
-  public Stretch latest() {
+  public ConfigurationRange latest() {
     return configurations.latest();
   }
 

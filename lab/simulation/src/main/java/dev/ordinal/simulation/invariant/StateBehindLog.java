@@ -21,12 +21,12 @@ public final class StateBehindLog implements Invariant {
   public void onApplied(int member, LoggedEntry logged) {
     DiskFacts disk = configurations.disk(member);
     boolean closes = logged.entry().kind() == Entry.Kind.STOP_SIGN;
-    boolean entered = !closes || disk.stretch().since() >= logged.slot();
+    boolean entered = !closes || disk.range().since() >= logged.slot();
     if (!entered || !disk.holds(logged.slot(), logged.hash())) {
       throw new Violation(
           NAME,
           "disk %d holds %d entries, in %s; its state applies %s"
-              .formatted(member, disk.length(), disk.stretch(), logged));
+              .formatted(member, disk.length(), disk.range(), logged));
     }
   }
 }

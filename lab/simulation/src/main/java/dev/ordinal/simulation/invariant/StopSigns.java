@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Message;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class StopSigns implements Invariant {
    * to know. The leader of a lower one than decided it may be deposed and propose what it likes.
    */
   private long closedFor(Ballot ballot) {
-    Stretch next = configurations.numbered(ballot.configuration() + 1);
+    ConfigurationRange next = configurations.numbered(ballot.configuration() + 1);
     if (next == null || ballot.compareTo(decisions.ballot(next.since())) < 0) {
       return Long.MAX_VALUE;
     }
@@ -72,7 +72,7 @@ final class StopSigns implements Invariant {
 
   /** A Sync may repeat what is decided, the stop-sign that began this configuration included. */
   private boolean isOwn(Ballot ballot, LoggedEntry logged) {
-    Stretch stretch = configurations.numbered(ballot.configuration());
-    return stretch != null && logged.slot() > stretch.since();
+    ConfigurationRange range = configurations.numbered(ballot.configuration());
+    return range != null && logged.slot() > range.since();
   }
 }

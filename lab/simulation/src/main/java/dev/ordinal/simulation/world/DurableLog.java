@@ -1,9 +1,9 @@
 package dev.ordinal.simulation.world;
 
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -22,18 +22,18 @@ final class DurableLog implements DiskFacts {
   private final List<LoggedEntry> entries = new ArrayList<>();
   private Ballot promised = Ballot.NONE;
   private Ballot accepted = Ballot.NONE;
-  private Stretch stretch;
+  private ConfigurationRange range;
   private LogPoint base = LogPoint.START;
   private long decided;
 
   /** A disk that was formatted for {@code first}. */
   DurableLog(Configuration first) {
-    stretch = Stretch.first(first);
+    range = ConfigurationRange.first(first);
   }
 
   @Override
-  public Stretch stretch() {
-    return stretch;
+  public ConfigurationRange range() {
+    return range;
   }
 
   @Override
@@ -79,7 +79,7 @@ final class DurableLog implements DiskFacts {
           promised = newPromised;
           accepted = newAccepted;
         }
-        case LogChange.SetStretch(Stretch next) -> stretch = next;
+        case LogChange.SetRange(ConfigurationRange next) -> range = next;
         case LogChange.RaiseBase(LogPoint raised) -> raiseBase(raised);
         case LogChange.SetDecided(long slot) -> decided = slot;
       }
@@ -106,7 +106,7 @@ final class DurableLog implements DiskFacts {
     boolean same =
         found.promised().equals(promised)
             && found.accepted().equals(accepted)
-            && found.stretch().equals(stretch)
+            && found.range().equals(range)
             && found.extent().base().equals(base)
             && found.decided() == decided
             && found.decided() + found.tail().size() == length();

@@ -71,7 +71,7 @@ final class FaultAtlas {
     Predicate<Machine> disks = spared.and(FaultAtlas::isSound);
     Configuration latest = stage.oracle().latest().configuration();
     Predicate<Machine> know =
-        one -> one.disk().facts().stretch().configuration().number() >= latest.number();
+        one -> one.disk().facts().range().configuration().number() >= latest.number();
     return undecided().stream().allMatch(next -> suffice(next, disks))
         && suffice(latest, disks.and(know))
         && machines.stream().filter(disks).allMatch(one -> hasState(one, disks, states));

@@ -100,7 +100,7 @@ final class RarePaths {
   void installing(Installation step) {
     if (step instanceof Installation.LogFirst(var changes)) {
       note(RarePath.SNAPSHOT_OVER_ANOTHER_TAIL, has(changes, LogChange.TruncateFrom.class));
-      note(RarePath.SNAPSHOT_WITH_A_CONFIGURATION, has(changes, LogChange.SetStretch.class));
+      note(RarePath.SNAPSHOT_WITH_A_CONFIGURATION, has(changes, LogChange.SetRange.class));
     }
   }
 

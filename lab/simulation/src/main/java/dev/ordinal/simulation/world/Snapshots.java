@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.world;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Installation;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
@@ -22,7 +22,7 @@ final class Snapshots {
   private final Machine machine;
 
   /** What the state was, and who voted then. */
-  private record Snapshot(StateTwin.Checkpoint state, Stretch stretch) {
+  private record Snapshot(StateTwin.Checkpoint state, ConfigurationRange range) {
     LogPoint point() {
       return state.point();
     }
@@ -57,7 +57,7 @@ final class Snapshots {
       fetching = false;
       return;
     }
-    Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().stretch());
+    Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().range());
     later(() -> stage(snapshot, slot));
     if (stage.strikes(chance, stage.conditions().wire().duplication())) {
       later(() -> stage(snapshot, slot));
@@ -66,7 +66,7 @@ final class Snapshots {
 
   private void stage(Snapshot snapshot, long wanted) {
     fetching = false;
-    if (snapshot.point().slot() >= Math.max(wanted, snapshot.stretch().since()) && staged == null) {
+    if (snapshot.point().slot() >= Math.max(wanted, snapshot.range().since()) && staged == null) {
       setStaged(snapshot);
       machine.crash(SimulatedFault.RESTART_FOR_A_SNAPSHOT);
       if (stage.isCalm() || chance.oneIn(2)) {
@@ -94,7 +94,7 @@ final class Snapshots {
       RecoveredState recovered = machine.disk().open();
       Installation next =
           Installation.of(
-              recovered, machine.twin().durableSlot(), snapshot.point(), snapshot.stretch());
+              recovered, machine.twin().durableSlot(), snapshot.point(), snapshot.range());
       stage.rarePaths().installing(next);
       switch (next) {
         case Installation.Needless() -> setStaged(null);
@@ -134,8 +134,8 @@ final class Snapshots {
           if (reached
               && staged == null
               && source.twin().applied().slot() >= machine.disk().base().slot()) {
-            Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().stretch());
-            if (snapshot.point().slot() >= snapshot.stretch().since()) {
+            Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().range());
+            if (snapshot.point().slot() >= snapshot.range().since()) {
               stage.rarePaths().note(RarePath.SNAPSHOT_FOR_A_LOST_STATE, true);
               setStaged(snapshot);
             }

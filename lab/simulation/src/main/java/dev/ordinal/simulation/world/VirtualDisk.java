@@ -1,8 +1,8 @@
 package dev.ordinal.simulation.world;
 
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.log.LogFailure;
@@ -119,8 +119,8 @@ final class VirtualDisk implements LogStore {
   }
 
   @Override
-  public Stretch stretch() {
-    return log.stretch();
+  public ConfigurationRange range() {
+    return log.range();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.ordinal.simulation.invariant;
 
 import dev.ordinal.consensus.core.Ballot;
-import dev.ordinal.consensus.core.Stretch;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -15,7 +15,8 @@ final class HandMadeDisk implements DiskFacts {
   private final List<LoggedEntry> log = new ArrayList<>();
   private Ballot promised = Ballot.NONE;
   private Ballot accepted = Ballot.NONE;
-  private Stretch stretch = Stretch.first(Configuration.ofMajorities(1, List.of(1, 2, 3)));
+  private ConfigurationRange range =
+      ConfigurationRange.first(Configuration.ofMajorities(1, List.of(1, 2, 3)));
   private long decided;
 
   HandMadeDisk promises(Ballot ballot) {
@@ -46,14 +47,14 @@ final class HandMadeDisk implements DiskFacts {
     return accepted;
   }
 
-  HandMadeDisk enters(Stretch next) {
-    stretch = next;
+  HandMadeDisk enters(ConfigurationRange next) {
+    range = next;
     return this;
   }
 
   @Override
-  public Stretch stretch() {
-    return stretch;
+  public ConfigurationRange range() {
+    return range;
   }
 
   @Override

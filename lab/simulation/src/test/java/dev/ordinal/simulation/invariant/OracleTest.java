@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.consensus.core.Action;
 import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.ConfigurationRange;
 import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.Nonce;
@@ -12,7 +13,6 @@ import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
-import dev.ordinal.consensus.core.Stretch;
 import dev.ordinal.consensus.entry.Batch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
@@ -261,7 +261,7 @@ class OracleTest {
   void aConfigurationThatIsNotDecidedIsNoticed() {
     decideOne();
     disks.get(0).accepts(FIRST, ONE, stopSign(ONE, SHRUNK)).decides(1);
-    disks.get(0).enters(new Stretch(2, SHRUNK));
+    disks.get(0).enters(new ConfigurationRange(2, SHRUNK));
     assertBroken("I9", () -> oracle.onDurable(1, disks.get(0)));
     assertBroken("electing quorum", () -> oracle.onStep(step(2, NEXT, 1, elected(NEXT))));
   }
@@ -318,7 +318,7 @@ class OracleTest {
     oracle.onStep(step(1, FIRST, 2, apply(stop)));
     oracle.onStep(step(2, FIRST, 1, apply(ONE)));
     oracle.onStep(step(2, FIRST, 2, apply(stop)));
-    disks.get(1).accepts(NEXT, ONE, stop).decides(2).enters(new Stretch(2, SHRUNK));
+    disks.get(1).accepts(NEXT, ONE, stop).decides(2).enters(new ConfigurationRange(2, SHRUNK));
   }
 
   private static LoggedEntry stopSign(LoggedEntry before, Configuration next) {

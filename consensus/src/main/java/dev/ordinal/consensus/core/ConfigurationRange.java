@@ -8,8 +8,8 @@ import dev.ordinal.consensus.quorum.Configuration;
  *
  * @param since the slot of the stop-sign that began it; 0 for the first
  */
-public record Stretch(long since, Configuration configuration) {
-  public Stretch {
+public record ConfigurationRange(long since, Configuration configuration) {
+  public ConfigurationRange {
     if (since < 0) {
       throw new IllegalArgumentException(
           "a configuration starts after slot 0 or later, was " + since);
@@ -17,12 +17,12 @@ public record Stretch(long since, Configuration configuration) {
   }
 
   /** The range at the start of a log whose first configuration is {@code configuration}. */
-  public static Stretch first(Configuration configuration) {
-    return new Stretch(0, configuration);
+  public static ConfigurationRange first(Configuration configuration) {
+    return new ConfigurationRange(0, configuration);
   }
 
   /** Whether it begins later than {@code other}, in a later configuration. */
-  public boolean isAfter(Stretch other) {
+  public boolean isAfter(ConfigurationRange other) {
     return since >= other.since && configuration.number() > other.configuration.number();
   }
 

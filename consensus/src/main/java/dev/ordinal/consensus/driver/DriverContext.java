@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * @param observations receives every observation of the core, on the consensus thread; must not
  *     block
  */
-public record Surroundings(
+public record DriverContext(
     LogStore log,
     PeerTransport transport,
     Applier applier,
