@@ -138,6 +138,14 @@ class TaskApiTest {
   }
 
   @Test
+  void anArnWithoutAnAccountIsOfThisOne() {
+    assertThat(
+            ecs.call("DescribeClusters", "{'clusters': ['arn:aws:ecs:us-east-1::cluster/default']}")
+                .path("clusters"))
+        .hasSize(1);
+  }
+
+  @Test
   void arnsThatWereGivenWithAnotherRegionStayValid() {
     Realm other = new Realm("ap-south-1", "1");
     try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "scheduler")) {

@@ -18,7 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  * names in an ARN, so it would act on the resource of the same name here.
  *
  * <p>The region and account of any stored record are accepted too. A scheduler, or this manager
- * before a restart, may have created ARNs with other options.
+ * before a restart, may have created ARNs with other options. So is an empty account, which
+ * Terraform's import sends when it is told not to ask Amazon for the account.
  */
 record ForeignArns(ApiContext site) {
   /** Not {@code taskDefinition}: files that are brought from Amazon ECS name it by its old ARN. */
@@ -46,6 +47,8 @@ record ForeignArns(ApiContext site) {
         .flatMap(value -> value.isArray() ? value.valueStream() : Stream.of(value))
         .filter(JsonNode::isString)
         .flatMap(value -> Realm.of(value.stringValue()).stream())
+        .map(realm ->
+            realm.account().isEmpty() ? new Realm(realm.region(), site.realm().account()) : realm)
         .distinct()
         .filter(realm -> !realm.equals(site.realm()) && !isStored(realm))
         .findFirst()
