@@ -212,7 +212,7 @@ class DockerTaskTest {
   }
 
   @Test
-  void anUnknownTaskIsRemovedOnlyIfItStaysExitedAndIsOfThisCluster() throws Exception {
+  void aTaskThatTheManagerDoesNotKnowIsNeverRemoved() throws Exception {
     agent.close();
     leave("default", "exited");
     leave("other", "foreign");
@@ -224,11 +224,8 @@ class DockerTaskTest {
           new Leftovers(new ManagerCalls(http, List.of(endpoint)), "default", runtime);
       Predicate<String> ofOtherTests = task -> !task.contains(engine.name());
       leftovers.delete(ofOtherTests);
-      assertThat(engine.containers()).hasSize(3);
-      leftovers.delete(ofOtherTests);
     }
-    assertThat(engine.containers())
-        .containsExactlyInAnyOrder(engine.name() + "-foreign", engine.name() + "-running");
+    assertThat(engine.containers()).hasSize(3);
   }
 
   /** Creates a container of a task that the manager does not know. */

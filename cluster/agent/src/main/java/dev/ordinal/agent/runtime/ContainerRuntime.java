@@ -4,7 +4,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /** Runs containers. */
 public interface ContainerRuntime extends AutoCloseable {
@@ -22,9 +22,9 @@ public interface ContainerRuntime extends AutoCloseable {
     forget(task);
   }
 
-  /** The tasks that stay until they are deleted, by ARN, and whether a container of theirs runs. */
-  default Map<String, Boolean> keptTasks() throws InterruptedException {
-    return Map.of();
+  /** The ARNs of the tasks that stay until they are deleted. */
+  default Set<String> keptTasks() throws InterruptedException {
+    return Set.of();
   }
 
   /** Deletes the files and images that have been unused for long enough. Call it regularly. */

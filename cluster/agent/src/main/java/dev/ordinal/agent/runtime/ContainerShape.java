@@ -53,10 +53,6 @@ record ContainerShape(
     return name.startsWith("ecs-") && name.endsWith("-" + ContainerSettings.id(task));
   }
 
-  static boolean isPause(JsonNode labels) {
-    return labels.path(NAME_LABEL).asString("").equals(PAUSE);
-  }
-
   static TaskCgroups.Size size(PayloadMessage.OfTask task) {
     long quota =
         task.cpu() == null

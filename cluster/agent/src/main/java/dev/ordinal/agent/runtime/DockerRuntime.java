@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,18 +104,13 @@ public final class DockerRuntime implements ContainerRuntime {
     }
   }
 
-  /** The pause container does not count as running. */
   @Override
-  public Map<String, Boolean> keptTasks() throws InterruptedException {
-    Map<String, Boolean> isRunning = new TreeMap<>();
+  public Set<String> keptTasks() throws InterruptedException {
+    Set<String> tasks = new TreeSet<>();
     for (JsonNode container : containers(ContainerShape.TASK_LABEL)) {
-      isRunning.merge(
-          container.path("Labels").path(ContainerShape.TASK_LABEL).asString(),
-          !List.of("exited", "created", "dead").contains(container.path("State").asString(""))
-              && !ContainerShape.isPause(container.path("Labels")),
-          Boolean::logicalOr);
+      tasks.add(container.path("Labels").path(ContainerShape.TASK_LABEL).asString());
     }
-    return isRunning;
+    return tasks;
   }
 
   @Override
