@@ -105,19 +105,32 @@ public final class SecretVerbs {
       Keyring keys = key.keys(store);
       try (OrdinalClient client = connect(store)) {
         SecretStore secrets = new SecretStore(client);
-        List<String> outdated =
-            secrets
-                .list()
-                .filter(each -> !each.keyId().equals(Optional.of(keys.primaryId())))
-                .map(SecretStore.Stored::name)
-                .toList();
-        for (String name : outdated) {
-          secrets.rekey(name, keys);
-          out().printf("encrypted %s anew%n", Printable.of(name));
+        for (String name : outdated(secrets, keys)) {
+          try {
+            secrets.rekey(name, keys);
+            out().printf("encrypted %s anew%n", Printable.of(name));
+          } catch (UnusableSecretException unusable) {
+            err().println(Printable.of(String.valueOf(unusable.getMessage())));
+          }
+        }
+        // Somebody may have put a secret with the old key meanwhile.
+        List<String> left = outdated(secrets, keys);
+        if (!left.isEmpty()) {
+          throw new UnusableSecretException(
+              "%d secrets do not use key %s, such as '%s'; keep the old key, and repeat this",
+              left.size(), keys.primaryId(), left.getFirst());
         }
         out().printf("all secrets use key %s%n", keys.primaryId());
         return 0;
       }
+    }
+
+    private static List<String> outdated(SecretStore secrets, Keyring keys) {
+      return secrets
+          .list()
+          .filter(each -> !each.keyId().equals(Optional.of(keys.primaryId())))
+          .map(SecretStore.Stored::name)
+          .toList();
     }
   }
 }

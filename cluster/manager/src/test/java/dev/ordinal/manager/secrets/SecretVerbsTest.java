@@ -8,6 +8,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.terminal.CommandLines;
@@ -162,6 +163,24 @@ class SecretVerbsTest {
     Files.writeString(key, old);
     assertThatThrownBy(() -> reader().value("db")).hasMessageContaining("add that key");
     assertThat(put("other", "x")).startsWith("1 ").contains("not in this key file");
+  }
+
+  @Test
+  void aDamagedSecretFailsTheRotationAndDoesNotHoldUpTheOthers() throws IOException {
+    put("db", "hunter2");
+    var _ =
+        client
+            .commit(Transaction.blind().put(SecretStore.key("broken"), Value.of("x")).build())
+            .orThrow();
+    Path next = folder.resolve("next.key");
+    run("create-key", next.toString());
+    Files.writeString(key, Files.readString(next) + Files.readString(key));
+
+    assertThat(run("rekey", "--secret-key", key.toString()))
+        .startsWith("1 ")
+        .contains("'broken'", "keep the old key")
+        .doesNotContain("all secrets");
+    assertThat(new SecretReader(client, Optional.of(next)).value("db")).isEqualTo("hunter2");
   }
 
   @Test
