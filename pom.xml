@@ -76,6 +76,7 @@
     <pcollections.version>5.0.0</pcollections.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <dockerjava.version>3.7.1</dockerjava.version>
+    <jline.version>3.30.6</jline.version>
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
@@ -432,6 +433,11 @@
         <groupId>com.github.docker-java</groupId>
         <artifactId>docker-java-transport-zerodep</artifactId>
         <version>${dockerjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-jni</artifactId>
+        <version>${jline.version}</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
