@@ -31,9 +31,11 @@
     <module>cluster/schedulers</module>
     <module>packaging/scheduler-kit</module>
     <module>tools/local-cluster</module>
+    <module>tools/console</module>
     <module>cluster/local</module>
     <module>cluster/ecs-cli</module>
     <module>tools/cli</module>
+    <module>lab/browser</module>
     <module>lab/bench</module>
     <module>lab/bench-systems</module>
     <module>lab/microbench</module>
@@ -86,6 +88,9 @@
     <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <uplot.version>1.6.30</uplot.version>
+    <preact.version>10.28.0</preact.version>
+    <selenium.version>4.53.0</selenium.version>
+    <axe.version>4.10.1</axe.version>
     <jspecify.version>1.0.1</jspecify.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -238,6 +243,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-ecs-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Order matters: the first BOM that names an artifact wins. -->
@@ -483,6 +493,28 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>uplot</artifactId>
         <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>preact</artifactId>
+        <version>${preact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
+      <!-- Only its copy of axe.min.js is used. -->
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>
