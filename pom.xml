@@ -34,6 +34,7 @@
     <module>tools/console</module>
     <module>cluster/local</module>
     <module>cluster/ecs-cli</module>
+    <module>tools/backup</module>
     <module>tools/cli</module>
     <module>lab/browser</module>
     <module>lab/bench</module>
@@ -83,6 +84,7 @@
     <awssdk.version>2.59.7</awssdk.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <commonscompress.version>1.28.0</commonscompress.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <immutables.version>2.10.1</immutables.version>
     <re2j.version>1.8</re2j.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -176,6 +178,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -466,6 +473,21 @@
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${awssdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
         <artifactId>http-auth-aws</artifactId>
         <version>${awssdk.version}</version>
       </dependency>
@@ -478,6 +500,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commonscompress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <dependency>
         <groupId>org.immutables</groupId>

@@ -35,6 +35,7 @@ public final class Commands {
     PROGRAMS.put("cert", "dev.ordinal.server.CertCommand");
     PROGRAMS.put("administrator", "dev.ordinal.server.AdministratorCommand");
     PROGRAMS.put("unsafe-recover", "dev.ordinal.server.UnsafeRecoverCommand");
+    PROGRAMS.put("backup", "dev.ordinal.backup.BackupMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
     PROGRAMS.put("manager", "dev.ordinal.manager.ManagerMain");
     PROGRAMS.put("agent", "dev.ordinal.agent.AgentMain");

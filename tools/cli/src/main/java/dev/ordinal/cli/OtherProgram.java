@@ -16,6 +16,7 @@ record OtherProgram(String name) implements Runnable {
           "format",
           "server",
           "ready",
+          "backup",
           "unsafe-recover",
           "cloud",
           "manager",
