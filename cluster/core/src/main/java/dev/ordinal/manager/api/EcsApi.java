@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 /** The operations of the ECS API, by name. */
 public final class EcsApi {
   private final SortedMap<String, Operation<?>> operations = new TreeMap<>();
+  private final SortedMap<String, Operation<?>> ownOperations = new TreeMap<>();
   private final ForeignArns foreignArns;
 
   public EcsApi(ApiContext site) {
@@ -26,6 +27,7 @@ public final class EcsApi {
     addTags(new TagCalls(site));
     addAccount(new AccountCalls(site));
     addCapacityProviders(new CapacityProviderCalls(site));
+    new InspectionCalls(site).addTo(this);
   }
 
   /** An operation and the type of its request. */
@@ -44,7 +46,7 @@ public final class EcsApi {
    */
   public String answer(String operation, String body, ApiRequest request) {
     RequestCheck.check(operation, body);
-    Operation<?> known = operations.get(operation);
+    Operation<?> known = operations.getOrDefault(operation, ownOperations.get(operation));
     if (known == null) {
       throw new EcsException(
           EcsException.Kind.UNKNOWN_OPERATION,
@@ -65,6 +67,11 @@ public final class EcsApi {
   /** Registers an operation. */
   <T> void add(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
     operations.put(name, new Operation<>(type, answer));
+  }
+
+  /** Registers an operation that ECS does not have. */
+  <T> void addOwn(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
+    ownOperations.put(name, new Operation<>(type, answer));
   }
 
   private void addClusters(ClusterCalls calls) {

@@ -1,0 +1,131 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tasks that a user means by a name.
+ *
+ * @param name of the service or job, or the whole ID of the task
+ * @param tasks those that are to run first, and in each part the newest first
+ */
+public record TaskSelection(Kind kind, String cluster, String name, List<Task> tasks) {
+  /** Shorter prefixes would turn a mistyped service name into a task. */
+  private static final int PREFIX_MIN = 4;
+
+  private static final int CANDIDATES_MAX = 3;
+
+  static final Comparator<Task> LIVE_AND_NEW_FIRST =
+      Comparator.comparing((Task task) -> task.progress().isToStop())
+          .thenComparingLong(task -> -task.createdAt().millis())
+          .thenComparing(Task::taskArn);
+
+  public TaskSelection {
+    tasks = List.copyOf(tasks);
+  }
+
+  /** What a name stands for. */
+  public enum Kind {
+    SERVICE,
+    JOB,
+    TASK
+  }
+
+  /**
+   * Resolves a name: a service, else a job, else a task. The prefixes {@code service:}, {@code
+   * job:} and {@code task:} choose the kind. A task's ID may be shortened to a unique prefix. An
+   * ARN that names its cluster overrides {@code cluster}.
+   *
+   * @throws EcsException if the name means nothing, or several tasks
+   */
+  public static TaskSelection of(Catalog catalog, @Nullable String cluster, String text) {
+    for (Realm.Kind kind : List.of(Realm.Kind.TASK, Realm.Kind.SERVICE)) {
+      if (Realm.kind(text).equals(Optional.of(kind))) {
+        String named = kind.word() + ":" + Realm.name(kind, text);
+        return of(catalog, Realm.cluster(kind, text).orElse(cluster), named);
+      }
+    }
+    String active = activeCluster(catalog, cluster);
+    return nameOf("service:", text)
+        .flatMap(name -> service(catalog, active, name))
+        .or(() -> nameOf("job:", text).flatMap(name -> job(catalog, active, name)))
+        .or(() -> nameOf("task:", text).flatMap(prefix -> task(catalog, active, prefix)))
+        .orElseThrow(() ->
+            EcsException.invalid(
+                "The cluster %s has no service, job or task '%s'. 'ordinal cluster services' and"
+                    + " 'ordinal cluster tasks --all' list them.",
+                active, text));
+  }
+
+  /** As {@link Catalog#activeCluster}, with an error that names the cluster. */
+  static String activeCluster(Catalog catalog, @Nullable String text) {
+    String name = Cluster.nameIn(text);
+    return catalog
+        .cluster(name)
+        .filter(Cluster::isActive)
+        .map(Cluster::clusterName)
+        .orElseThrow(() ->
+            new EcsException(
+                EcsException.Kind.CLUSTER_NOT_FOUND,
+                "There is no cluster '%s'. 'aws ecs list-clusters' lists them.",
+                name));
+  }
+
+  private static Optional<String> nameOf(String prefix, String text) {
+    return Optional.of(text.startsWith(prefix) ? text.substring(prefix.length()) : text)
+        .filter(name -> name.matches("[\\w.-]{1,255}"));
+  }
+
+  private static Optional<TaskSelection> service(Catalog catalog, String cluster, String name) {
+    return catalog
+        .service(cluster, name)
+        .map(service ->
+            new TaskSelection(
+                Kind.SERVICE, cluster, name, group(catalog, cluster, service.group())));
+  }
+
+  private static Optional<TaskSelection> job(Catalog catalog, String cluster, String name) {
+    return Optional.of(group(catalog, cluster, "job:" + name))
+        .filter(tasks -> !tasks.isEmpty())
+        .map(tasks -> new TaskSelection(Kind.JOB, cluster, name, tasks));
+  }
+
+  private static List<Task> group(Catalog catalog, String cluster, String group) {
+    return catalog
+        .tasks(cluster)
+        .map(Versioned::value)
+        .filter(task -> task.group().equals(group))
+        .sorted(LIVE_AND_NEW_FIRST)
+        .toList();
+  }
+
+  private static Optional<TaskSelection> task(Catalog catalog, String cluster, String prefix) {
+    if (prefix.length() < PREFIX_MIN) {
+      return Optional.empty();
+    }
+    List<Task> found =
+        catalog
+            .tasks(cluster)
+            .map(Versioned::value)
+            .filter(task -> task.id().startsWith(prefix))
+            .limit(CANDIDATES_MAX)
+            .toList();
+    if (found.size() > 1) {
+      throw EcsException.invalid(
+          "Several task IDs begin with '%s', such as %s. Give more of the ID.",
+          prefix, found.stream().map(Task::id).collect(Collectors.joining(", ")));
+    }
+    return found.stream()
+        .findFirst()
+        .map(task -> new TaskSelection(Kind.TASK, cluster, task.id(), found));
+  }
+}
