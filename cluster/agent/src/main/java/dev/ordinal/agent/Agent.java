@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Resource;
@@ -48,6 +49,9 @@ public final class Agent implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
+
+  /** Serve the channels that managers open, by their kind. */
+  private final Map<String, ChannelService> services = new ConcurrentHashMap<>();
 
   /** By ARN. Ended tasks stay for a while; see {@link #run}. */
   private final ConcurrentMap<String, TaskRun> tasks = new ConcurrentHashMap<>();
@@ -176,7 +180,8 @@ public final class Agent implements AutoCloseable {
               "DiscoverPollEndpoint",
               Map.of("cluster", machine.cluster(), "containerInstance", instance));
       String endpoint = endpoints.path("endpoint").asString();
-      try (ManagerSocket socket = manager.open(endpoint, machine.cluster(), instance, this::take)) {
+      try (ManagerSocket socket =
+          manager.open(endpoint, machine.cluster(), instance, this::take, services)) {
         connection = socket;
         socket.awaitEnd();
       } catch (ExecutionException lost) {

@@ -1,22 +1,33 @@
 package dev.ordinal.manager;
 
+import com.google.common.net.HostAndPort;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
+import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.HttpHandler;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +42,12 @@ import org.slf4j.LoggerFactory;
 public final class Manager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
   private static final int SWEEP_SECONDS = 60;
+  private static final int REPAIR_SECONDS = 10;
 
   private final OrdinalClient client;
   private final ClusterStore store;
   private final Presence presence;
+  private final PeerManagers peers;
   private final HttpListener server;
   private final WebhookDeliveries webhooks;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -48,14 +61,44 @@ public final class Manager implements AutoCloseable {
     this.presence = new Presence(client);
     ApiContext site =
         new ApiContext(store, settings.realm(), InstantSource.system(), settings.instancesMax());
-    AgentSessions agents =
-        AgentSessions.on(store, presence, () -> new SecretReader(client, settings.secretKey()));
+    this.peers = new PeerManagers(store, presence);
+    AgentSessions sessions =
+        AgentSessions.on(
+            store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
+    AgentChannels agents = new AgentChannels(store, sessions, peers);
+    Map<String, CallerService> channels = new HashMap<>();
+    AgentServices services = new AgentServices(agents, channels);
     this.server =
-        HttpHandler.listen(settings.address(), site, agents, client.access(), settings.secrets());
+        HttpHandler.listen(settings.address(), site, services, client.access(), settings.secrets());
+    peers.listensAt(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
     this.webhooks = new WebhookDeliveries(client, store, settings.realm());
     var _ =
         sweeper.scheduleWithFixedDelay(
             () -> forget(settings.stoppedKept()), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+    var _ =
+        sweeper.scheduleWithFixedDelay(
+            this::republish, REPAIR_SECONDS, REPAIR_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** The address that it listens on, or the name of this machine if it listens on all. */
+  private static URI url(InetSocketAddress address, int port) {
+    String host = address.getHostString();
+    try {
+      if (address.getAddress().isAnyLocalAddress()) {
+        host = InetAddress.getLocalHost().getHostName();
+      }
+    } catch (UnknownHostException e) {
+      LOG.atWarn().log("this machine has no name for other managers to use; set --advertise");
+    }
+    return URI.create(HttpTls.scheme() + "://" + HostAndPort.fromParts(host, port));
+  }
+
+  private void republish() {
+    try {
+      peers.repair();
+    } catch (RuntimeException failure) {
+      LOG.atWarn().setCause(failure).log("the address of this manager could not be published");
+    }
   }
 
   /** Every manager does this; deleting a row twice does no harm. */
@@ -81,6 +124,7 @@ public final class Manager implements AutoCloseable {
    * @param stoppedKept how long stopped tasks, deregistered instances and deleted services can be
    *     described
    * @param secretKey the key file for the secrets of tasks; empty: tasks with secrets cannot start
+   * @param advertised where other managers reach this one; empty: derived from {@code address}
    */
   public record Settings(
       List<String> store,
@@ -89,7 +133,8 @@ public final class Manager implements AutoCloseable {
       Map<String, String> secrets,
       long instancesMax,
       Duration stoppedKept,
-      Optional<Path> secretKey) {
+      Optional<Path> secretKey,
+      Optional<URI> advertised) {
     /** What Amazon ECS allowed in 2018. */
     public static final long INSTANCES_MAX = 1_000;
 
@@ -98,6 +143,19 @@ public final class Manager implements AutoCloseable {
     public Settings {
       store = List.copyOf(store);
       secrets = Map.copyOf(secrets);
+    }
+
+    /** Other managers reach it where it listens. */
+    @Released
+    public Settings(
+        List<String> store,
+        InetSocketAddress address,
+        Realm realm,
+        Map<String, String> secrets,
+        long instancesMax,
+        Duration stoppedKept,
+        Optional<Path> secretKey) {
+      this(store, address, realm, secrets, instancesMax, stoppedKept, secretKey, Optional.empty());
     }
 
     /** Without a key for the secrets of tasks. */
@@ -142,6 +200,7 @@ public final class Manager implements AutoCloseable {
     sweeper.shutdownNow();
     webhooks.close();
     server.close();
+    peers.close();
     presence.close();
     store.close();
     client.close();

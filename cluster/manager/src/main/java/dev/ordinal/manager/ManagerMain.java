@@ -14,8 +14,11 @@ import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,6 +41,14 @@ public final class ManagerMain extends Verb {
       defaultValue = "127.0.0.1:7500",
       description = "Where clients and agents connect (default: ${DEFAULT-VALUE}).")
   private InetSocketAddress listen = new InetSocketAddress(0);
+
+  @Option(
+      names = "--advertise",
+      paramLabel = "URL",
+      description =
+          "Where other managers reach this one, for logs and shells. Default: --listen, with the"
+              + " name of this machine in place of 0.0.0.0.")
+  private @Nullable URI advertised;
 
   @Mixin private RealmOptions realm = new RealmOptions();
 
@@ -82,6 +93,11 @@ public final class ManagerMain extends Verb {
   @Override
   public Integer call() throws IOException, InterruptedException {
     requireTls.apply();
+    if (advertised != null
+        && (advertised.getHost() == null || !advertised.toString().matches("https?://[^/]+/?"))) {
+      throw new IllegalArgumentException(
+          "--advertise is a URL such as http://10.0.0.5:7500, not '%s'".formatted(advertised));
+    }
     if (secretKey.file().isPresent()) {
       System.err.println(
           "secrets of tasks use key " + Keyring.read(secretKey.file().get()).primaryId());
@@ -95,7 +111,8 @@ public final class ManagerMain extends Verb {
                 secrets,
                 instancesMax,
                 Duration.ofHours(keepStoppedHours),
-                secretKey.file()));
+                secretKey.file(),
+                Optional.ofNullable(advertised)));
     if (secrets.isEmpty()) {
       System.err.println("everybody who reaches this port may use it: no --access-key was given");
     }

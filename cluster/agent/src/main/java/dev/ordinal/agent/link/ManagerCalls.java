@@ -1,5 +1,6 @@
 package dev.ordinal.agent.link;
 
+import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.Signer;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -128,15 +130,20 @@ public final class ManagerCalls {
    * payload.
    *
    * @param endpoint as returned by a manager
+   * @param services serve the channels that the manager opens, by their kind
    * @throws ExecutionException if the connection fails
    */
   public ManagerSocket open(
-      String endpoint, String cluster, String instance, Consumer<PayloadMessage> tasks)
+      String endpoint,
+      String cluster,
+      String instance,
+      Consumer<PayloadMessage> tasks,
+      Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
     URI uri = ManagerSocket.uri(endpoint, cluster, instance);
     WebSocket.Builder socket = http.newWebSocketBuilder().connectTimeout(PATIENCE);
     signer.ifPresent(known -> known.sign(uri, socket::header));
-    return new ManagerSocket(socket, uri, tasks);
+    return new ManagerSocket(socket, uri, tasks, services);
   }
 
   /** The error that a manager has answered with; retrying does not help. */

@@ -1,5 +1,10 @@
 package dev.ordinal.agent.link;
 
+import dev.ordinal.manager.channel.ChannelMultiplexer;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.ChannelService;
+import dev.ordinal.manager.channel.FrameAssembler;
+import dev.ordinal.manager.channel.SocketSender;
 import dev.ordinal.manager.protocol.Ack;
 import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.protocol.Frame;
@@ -7,7 +12,9 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The websocket over which a manager sends tasks to an agent. */
+/** The websocket over which a manager sends tasks to an agent, and opens channels to it. */
 public final class ManagerSocket implements AutoCloseable {
 
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
@@ -27,21 +34,26 @@ public final class ManagerSocket implements AutoCloseable {
   private final Receiver receiver;
   private final WebSocket socket;
 
-  ManagerSocket(WebSocket.Builder builder, URI uri, Consumer<PayloadMessage> tasks)
+  ManagerSocket(
+      WebSocket.Builder builder,
+      URI uri,
+      Consumer<PayloadMessage> tasks,
+      Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
-    this.receiver = new Receiver(tasks);
+    this.receiver = new Receiver(tasks, services);
     this.socket = builder.buildAsync(uri, receiver).get();
   }
 
   /** The URL from which an instance receives its tasks. */
   static URI uri(String endpoint, String cluster, String instance) {
     return URI.create(
-        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=ordinal&seqNum=1"
+        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=ordinal&seqNum=1&%s=1"
             .formatted(
                 endpoint.replaceFirst("^http", "ws"),
                 AgentPaths.SOCKET,
                 URLEncoder.encode(cluster, StandardCharsets.UTF_8),
-                URLEncoder.encode(instance, StandardCharsets.UTF_8)));
+                URLEncoder.encode(instance, StandardCharsets.UTF_8),
+                AgentPaths.CHANNELS));
   }
 
   /**
@@ -65,6 +77,7 @@ public final class ManagerSocket implements AutoCloseable {
   public void close() {
     socket.abort();
     receiver.end.complete(null);
+    receiver.channels.lost("The connection to the manager is lost.");
   }
 
   /** Receives the manager's messages. */
@@ -73,9 +86,35 @@ public final class ManagerSocket implements AutoCloseable {
     private final StringBuilder text = new StringBuilder();
     private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
     private volatile long heardNanos = System.nanoTime();
+    private final SocketSender sender = new SocketSender();
+    private final ChannelMultiplexer channels;
+    private final FrameAssembler frames;
 
-    Receiver(Consumer<PayloadMessage> tasks) {
+    Receiver(Consumer<PayloadMessage> tasks, Map<String, ChannelService> services) {
       this.tasks = tasks;
+      this.channels =
+          new ChannelMultiplexer(
+              sender::binary,
+              AgentPaths.CHANNELS_MAX,
+              (opening, channel) -> {
+                ChannelRequest request = ChannelRequest.parse(opening);
+                request.select(services, "agent").serve(request.body(), channel);
+              });
+      this.frames = new FrameAssembler(channels);
+    }
+
+    @Override
+    public void onOpen(WebSocket socket) {
+      sender.open(socket);
+      socket.request(1);
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer part, boolean last) {
+      heardNanos = System.nanoTime();
+      frames.add(part, last);
+      socket.request(1);
+      return null;
     }
 
     @Override
@@ -89,18 +128,17 @@ public final class ManagerSocket implements AutoCloseable {
           PayloadMessage payload =
               JsonMapper.shared().treeToValue(frame.path("message"), PayloadMessage.class);
           tasks.accept(payload);
-          acknowledge(socket, payload);
+          acknowledge(payload);
         }
       }
       socket.request(1);
       return null;
     }
 
-    private static void acknowledge(WebSocket socket, PayloadMessage payload) {
+    private void acknowledge(PayloadMessage payload) {
       Ack ack =
           new Ack(payload.clusterArn(), payload.containerInstanceArn(), payload.messageId(), null);
-      var _ =
-          socket.sendText(JsonMapper.shared().writeValueAsString(new Frame<>(Ack.TYPE, ack)), true);
+      sender.text(JsonMapper.shared().writeValueAsString(new Frame<>(Ack.TYPE, ack)));
     }
 
     @Override

@@ -139,6 +139,15 @@ public class Catalog {
     return view.get(Keys.AGENTS.key(cluster, instance)).isPresent();
   }
 
+  /** The name of the connection of an instance's agent; empty: it is not connected. */
+  public Optional<String> connection(String cluster, String instance) {
+    return view.get(Keys.AGENTS.key(cluster, instance)).map(row -> row.value().text());
+  }
+
+  public Optional<ManagerAddress> manager(String id) {
+    return find(Keys.MANAGERS.key(id), ManagerAddress.class).map(Versioned::value);
+  }
+
   /** The instance with its free resources, tasks and connection. */
   public Optional<InstanceState> instanceState(String cluster, String instance) {
     return view.get(Keys.INSTANCES.key(cluster, instance)).map(row -> state(cluster, row));

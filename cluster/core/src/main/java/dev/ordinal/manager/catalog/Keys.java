@@ -33,6 +33,8 @@ enum Keys {
   GPUS,
   /** Exist while the agent is connected; attached to a lease of its manager. */
   AGENTS,
+  /** The addresses of managers; attached to their leases. */
+  MANAGERS,
   TASKS,
   /** The tasks on an instance, until they have stopped. */
   PLACED,

@@ -32,8 +32,14 @@ public final class Presence implements AutoCloseable {
     lease(agent).leave(agent, Value.of(connection));
   }
 
-  private LeasedRecords lease(Key agent) {
-    return leases.get(Math.floorMod(agent.hashCode(), LEASES));
+  /** Tells other managers how to reach this one. */
+  public void publish(ManagerAddress manager) {
+    Key key = Keys.MANAGERS.key(manager.id());
+    lease(key).enter(key, Documents.write(manager));
+  }
+
+  private LeasedRecords lease(Key key) {
+    return leases.get(Math.floorMod(key.hashCode(), LEASES));
   }
 
   @Override

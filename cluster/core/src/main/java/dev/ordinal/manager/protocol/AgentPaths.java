@@ -10,5 +10,11 @@ public final class AgentPaths {
 
   public static final String SOCKET = "/ws";
 
+  /** The parameter by which an agent says that it serves channels, in binary messages. */
+  public static final String CHANNELS = "ordinalChannels";
+
+  /** The limit of channels to one agent. */
+  public static final int CHANNELS_MAX = 256;
+
   private AgentPaths() {}
 }

@@ -47,7 +47,6 @@ public final class AgentSession {
   private final Name name;
   private final AgentLink link;
   private final Duration heartbeat;
-  private final String connection = UUID.randomUUID().toString();
   private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
 
   /** The last status sent for each task. */
@@ -111,12 +110,20 @@ public final class AgentSession {
     }
   }
 
-  /** Serves the agent until the connection ends. */
-  void run() {
+  AgentLink link() {
+    return link;
+  }
+
+  /**
+   * Serves the agent until the connection ends.
+   *
+   * @param connection a unique name, which is published in the store
+   */
+  void run(String connection) {
     presence.connected(name.cluster(), name.instance(), connection);
     try {
       tell();
-      for (Signal next = next(); next != Signal.ENDED; next = next()) {
+      for (Signal next = next(connection); next != Signal.ENDED; next = next(connection)) {
         tell();
       }
     } catch (InterruptedException e) {
@@ -131,21 +138,21 @@ public final class AgentSession {
    * Waits for the next signal and sends heartbeats meanwhile. They are needed even while tasks
    * change, as most changes are not sent to the agent.
    */
-  private Signal next() throws InterruptedException {
+  private Signal next(String connection) throws InterruptedException {
     while (true) {
       long patience = heartbeatNanos + heartbeat.toNanos() - System.nanoTime();
       Signal next = patience > 0 ? signals.poll(patience, TimeUnit.NANOSECONDS) : null;
       if (next != null) {
         return next;
       }
-      giveSignOfLife();
+      giveSignOfLife(connection);
       if (isDelayed) {
         return Signal.TASKS_CHANGED;
       }
     }
   }
 
-  private void giveSignOfLife() {
+  private void giveSignOfLife(String connection) {
     heartbeatNanos = System.nanoTime();
     link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true)));
     if (!store.latest().isConnected(name.cluster(), name.instance())) {

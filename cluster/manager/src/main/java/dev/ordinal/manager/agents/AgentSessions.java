@@ -2,6 +2,10 @@ package dev.ordinal.manager.agents;
 
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ChannelMultiplexer;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.SecretReader;
 import java.util.Optional;
@@ -13,12 +17,15 @@ import java.util.function.Supplier;
 public final class AgentSessions implements ClusterStore.TaskListener {
   private final ClusterStore store;
   private final Presence presence;
+  private final PeerManagers peers;
   private final Supplier<SecretReader> secrets;
 
   /** The latest session of each instance. */
   private final ConcurrentMap<AgentSession.Name, AgentSession> sessions = new ConcurrentHashMap<>();
 
-  private AgentSessions(ClusterStore store, Presence presence, Supplier<SecretReader> secrets) {
+  private AgentSessions(
+      ClusterStore store, Presence presence, PeerManagers peers, Supplier<SecretReader> secrets) {
+    this.peers = peers;
     this.secrets = secrets;
     this.store = store;
     this.presence = presence;
@@ -26,8 +33,8 @@ public final class AgentSessions implements ClusterStore.TaskListener {
 
   /** {@code secrets} makes a reader for each payload. */
   public static AgentSessions on(
-      ClusterStore store, Presence presence, Supplier<SecretReader> secrets) {
-    AgentSessions sessions = new AgentSessions(store, presence, secrets);
+      ClusterStore store, Presence presence, PeerManagers peers, Supplier<SecretReader> secrets) {
+    AgentSessions sessions = new AgentSessions(store, presence, peers, secrets);
     store.listen(sessions);
     return sessions;
   }
@@ -38,7 +45,7 @@ public final class AgentSessions implements ClusterStore.TaskListener {
     return store.current().registered(name.cluster(), name.instance()).isPresent();
   }
 
-  private static AgentSession.Name name(String cluster, String instance) {
+  static AgentSession.Name name(String cluster, String instance) {
     return new AgentSession.Name(
         Realm.name(Realm.Kind.CLUSTER, cluster),
         Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance));
@@ -54,12 +61,50 @@ public final class AgentSessions implements ClusterStore.TaskListener {
         .name("agent " + name.instance())
         .start(() -> {
           try {
-            session.run();
+            var _ = peers.publish();
+            session.run(peers.nameConnection());
           } finally {
+            link.close();
             sessions.remove(name, session);
           }
         });
     return session;
+  }
+
+  /** Opens a channel to an agent that is connected to this manager. */
+  MessageChannel openChannel(AgentSession.Name name, ChannelRequest request)
+      throws ChannelException {
+    AgentSession session = sessions.get(name);
+    if (session == null) {
+      throw away(name);
+    }
+    Optional<ChannelMultiplexer> channels = session.link().channels();
+    if (channels.isEmpty()) {
+      throw new ChannelException(
+          ("The agent of instance %s serves no logs and no shell: it is of version 0.2.0 or older,"
+                  + " or it is Amazon's. Upgrade it, or look on its machine.")
+              .formatted(name.instance()));
+    }
+    return channels.get().open(request.toBytes());
+  }
+
+  static ChannelException away(AgentSession.Name name) {
+    return new ChannelException(
+        "The agent of instance %s is not connected. Try again when it is back."
+            .formatted(name.instance()));
+  }
+
+  /** The number of agents. */
+  public int size() {
+    return sessions.size();
+  }
+
+  /** The number of open channels to all agents. */
+  public int channels() {
+    return sessions.values().stream()
+        .flatMap(session -> session.link().channels().stream())
+        .mapToInt(ChannelMultiplexer::size)
+        .sum();
   }
 
   @Override

@@ -7,28 +7,17 @@ import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.AgentPaths;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
-import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
-import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
-import io.netty.handler.timeout.WriteTimeoutHandler;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Accepts agents and upgrades their connections to websockets. */
 record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer authorizer) {
   private static final int FRAME_BYTES_MAX = 4 << 20;
-
-  /**
-   * An agent that reads nothing for this long is disconnected; its messages would fill the memory.
-   */
-  private static final int PATIENCE_SECONDS = 60;
 
   /** Whether {@code request} comes from an agent. */
   boolean isMeant(SignedRequest request) {
@@ -70,7 +59,9 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
                     version,
                     request.parameter("agentHash").orElse(null),
                     request.parameter("dockerVersion").orElse(null))));
-    return new AgentSocket(link -> sessions.open(cluster, instance, link));
+    return new AgentSocket(
+        request.parameter(AgentPaths.CHANNELS).isPresent(),
+        link -> sessions.open(cluster, instance, link));
   }
 
   private static String parameter(SignedRequest request, String name) {
@@ -81,31 +72,8 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
 
   private static void shakeHands(
       ChannelHandlerContext context, FullHttpRequest message, ChannelHandler handler) {
-    try {
-      String url = "ws://" + message.headers().get("Host", "") + message.uri();
-      WebSocketServerHandshaker hands =
-          new WebSocketServerHandshakerFactory(url, null, true, FRAME_BYTES_MAX)
-              .newHandshaker(message);
-      if (hands == null) {
-        var _ =
-            WebSocketServerHandshakerFactory.sendUnsupportedVersionResponse(context.channel())
-                .addListener(ChannelFutureListener.CLOSE);
-        return;
-      }
-      var _ = hands.handshake(context.channel(), message);
-      context
-          .pipeline()
-          .addLast(
-              new WriteTimeoutHandler(PATIENCE_SECONDS),
-              new WebSocketFrameAggregator(FRAME_BYTES_MAX),
-              handler)
-          .remove(HttpHandler.class);
-      HttpListener.release(context.pipeline());
-      context.channel().config().setAutoRead(true);
-    } catch (WebSocketHandshakeException e) {
+    if (!SocketUpgrade.shakeHands(context, message, handler, FRAME_BYTES_MAX)) {
       refuse(context, "ClientException", "Only websockets can be opened here.");
-    } finally {
-      message.release();
     }
   }
 

@@ -2,10 +2,13 @@ package dev.ordinal.manager.http;
 
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
+import dev.ordinal.manager.channel.ChannelMultiplexer;
+import dev.ordinal.manager.protocol.AgentPaths;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +18,12 @@ final class AgentSocket extends TextSocket {
   private static final int SILENCE_SECONDS = 90;
 
   private final Function<AgentLink, @Nullable AgentSession> opening;
+  private final boolean servesChannels;
+  private Optional<ChannelMultiplexer> channels = Optional.empty();
   private @Nullable AgentSession session;
 
-  AgentSocket(Function<AgentLink, @Nullable AgentSession> opening) {
+  AgentSocket(boolean servesChannels, Function<AgentLink, @Nullable AgentSession> opening) {
+    this.servesChannels = servesChannels;
     this.opening = opening;
   }
 
@@ -26,6 +32,11 @@ final class AgentSocket extends TextSocket {
   public void handlerAdded(ChannelHandlerContext context) {
     var _ =
         context.pipeline().addBefore(context.name(), null, new ReadTimeoutHandler(SILENCE_SECONDS));
+    if (servesChannels) {
+      int limit = AgentPaths.CHANNELS_MAX;
+      channels =
+          Optional.of(new ChannelMultiplexer(frame -> sendFrame(context, frame, limit), limit));
+    }
     session =
         opening.apply(
             new AgentLink() {
@@ -34,6 +45,11 @@ final class AgentSocket extends TextSocket {
                 var _ = context.write(new TextWebSocketFrame(text));
                 // What is written says nothing about a machine without power; its answer does.
                 var _ = context.writeAndFlush(new PingWebSocketFrame());
+              }
+
+              @Override
+              public Optional<ChannelMultiplexer> channels() {
+                return channels;
               }
 
               @Override
@@ -51,7 +67,13 @@ final class AgentSocket extends TextSocket {
   }
 
   @Override
+  void receivedFrame(byte[] frame) {
+    channels.ifPresent(open -> open.received(frame));
+  }
+
+  @Override
   public void channelInactive(ChannelHandlerContext context) {
+    channels.ifPresent(open -> open.lost("The connection to the agent is lost."));
     if (session != null) {
       session.end();
     }

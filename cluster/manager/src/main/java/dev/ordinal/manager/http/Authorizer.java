@@ -3,6 +3,7 @@ package dev.ordinal.manager.http;
 import dev.ordinal.manager.model.EcsException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Lets requests in.
@@ -17,8 +18,17 @@ record Authorizer(Map<String, String> secrets, Permits permits) {
    * @param changes whether it can change something
    */
   void admit(SignedRequest request, boolean changes) {
-    if (!secrets.isEmpty()) {
-      permits.require(new Signatures(secrets, InstantSource.system()).check(request), changes);
-    }
+    accessKey(request).ifPresent(key -> permits.require(key, changes));
+  }
+
+  /**
+   * The ID of the key that has signed {@code request}; empty: no signature is needed.
+   *
+   * @throws EcsException if the signature is missing or wrong
+   */
+  Optional<String> accessKey(SignedRequest request) {
+    return secrets.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Signatures(secrets, InstantSource.system()).check(request));
   }
 }

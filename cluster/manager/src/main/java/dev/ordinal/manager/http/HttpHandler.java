@@ -4,7 +4,6 @@ import static dev.ordinal.manager.listener.HttpListener.send;
 import static dev.ordinal.manager.listener.HttpListener.text;
 
 import dev.ordinal.client.AccessControl;
-import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.listener.HttpListener;
@@ -34,13 +33,21 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
   private static final String ADVICE =
       "This is a cluster manager: use the AWS CLI with --endpoint-url, an agent, /events or"
           + " /webhooks.";
+  private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
   private final ApiHandler api;
   private final AgentHandler agents;
   private final EventHandler events;
+  private final ChannelGate channels;
   private final Executor workers;
 
-  private HttpHandler(ApiHandler api, AgentHandler agents, EventHandler events, Executor workers) {
+  private HttpHandler(
+      ApiHandler api,
+      AgentHandler agents,
+      EventHandler events,
+      ChannelGate channels,
+      Executor workers) {
+    this.channels = channels;
     this.api = api;
     this.agents = agents;
     this.events = events;
@@ -55,16 +62,18 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
   public static HttpListener listen(
       InetSocketAddress address,
       ApiContext site,
-      AgentSessions sessions,
+      AgentServices services,
       AccessControl access,
       Map<String, String> secrets) {
     Authorizer authorizer = new Authorizer(secrets, new Permits(access));
     ApiHandler api = new ApiHandler(site, authorizer);
-    AgentHandler agents = new AgentHandler(sessions, new AgentReports(site), authorizer);
+    AgentHandler agents =
+        new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");
     EventHandler events = new EventHandler(site, lines, authorizer);
+    ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
     return HttpListener.start(
-        address, workers -> () -> new HttpHandler(api, agents, events, workers));
+        address, workers -> () -> new HttpHandler(api, agents, events, channels, workers));
   }
 
   @Override
@@ -84,6 +93,15 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
       workers.execute(() -> agents.open(context, kept, request));
     } else if (events.isMeant(request)) {
       workers.execute(() -> follow(context, request));
+    } else if (channels.isMeant(request)) {
+      FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
+      workers.execute(() -> channels.open(context, kept, request));
+    } else if (request.uri().equals("/metrics")) {
+      workers.execute(() ->
+          send(
+              context,
+              HttpListener.answer(HttpResponseStatus.OK, METRICS, channels.metrics()),
+              keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);
     }

@@ -68,7 +68,7 @@ class AgentSessionTest {
             new AgentSession.Name("default", "busy"),
             link,
             Duration.ofMillis(100));
-    Thread serving = Thread.ofVirtual().start(session::run);
+    Thread serving = Thread.ofVirtual().start(() -> session.run("connection"));
     await()
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {

@@ -31,10 +31,12 @@ class AgentSocketTest {
     agent
         .pipeline()
         .addLast(
-            new AgentSocket(opened -> {
-              link.complete(opened);
-              return null;
-            }));
+            new AgentSocket(
+                false,
+                opened -> {
+                  link.complete(opened);
+                  return null;
+                }));
     for (int i = 0; i < 10; i++) {
       heartbeat();
       assertThat(agent.writeInbound(new PongWebSocketFrame())).isFalse();

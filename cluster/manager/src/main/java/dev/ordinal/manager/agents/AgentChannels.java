@@ -1,0 +1,74 @@
+package dev.ordinal.manager.agents;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ManagerAddress;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.MessageChannel;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Opens channels to agents: directly, or through the manager that an agent is connected to. */
+public record AgentChannels(ClusterStore store, AgentSessions sessions, PeerManagers peers) {
+  private static final String RELAY = "relay";
+
+  /** What one manager asks of another. */
+  record Relay(String cluster, String instance, ChannelRequest request) {}
+
+  /**
+   * Opens a channel to the agent of an instance. The caller's rights must have been checked.
+   *
+   * @param instance its ID or ARN
+   * @param body is sent as JSON
+   * @throws ChannelException if the agent is away, is too old or has too many channels; through
+   *     another manager, the channel fails instead
+   */
+  public MessageChannel open(String cluster, String instance, String kind, Object body)
+      throws ChannelException, InterruptedException {
+    AgentSession.Name name = AgentSessions.name(cluster, instance);
+    ChannelRequest request = ChannelRequest.of(kind, body);
+    Optional<ManagerAddress> other = otherManager(name);
+    if (other.isEmpty()) {
+      return sessions.openChannel(name, request);
+    }
+    Relay relay = new Relay(name.cluster(), name.instance(), request);
+    try {
+      return peers.open(other.get(), ChannelRequest.of(RELAY, relay).toBytes());
+    } catch (IOException e) {
+      throw new ChannelException(
+          ("The agent of instance %s is connected to another manager, which this one cannot use"
+                  + " (check its --advertise): %s")
+              .formatted(name.instance(), e.getMessage()));
+    }
+  }
+
+  /** Empty: the agent is connected to this manager, or to none. */
+  private Optional<ManagerAddress> otherManager(AgentSession.Name name) throws ChannelException {
+    Catalog catalog = store.latest();
+    Optional<String> connection = catalog.connection(name.cluster(), name.instance());
+    Optional<String> manager = connection.flatMap(PeerManagers::managerOf);
+    if (connection.isEmpty() || manager.filter(peers::isThis).isPresent()) {
+      return Optional.empty();
+    } else if (manager.isEmpty()) {
+      throw new ChannelException(
+          "The agent of instance %s is connected to a manager of version 0.2.0 or older."
+              .formatted(name.instance()));
+    }
+    Optional<ManagerAddress> address = catalog.manager(manager.get());
+    if (address.isEmpty()) {
+      throw AgentSessions.away(name);
+    }
+    return address;
+  }
+
+  /** Serves a channel that another manager has opened. It is never passed to a third. */
+  public void relay(ChannelRequest request, MessageChannel channel)
+      throws ChannelException, InterruptedException {
+    Relay relay = ChannelRequest.read(request.body(), Relay.class);
+    AgentSession.Name name = new AgentSession.Name(relay.cluster(), relay.instance());
+    try (MessageChannel agent = sessions.openChannel(name, relay.request())) {
+      channel.relay(agent);
+    }
+  }
+}

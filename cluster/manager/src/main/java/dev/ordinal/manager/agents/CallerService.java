@@ -1,0 +1,12 @@
+package dev.ordinal.manager.agents;
+
+import dev.ordinal.manager.channel.MessageChannel;
+import java.io.IOException;
+import tools.jackson.databind.JsonNode;
+
+/** Serves the channels of one kind that callers open, like a {@code ChannelService}. */
+public interface CallerService {
+  /** The caller had the right to read when it connected. The service checks any other. */
+  void serve(Caller caller, JsonNode request, MessageChannel channel)
+      throws IOException, InterruptedException;
+}

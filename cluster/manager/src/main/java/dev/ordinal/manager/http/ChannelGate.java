@@ -1,0 +1,164 @@
+package dev.ordinal.manager.http;
+
+import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.agents.Caller;
+import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.agents.PeerManagers;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ChannelMultiplexer;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.ChannelSocket;
+import dev.ordinal.manager.listener.ErrorText;
+import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.manager.model.EcsException;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.net.InetSocketAddress;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Admits the callers and the other managers that open channels, and counts them. */
+final class ChannelGate {
+  /** Each holds up to a window in both directions, and more if it reads many tasks. */
+  static final int CHANNELS_MAX = 1_024;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ChannelGate.class);
+
+  private final AgentChannels agents;
+  private final Map<String, CallerService> services;
+  private final Authorizer authorizer;
+  private final Semaphore free = new Semaphore(CHANNELS_MAX);
+  private final LongAdder admitted = new LongAdder();
+  private final LongAdder refused = new LongAdder();
+
+  /**
+   * @param services by the kind of channel
+   */
+  ChannelGate(AgentChannels agents, Map<String, CallerService> services, Authorizer authorizer) {
+    this.agents = agents;
+    this.services = Map.copyOf(services);
+    this.authorizer = authorizer;
+  }
+
+  boolean isMeant(SignedRequest request) {
+    return request.uri().startsWith(ChannelSocket.PATH + "?") || isRelay(request);
+  }
+
+  private static boolean isRelay(SignedRequest request) {
+    return request.uri().startsWith(PeerManagers.PATH + "?");
+  }
+
+  /** Takes over the connection and {@code message}. */
+  void open(ChannelHandlerContext context, FullHttpRequest message, SignedRequest request) {
+    try {
+      CallerSocket socket = new CallerSocket(admit(context, request));
+      takePlace(context);
+      context.executor().execute(() -> shakeHands(context, message, socket));
+    } catch (EcsException refusal) {
+      message.release();
+      refuse(context, String.valueOf(refusal.getMessage()));
+    } catch (RuntimeException malformed) {
+      message.release();
+      LOG.atDebug().setCause(malformed).log("a request is not valid");
+      refuse(context, "The request is not valid.");
+    }
+  }
+
+  private ChannelMultiplexer.Acceptor admit(ChannelHandlerContext context, SignedRequest request) {
+    if (!request.header("origin").isEmpty()) {
+      // Browsers let any page open a websocket to any address, also to loopback.
+      throw EcsException.client("A web page cannot open a channel.");
+    }
+    String digest = request.parameter(ChannelSocket.DIGEST).orElse("");
+    if (isRelay(request)) {
+      agents.peers().admit(request.header(PeerManagers.HEADER), digest);
+      return once(
+          digest, (opening, channel) -> agents.relay(ChannelRequest.parse(opening), channel));
+    }
+    InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
+    Caller caller =
+        new Caller(authorizer.accessKey(request), address, authorizer.permits()::require);
+    caller.requireRead();
+    return once(
+        digest,
+        (opening, channel) -> {
+          ChannelRequest asked = ChannelRequest.parse(opening);
+          asked.select(services, "manager").serve(caller, asked.body(), channel);
+        });
+  }
+
+  /** Serves only the request that the signature covers, and only once. */
+  private static ChannelMultiplexer.Acceptor once(
+      String digest, ChannelMultiplexer.Acceptor service) {
+    AtomicBoolean isUsed = new AtomicBoolean();
+    return (opening, channel) -> {
+      if (isUsed.getAndSet(true) || !ChannelRequest.digest(opening).equals(digest)) {
+        throw new ChannelException("A connection serves one request: the one that its URL names.");
+      }
+      service.serve(opening, channel);
+    };
+  }
+
+  private void takePlace(ChannelHandlerContext context) {
+    if (!free.tryAcquire()) {
+      throw EcsException.client(
+          "This manager has %d open channels, its limit. Close one, or use another manager.",
+          CHANNELS_MAX);
+    }
+    var _ = context.channel().closeFuture().addListener(_ -> free.release());
+  }
+
+  private void shakeHands(
+      ChannelHandlerContext context, FullHttpRequest message, CallerSocket socket) {
+    if (SocketUpgrade.shakeHands(context, message, socket, ChannelMultiplexer.FRAME_BYTES_MAX)) {
+      admitted.increment();
+    } else {
+      refuse(context, "Only websockets can be opened here.");
+    }
+  }
+
+  private void refuse(ChannelHandlerContext context, String why) {
+    refused.increment();
+    FullHttpResponse response = HttpListener.text(HttpResponseStatus.BAD_REQUEST, why);
+    response
+        .headers()
+        .set(ChannelSocket.REFUSAL, URLEncoder.encode(ErrorText.of(why), StandardCharsets.UTF_8));
+    HttpListener.send(context, response, false);
+  }
+
+  /** The counts of agents and channels, in the text format of Prometheus. */
+  String metrics() {
+    return """
+    # HELP ordinal_manager_agents Agents that are connected to this manager.
+    # TYPE ordinal_manager_agents gauge
+    ordinal_manager_agents %d
+    # HELP ordinal_manager_agent_channels Open channels to these agents.
+    # TYPE ordinal_manager_agent_channels gauge
+    ordinal_manager_agent_channels %d
+    # HELP ordinal_manager_channels Open channels of callers and other managers, up to %d.
+    # TYPE ordinal_manager_channels gauge
+    ordinal_manager_channels %d
+    # HELP ordinal_manager_channels_admitted_total Such channels that were admitted.
+    # TYPE ordinal_manager_channels_admitted_total counter
+    ordinal_manager_channels_admitted_total %d
+    # HELP ordinal_manager_channels_refused_total Those refused for a signature, right or limit.
+    # TYPE ordinal_manager_channels_refused_total counter
+    ordinal_manager_channels_refused_total %d
+    """
+        .formatted(
+            agents.sessions().size(),
+            agents.sessions().channels(),
+            CHANNELS_MAX,
+            CHANNELS_MAX - free.availablePermits(),
+            admitted.sum(),
+            refused.sum());
+  }
+}
