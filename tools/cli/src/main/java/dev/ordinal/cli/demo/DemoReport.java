@@ -1,10 +1,10 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.scheduler.submit.SchedulerReport;
 import dev.ordinal.scheduler.submit.SchedulerReport.Latency;
+import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.cli.print.Screen;
+import dev.ordinal.terminal.Screen;
 import java.io.PrintStream;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

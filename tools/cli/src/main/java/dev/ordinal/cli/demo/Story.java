@@ -1,6 +1,6 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.cli.print.Screen;
+import dev.ordinal.terminal.Screen;
 
 /** The demo's narrative for first-time users. Lines have at most 80 characters. */
 final class Story {

@@ -1,10 +1,10 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.print.Shown;
-import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Printable;
+import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

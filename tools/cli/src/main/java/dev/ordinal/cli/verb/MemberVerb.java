@@ -1,11 +1,11 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
-import dev.ordinal.cli.print.Table;
 import dev.ordinal.client.MemberChange;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.MemberVerdict;
 import dev.ordinal.client.Printable;
+import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -2,12 +2,12 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
-import dev.ordinal.cli.print.Screen;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Printable;
 import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.StoreSpace;
+import dev.ordinal.terminal.Screen;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package dev.ordinal.cli.print;
+package dev.ordinal.terminal;
 
 import dev.ordinal.client.Printable;
 import java.util.ArrayList;
@@ -159,9 +159,23 @@ public final class Table {
         .map(letter ->
             switch (Character.getType(letter)) {
               case Character.NON_SPACING_MARK, Character.ENCLOSING_MARK, Character.FORMAT -> 0;
-              default -> WIDE.contains(Character.UnicodeScript.of(letter)) ? 2 : 1;
+              default -> isWide(letter) ? 2 : 1;
             })
         .sum();
+  }
+
+  /** East Asian letters, their punctuation, fullwidth forms and emoji (Unicode annex 11). */
+  private static boolean isWide(int letter) {
+    Character.UnicodeBlock block = Character.UnicodeBlock.of(letter);
+    if (Character.UnicodeBlock.HALFWIDTH_AND_FULLWIDTH_FORMS.equals(block)) {
+      return letter <= 0xFF60 || (letter >= 0xFFE0 && letter <= 0xFFE6);
+    }
+    // Two regional indicators make one flag.
+    boolean isHalfOfFlag = letter >= 0x1F1E6 && letter <= 0x1F1FF;
+    return WIDE.contains(Character.UnicodeScript.of(letter))
+        || Character.UnicodeBlock.CJK_SYMBOLS_AND_PUNCTUATION.equals(block)
+        || Character.UnicodeBlock.KATAKANA.equals(block)
+        || (Character.isEmojiPresentation(letter) && !isHalfOfFlag);
   }
 
   private static boolean looksLikeNumber(String cell) {

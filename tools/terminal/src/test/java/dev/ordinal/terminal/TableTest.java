@@ -1,4 +1,4 @@
-package dev.ordinal.cli.print;
+package dev.ordinal.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -59,5 +59,14 @@ class TableTest {
   void withoutATerminalNothingIsCut() {
     String value = "v".repeat(90);
     assertThat(new Table("VALUE").row(value).text()).endsWith(value);
+  }
+
+  @Test
+  void emojiAndFullwidthFormsTakeTwoColumns() {
+    Table table = new Table("name", "x");
+    table.row("🚀Ａ", "a").row("ー。", "b").row("ｱｲｳｴ", "c").row("🇩🇪", "d");
+
+    assertThat(table.text().lines())
+        .containsExactly("name  x", "🚀Ａ  a", "ー。  b", "ｱｲｳｴ  c", "🇩🇪    d");
   }
 }

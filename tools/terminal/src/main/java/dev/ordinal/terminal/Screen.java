@@ -1,4 +1,4 @@
-package dev.ordinal.cli.print;
+package dev.ordinal.terminal;
 
 import java.io.Console;
 import picocli.CommandLine.Help.Ansi;
