@@ -2,6 +2,7 @@ package dev.ordinal.manager.channel;
 
 import com.google.common.primitives.Ints;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -105,6 +106,19 @@ public final class MessageChannel implements AutoCloseable {
       consumedBytes = 0;
     }
     return Optional.of(message);
+  }
+
+  /** Waits until {@link #receive} would return at once; false: the time has run out. */
+  public synchronized boolean await(Duration time) throws InterruptedException {
+    long deadline = System.nanoTime() + time.toNanos();
+    while (inbox.isEmpty() && failure == null && !hasPeerFinished) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+    }
+    return true;
   }
 
   /** Whether a message has arrived that {@link #receive} returns at once. */

@@ -9,7 +9,8 @@ import java.time.Instant;
  * @param task its ID; empty for a notice about no single task
  * @param container its name; empty for a notice about no single container
  * @param time when the agent or Docker read it
- * @param position increases with each entry of a container; 0 for a notice of a manager
+ * @param position the number of bytes that the container has written up to the end of this entry; 0
+ *     for a notice of a manager
  * @param bytes unchanged and with the line break; without one, a piece of a long or unfinished line
  */
 @SuppressWarnings("ArrayRecordComponent") // Entries are passed on, and never compared.

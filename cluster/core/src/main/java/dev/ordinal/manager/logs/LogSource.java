@@ -17,12 +17,12 @@ public enum LogSource {
     this.code = code;
   }
 
-  /** The number on the wire. A source of a later version is read as a notice. */
-  int code() {
+  /** The number on the wire and in files. A source of a later version is read as a notice. */
+  public int code() {
     return code;
   }
 
-  static LogSource of(int code) {
+  public static LogSource of(int code) {
     return code >= STDOUT.code && code <= NOTICE.code ? ALL.get(code - 1) : NOTICE;
   }
 }
