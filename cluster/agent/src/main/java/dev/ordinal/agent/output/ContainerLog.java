@@ -23,6 +23,7 @@ public final class ContainerLog {
 
   private final Path folder;
   private final OutputStore store;
+  private final Object turn = new Object();
 
   /** Oldest first. */
   private final List<Segment> segments = new ArrayList<>();
@@ -56,6 +57,13 @@ public final class ContainerLog {
   /** The time of the last entry; empty: there is none. */
   public synchronized Optional<Instant> lastTime() {
     return lastNanos == 0 ? Optional.empty() : Optional.of(Instant.EPOCH.plusNanos(lastNanos));
+  }
+
+  /** Runs {@code copier} when no other that was started this way runs. */
+  public void alone(Runnable copier) {
+    synchronized (turn) {
+      copier.run();
+    }
   }
 
   /** Stores and clears a batch. If the disk refuses it, it is dropped and counted. */

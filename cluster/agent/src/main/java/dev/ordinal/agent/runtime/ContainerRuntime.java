@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.time.Instant;
@@ -14,7 +15,10 @@ public interface ContainerRuntime extends AutoCloseable {
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 
-  /** Deletes what is kept of the ended task with this ARN. Lasting volumes stay. */
+  /** What the containers have written. */
+  TaskOutput output();
+
+  /** Deletes what is kept of the ended task with this ARN. Its output and lasting volumes stay. */
   void forget(String task) throws InterruptedException;
 
   /** Kills and deletes a task that an earlier agent left, and that its manager has given up. */

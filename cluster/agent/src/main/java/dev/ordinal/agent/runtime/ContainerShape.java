@@ -34,8 +34,6 @@ record ContainerShape(
   /** The settings that Docker accepts only from the owner of a network namespace. */
   private static final List<String> RESOLVER = List.of("Dns", "DnsSearch", "ExtraHosts");
 
-  private static final List<String> AMAZON_LOGS = List.of("awslogs", "awsfirelens");
-
   /** Docker refuses fewer. */
   private static final int CPU_SHARES_MIN = 2;
 
@@ -98,10 +96,6 @@ record ContainerShape(
     new DockerVolumes(task).mount(container, folders, host);
     share(host, "PidMode", task.pidMode());
     share(host, "IpcMode", task.ipcMode());
-    if (AMAZON_LOGS.contains(host.path("LogConfig").path("Type").asString(""))) {
-      ObjectNode local = host.putObject("LogConfig").put("Type", "json-file");
-      local.putObject("Config").put("max-size", "20m").put("max-file", "5");
-    }
     return request;
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -36,6 +37,7 @@ final class DockerContainer implements RunningContainer {
   private final String id;
   private final JsonNode first;
   private final ContainerStart start;
+  private final Supplier<Thread> copier;
   private volatile boolean isStopped;
   private boolean hasLostNamespaces;
 
@@ -49,6 +51,8 @@ final class DockerContainer implements RunningContainer {
     this.patience = settings.stopTimeout(runtime.patience());
     this.id = described.path("Id").asString();
     this.first = described.path("State");
+    DockerOutput output = new DockerOutput(engine, described);
+    this.copier = () -> output.start(runtime.output(), settings);
     boolean isShared = ContainerShape.sharesNetwork(settings.task());
     JsonNode network = (isShared ? pause() : described).path("NetworkSettings");
     this.start =
@@ -107,9 +111,13 @@ final class DockerContainer implements RunningContainer {
 
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
+    Thread copying = copier.get();
     while (true) {
       try {
-        return engine.send(events(), response -> follow(Engine.lines(response), health));
+        ContainerExit exit =
+            engine.send(events(), response -> follow(Engine.lines(response), health));
+        DockerOutput.awaitEnd(copying);
+        return exit;
       } catch (Engine.Refused refused) {
         Engine.pause(refused);
       }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -29,6 +30,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Optional<String> network;
   private final Duration patience;
   private final DockerImages images;
+  private final OutputStore output;
 
   /** The engine's description of itself; null: not asked for yet. */
   private volatile @Nullable JsonNode info;
@@ -36,9 +38,21 @@ public final class DockerRuntime implements ContainerRuntime {
   /**
    * @param network of the engine, for the network modes bridge and awsvpc; empty: its default
    * @param patience how long a container without a {@code stopTimeout} may take to stop
-   * @param folder gets the file that lists the images which this instance has pulled
+   * @param folder gets the file that lists the images which this instance has pulled, and the
+   *     output of containers
    */
   public DockerRuntime(Optional<String> network, Duration patience, ImagePull pull, Path folder) {
+    this(network, patience, pull, folder, OutputStore.in(folder));
+  }
+
+  /** The same with another place for the output, or other limits. */
+  public DockerRuntime(
+      Optional<String> network,
+      Duration patience,
+      ImagePull pull,
+      Path folder,
+      OutputStore output) {
+    this.output = output;
     this.network = network;
     this.patience = patience;
     this.images =
@@ -123,6 +137,11 @@ public final class DockerRuntime implements ContainerRuntime {
         "/containers/json?all=true&" + Engine.filters(Map.of("label", List.of(label))));
   }
 
+  @Override
+  public OutputStore output() {
+    return output;
+  }
+
   Engine engine() {
     return engine;
   }
@@ -152,7 +171,7 @@ public final class DockerRuntime implements ContainerRuntime {
         .filter(_ -> isHere);
   }
 
-  private JsonNode info() throws InterruptedException {
+  JsonNode info() throws InterruptedException {
     JsonNode known = info;
     if (known == null) {
       known = engine.list("/info");
@@ -164,6 +183,7 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Leaves containers running. */
   @Override
   public void close() {
+    output.close();
     engine.close();
   }
 }

@@ -50,7 +50,8 @@ final class DockerSandbox implements TaskSandbox {
       throws StartFailed, InterruptedException {
     ContainerShape shape = prepare();
     try {
-      run(container.name(), shape.of(container, volumes.provide(container, engine)));
+      ObjectNode request = shape.of(container, volumes.provide(container, engine));
+      run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }

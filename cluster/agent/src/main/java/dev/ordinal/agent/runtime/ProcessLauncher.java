@@ -112,6 +112,7 @@ final class ProcessLauncher {
     words.addAll(command.subList(1, command.size()));
     ProcessBuilder builder = HostPrograms.builder(words);
     builder.environment().putAll(user.isPresent() ? ProcessUser.wrap(environment) : environment);
+    builder.redirectErrorStream(false).redirectError(output);
     Process process = builder.directory(directory.toFile()).redirectOutput(output).start();
     return new Launched(process, new ProcessFamily(process.toHandle(), mark));
   }

@@ -1,89 +1,101 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.output.ContainerLog;
+import dev.ordinal.agent.output.OutputBatch;
+import dev.ordinal.agent.output.OutputStore;
+import dev.ordinal.manager.logs.LogEntry;
+import dev.ordinal.manager.logs.LogSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Copies the output of a process to a file of limited size, and keeps one earlier file. */
+/** Copies the standard output and error of a process to the agent's store, in whole lines. */
 final class ProcessOutput {
+  /** The link in a container's folder that leads to its newest output. */
   static final String FILE = "output";
-  static final long FILE_BYTES_MAX = 20L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(ProcessOutput.class);
-  private static final int BUFFER_BYTES = 1 << 16;
 
-  /** A descendant that has escaped can keep the pipe open for ever. */
-  private static final Duration END_PATIENCE = Duration.ofSeconds(5);
+  /** A descendant that has escaped can keep the pipes open for ever. */
+  private static final Duration END_PATIENCE = Duration.ofSeconds(3);
 
-  private final Path file;
-  private final Thread copier;
-  private boolean hasWarned;
+  /** An unfinished line, such as a prompt, is stored after this many pauses. */
+  private static final int PAUSES_MAX = 100;
 
-  /** Starts to copy into the container's folder {@code home}. */
-  ProcessOutput(Process process, Path home) {
-    this.file = home.resolve(FILE);
-    // Reading a pipe would block the carrier of a virtual thread.
-    this.copier = Thread.ofPlatform().daemon().name("output").unstarted(() -> copy(process));
-    copier.start();
+  private static final long PAUSE_MILLIS = 5;
+
+  private final Process process;
+  private final List<Thread> copiers;
+
+  /** Starts to copy. */
+  ProcessOutput(Process process, OutputStore store, String task, String container) {
+    this.process = process;
+    this.copiers =
+        List.of(
+            store.startCopier(
+                task, container, log -> copy(process.getInputStream(), LogSource.STDOUT, log)),
+            store.startCopier(
+                task, container, log -> copy(process.getErrorStream(), LogSource.STDERR, log)));
   }
 
-  /** Creates the file, unless an earlier run of the container has. */
-  static void create(Path home) throws IOException {
-    Files.write(
-        home.resolve(FILE), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  /** Links {@code home} to the output, unless an earlier run of the container has. */
+  static void link(Path home, Path output) throws IOException {
+    Path link = home.toAbsolutePath().resolve(FILE);
+    if (Files.notExists(link, LinkOption.NOFOLLOW_LINKS)) {
+      Files.createSymbolicLink(link, output);
+    }
   }
 
-  /** Waits until the output of the ended processes is in the file. */
+  /** Waits until the output of the ended processes is stored. */
   void awaitEnd() throws InterruptedException {
-    boolean _ = copier.join(END_PATIENCE);
+    for (Thread copier : copiers) {
+      boolean _ = copier.join(END_PATIENCE);
+    }
   }
 
-  private void copy(Process process) {
-    try (InputStream pipe = process.getInputStream()) {
-      byte[] buffer = new byte[BUFFER_BYTES];
-      for (int count = pipe.read(buffer); count >= 0; count = pipe.read(buffer)) {
-        append(ByteBuffer.wrap(buffer, 0, count));
+  private void copy(InputStream stream, LogSource source, ContainerLog log) {
+    OutputBatch batch = new OutputBatch();
+    byte[] buffer = new byte[OutputBatch.BYTES_MAX];
+    int held = 0;
+    try (InputStream pipe = stream) {
+      int count;
+      while ((count = pipe.read(buffer, held, buffer.length - held)) >= 0) {
+        held += count;
+        int whole = endOfLines(buffer, held);
+        log.append(batch.add(source, Instant.now(), buffer, 0, whole));
+        System.arraycopy(buffer, whole, buffer, 0, held - whole);
+        held -= whole;
+        if (held > 0 && staysSilent(pipe)) {
+          log.append(batch.add(source, Instant.now(), buffer, 0, held));
+          held = 0;
+        }
       }
-    } catch (IOException closed) {
+    } catch (IOException | InterruptedException closed) {
       LOG.atDebug().setCause(closed).log("the output of a process has ended");
     }
+    log.append(batch.add(source, Instant.now(), buffer, 0, held));
   }
 
-  /** Drops what cannot be written, so that a full disk does not block the process. */
-  private void append(ByteBuffer bytes) {
-    try (FileChannel out =
-        FileChannel.open(file, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS)) {
-      int end = bytes.limit();
-      while (bytes.position() < end) {
-        if (out.size() >= FILE_BYTES_MAX) {
-          rotate(out);
-        }
-        long room = FILE_BYTES_MAX - out.size();
-        out.write(bytes.limit(Math.clamp(bytes.position() + room, bytes.position(), end)));
-      }
-    } catch (IOException e) {
-      if (!hasWarned) {
-        LOG.atWarn().addKeyValue("file", file).setCause(e).log("output of a task is lost");
-      }
-      hasWarned = true;
+  /** The length of the complete lines, and of the full pieces of a long last line. */
+  private static int endOfLines(byte[] buffer, int length) {
+    int end = length;
+    while (end > 0 && buffer[end - 1] != '\n') {
+      end--;
     }
+    return length - (length - end) % LogEntry.BYTES_MAX;
   }
 
-  /** Copies the file: after a rename, the task could put a link in its place. */
-  private void rotate(FileChannel out) throws IOException {
-    try {
-      Files.copy(file, file.resolveSibling(FILE + ".1"), StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      out.truncate(0);
+  private boolean staysSilent(InputStream pipe) throws IOException, InterruptedException {
+    for (int i = 0; i < PAUSES_MAX && pipe.available() == 0 && process.isAlive(); i++) {
+      Thread.sleep(PAUSE_MILLIS);
     }
+    return pipe.available() == 0;
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -30,21 +31,28 @@ import org.slf4j.LoggerFactory;
 public final class ProcessRuntime implements ContainerRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRuntime.class);
 
-  /** The output of a task can be read for as long as the manager describes it by default. */
+  /** The folder of a task stays for as long as the manager describes it by default. */
   private static final Duration KEPT = Duration.ofDays(1);
 
   private final Path folder;
   private final Duration patience;
+  private final OutputStore output;
   private final ProcessMarks marks = new ProcessMarks();
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
 
   /**
-   * @param folder gets a folder for each container, with its output
+   * @param folder gets a folder for each container, and one with their output
    * @param patience how long a process without a {@code stopTimeout} may take to stop
    */
   public ProcessRuntime(Path folder, Duration patience) {
+    this(folder, patience, OutputStore.in(folder));
+  }
+
+  /** The same with another place for the output, or other limits. */
+  public ProcessRuntime(Path folder, Duration patience, OutputStore output) {
+    this.output = output;
     this.folder = folder;
     this.patience = patience;
   }
@@ -59,6 +67,11 @@ public final class ProcessRuntime implements ContainerRuntime {
     return new ProcessSandbox(task, folder.resolve(ContainerSettings.id(task.arn())), this);
   }
 
+  @Override
+  public OutputStore output() {
+    return output;
+  }
+
   ProcessMarks marks() {
     return marks;
   }
@@ -71,7 +84,7 @@ public final class ProcessRuntime implements ContainerRuntime {
     running.put(home, family);
   }
 
-  /** Keeps the container's output for a day from now, however long it was silent. */
+  /** Keeps the container's folder for a day from now, however long it was unchanged. */
   void ended(Path home) {
     boolean _ = home.toFile().setLastModified(System.currentTimeMillis());
     running.remove(home);
@@ -95,6 +108,9 @@ public final class ProcessRuntime implements ContainerRuntime {
   }
 
   private void deleteIfOld(Path task, Instant now) {
+    if (task.toAbsolutePath().equals(output.folder())) {
+      return;
+    }
     try {
       if (running.keySet().stream().noneMatch(home -> home.startsWith(task)) && isOld(task, now)) {
         MoreFiles.deleteRecursively(task, RecursiveDeleteOption.ALLOW_INSECURE);

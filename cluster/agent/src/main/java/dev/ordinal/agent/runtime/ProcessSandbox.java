@@ -60,7 +60,8 @@ final class ProcessSandbox implements TaskSandbox {
       Path home = Files.createDirectories(folder.resolve(container.name()));
       // The agent's files exist before the task can take their names.
       Files.writeString(home.resolve(ProcessFamily.FILE), "");
-      ProcessOutput.create(home);
+      String id = ContainerSettings.id(task.arn());
+      ProcessOutput.link(home, runtime.output().latest(id, container.name()));
       ProcessLauncher launcher =
           new ProcessLauncher(settings, home, variables(settings), runtime.marks());
       Launched main =
@@ -70,7 +71,7 @@ final class ProcessSandbox implements TaskSandbox {
       return new ProcessContainer(
           launcher,
           main,
-          new ProcessOutput(main.process(), home),
+          new ProcessOutput(main.process(), runtime.output(), id, container.name()),
           bindings(settings),
           settings.probe(),
           settings.stopTimeout(runtime.patience()));

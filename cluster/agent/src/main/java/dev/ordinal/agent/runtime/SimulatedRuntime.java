@@ -2,6 +2,8 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.output.SimulatedOutput;
+import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container.NetworkBinding;
@@ -32,6 +34,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
   private static final List<String> FAILING = List.of("false", "/bin/false", "exit 1");
 
   private final ContainerLifetime life;
+  private final SimulatedOutput output = new SimulatedOutput();
   private final AtomicInteger ports = new AtomicInteger();
 
   /** The names of all containers that were started and not deleted, by their task's ARN. */
@@ -49,6 +52,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
   @Override
   public TaskSandbox sandbox(PayloadMessage.OfTask task) {
     return new Sandbox(task);
+  }
+
+  @Override
+  public TaskOutput output() {
+    return output;
   }
 
   @Override
@@ -78,10 +86,12 @@ public final class SimulatedRuntime implements ContainerRuntime {
       begun.computeIfAbsent(task.arn(), _ -> ConcurrentHashMap.newKeySet()).add(container.name());
       ContainerSettings settings = new ContainerSettings(task, container);
       List<NetworkBinding> bindings = settings.ports().stream().map(this::bind).toList();
+      CompletableFuture<Integer> exit = life.of(task);
+      output.started(ContainerSettings.id(task.arn()), container.name(), container.image(), exit);
       return new Simulated(
           new ContainerStart(System.currentTimeMillis(), bindings, Observed.NOTHING),
           settings.probe().map(probe -> !FAILING.contains(probe.command().getLast())),
-          life.of(task));
+          exit);
     }
 
     private NetworkBinding bind(NetworkBinding asked) {

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class ContainerShapeTest {
@@ -49,16 +47,6 @@ class ContainerShapeTest {
         .hasSize(8)
         .filteredOn(name -> !ContainerShape.isOf(task.arn(), name))
         .containsExactly("site_data", "/srv/pages", "shared", "efs-fs-1");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"awslogs", "awsfirelens"})
-  void theLogDriversOfAmazonKeepTheOutputOnTheInstance(String driver) throws Exception {
-    String log =
-        "{'hostConfig': {'LogConfig': {'Type': '%s', 'Config': {'awslogs-group': 'g'}}}}"
-            .formatted(driver);
-    assertThat(host(task("id", "{}", container(log)), Optional.empty()).path("LogConfig"))
-        .isEqualTo(json("{'Type': 'json-file', 'Config': {'max-size': '20m', 'max-file': '5'}}"));
   }
 
   @Test

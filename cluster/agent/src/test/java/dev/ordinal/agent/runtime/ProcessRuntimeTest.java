@@ -169,14 +169,6 @@ class ProcessRuntimeTest {
         .containsExactly(told, told);
   }
 
-  @Test
-  void onlyTheLatestOutputIsKept() throws Exception {
-    String script = "head -c %d /dev/zero; echo end".formatted(2 * ProcessOutput.FILE_BYTES_MAX);
-    assertThat(start("{}", "sh", "-c", script).awaitExit(_ -> {}).code()).isZero();
-    assertThat(folder.resolve("id/main/output")).hasSize(4).hasContent("end");
-    assertThat(folder.resolve("id/main/output.1")).hasSize(ProcessOutput.FILE_BYTES_MAX);
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -307,7 +299,7 @@ class ProcessRuntimeTest {
   }
 
   @Test
-  void theOutputOfATaskGoesADayAfterItsEnd() throws Exception {
+  void theFolderOfATaskGoesADayAfterItsEnd() throws Exception {
     for (String id : List.of("old", "new", "silent", "running")) {
       start(runtime, task(id, "{}", container("{}", "true")));
     }
@@ -315,14 +307,14 @@ class ProcessRuntimeTest {
     for (String ended : List.of("old", "new")) {
       runtime.sandbox(task(ended, "{}", container("{}"))).release();
     }
-    for (String aged : List.of("old", "silent", "running", "instance")) {
+    for (String aged : List.of("old", "silent", "running", "instance", ".logs")) {
       age(aged);
     }
     TaskSandbox silent = runtime.sandbox(task("silent", "{}", container("{}")));
     silent.release();
     runtime.sweep(Instant.now());
     assertThat(folder.toFile().list())
-        .containsExactlyInAnyOrder("silent", "new", "running", "instance");
+        .containsExactlyInAnyOrder("silent", "new", "running", "instance", ".logs");
   }
 
   @Test
