@@ -1,20 +1,25 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.ecscli.compose.ComposeContext;
-import dev.ordinal.ecscli.compose.ComposeFile;
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.ecscli.compose.ComposeOptions;
+import dev.ordinal.ecscli.compose.ComposeProject;
+import dev.ordinal.ecscli.compose.Definition;
+import dev.ordinal.manager.json.Times;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code compose}: runs a Compose file as tasks or as a service. */
 @Command(
@@ -23,19 +28,47 @@ import picocli.CommandLine.Parameters;
     description = "Runs the containers of a Compose file as tasks.",
     subcommands = ServiceVerb.class)
 final class ComposeVerb {
+  @SuppressWarnings("NullAway.Init") // picocli sets it before the verb runs
+  @Spec
+  private CommandSpec command;
+
   @Option(
       names = {"-f", "--file"},
       defaultValue = "${env:COMPOSE_FILE:-docker-compose.yml}",
       paramLabel = "FILE",
-      description = "Version 2 or 3 (default: COMPOSE_FILE, or docker-compose.yml).")
-  private Path file = Path.of("");
+      description =
+          "A Compose file; later ones override earlier ones (default: COMPOSE_FILE, or"
+              + " docker-compose.yml or compose.yaml with its override file).")
+  private List<String> files = new ArrayList<>();
 
   @Option(
       names = {"-p", "--project-name"},
       paramLabel = "NAME",
       description =
-          "Name of task definition and service (default: COMPOSE_PROJECT_NAME, or the folder's).")
+          "Name of task definition and service (default: COMPOSE_PROJECT_NAME, the file's 'name',"
+              + " or the folder's).")
   private @Nullable String name;
+
+  @Option(
+      names = "--env-file",
+      paramLabel = "FILE",
+      description = "Variables for the Compose files (default: .env beside the first one).")
+  private List<String> envFiles = new ArrayList<>();
+
+  @Option(
+      names = "--profile",
+      paramLabel = "NAME",
+      description = "Also run the services of this profile (default: COMPOSE_PROFILES).")
+  private List<String> profiles = new ArrayList<>();
+
+  @Option(
+      names = "--ecs-params",
+      paramLabel = "FILE",
+      description = "Settings of ECS that Compose lacks (default: ecs-params.yml).")
+  private @Nullable String ecsParams;
+
+  @Option(names = "--task-role-arn", paramLabel = "ARN", description = "The role of the tasks.")
+  private @Nullable String taskRoleArn;
 
   /** The work of a command. */
   interface Work<T> {
@@ -43,49 +76,38 @@ final class ComposeVerb {
   }
 
   int run(Target target, Work<Project> work) throws IOException, InterruptedException {
+    ComposeProject project = project();
     try (ClusterApi api = target.connect()) {
-      work.on(new Project(projectName(), this::read, api, target.out(), target.err()));
+      work.on(new Project(project.name(), project, api, target.out(), target.err()));
     }
     return 0;
   }
 
-  private String projectName() {
-    String given = name == null ? System.getenv("COMPOSE_PROJECT_NAME") : name;
-    if (given != null && !given.isEmpty()) {
-      return given;
-    }
-    return String.valueOf(folder().getFileName())
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z0-9_-]", "");
+  private ComposeProject project() {
+    // Without --file, the project also looks for the other usual names, and for an override file.
+    boolean isNamed = command.commandLine().getParseResult().hasMatchedOption("--file");
+    var options =
+        new ComposeOptions(
+            isNamed ? files : List.of(),
+            envFiles,
+            profiles,
+            Optional.ofNullable(name),
+            Optional.ofNullable(ecsParams),
+            Optional.ofNullable(taskRoleArn));
+    return new ComposeProject(options, ProjectFiles.context(Path.of(""), System.getenv()));
   }
 
-  private Path folder() {
-    Path parent = file.toAbsolutePath().normalize().getParent();
-    return parent == null ? Path.of("/") : parent;
-  }
-
-  private ComposeFile read(String family) throws IOException {
-    if (!Files.isReadable(file)) {
-      throw new IllegalArgumentException("--file must name a file that can be read, was " + file);
-    }
-    return ComposeFile.read(
-        family,
-        TextFile.read(file),
-        new ComposeContext(
-            folder().toString(), new TreeMap<>(System.getenv()), ComposeVerb::lines));
-  }
-
-  private static List<String> lines(String path) {
-    try {
-      return TextFile.read(Path.of(path)).lines().toList();
-    } catch (IOException e) {
-      throw new IllegalArgumentException(path + " cannot be read: " + e.getMessage(), e);
-    }
+  @Command(name = "config", description = "Prints the task definition as JSON. Needs no manager.")
+  void config() {
+    CommandLine line = command.commandLine();
+    Definition definition = Project.read(project(), line.getErr()).definition();
+    JsonMapper mapper = Times.SECONDS.mapper();
+    line.getOut().println(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(definition));
   }
 
   @Command(name = "create", description = "Registers the task definition, if it has changed.")
   int create(@Mixin Target target) throws IOException, InterruptedException {
-    return run(target, Project::definition);
+    return run(target, Project::register);
   }
 
   @Command(
@@ -94,6 +116,19 @@ final class ComposeVerb {
       description = "Starts a task, or replaces those of an older definition.")
   int up(@Mixin Target target) throws IOException, InterruptedException {
     return run(target, project -> new ProjectTasks(project).up());
+  }
+
+  @Command(name = "run", description = "Starts one more task, with other commands.")
+  int runOnce(
+      @Mixin Target target,
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "CONTAINER COMMAND",
+              description = "A container, and its command as one argument.")
+          @Nullable List<String> pairs)
+      throws IOException, InterruptedException {
+    Map<String, List<String>> commands = ComposeProject.commands(pairs == null ? List.of() : pairs);
+    return run(target, project -> new ProjectTasks(project).runOnce(commands));
   }
 
   @Command(name = "ps", aliases = "list", description = "Lists the containers of the project.")
@@ -113,6 +148,6 @@ final class ComposeVerb {
       aliases = {"down", "delete"},
       description = "Stops the tasks of the project.")
   int stop(@Mixin Target target) throws IOException, InterruptedException {
-    return run(target, project -> new ProjectTasks(project).scale(0));
+    return run(target, project -> new ProjectTasks(project).stop());
   }
 }

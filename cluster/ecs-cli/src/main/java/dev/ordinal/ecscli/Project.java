@@ -1,12 +1,16 @@
 package dev.ordinal.ecscli;
 
 import dev.ordinal.client.Printable;
-import dev.ordinal.ecscli.compose.ComposeFile;
+import dev.ordinal.ecscli.compose.ComposeProject;
+import dev.ordinal.ecscli.compose.ComposeTask;
 import dev.ordinal.ecscli.compose.Definition;
 import dev.ordinal.manager.json.Times;
-import java.io.IOException;
+import dev.ordinal.manager.placement.NoEffect;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -14,40 +18,79 @@ import tools.jackson.databind.json.JsonMapper;
  * A Compose project in a cluster.
  *
  * @param name the name of its task definition and service
- * @param file is read only when needed, as tasks can be listed and stopped without it
+ * @param files are read only when needed, as tasks can be listed and stopped without them
  */
-record Project(String name, Source file, ClusterApi api, PrintWriter out, PrintWriter err) {
+record Project(
+    String name, ComposeProject files, ClusterApi api, PrintWriter out, PrintWriter err) {
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
 
-  /** Reads the Compose file as a task definition of this name. */
-  interface Source {
-    ComposeFile read(String family) throws IOException;
+  /**
+   * The project's task definition in the cluster.
+   *
+   * @param definition {@code FAMILY:REVISION}
+   * @param request the fields of {@code RunTask} and {@code CreateService} that the files decide
+   */
+  record Registered(String definition, Map<String, Object> request) {}
+
+  /** Reads the files, and prints what has no effect or another one than in Docker Compose. */
+  static ComposeTask read(ComposeProject files, PrintWriter err) {
+    ComposeTask task = files.read();
+    if (!task.ignored().isEmpty()) {
+      err.println(Printable.line("ignored: " + String.join(", ", task.ignored())));
+    }
+    task.notes().forEach(note -> err.println(Printable.line("note: " + note)));
+    return task;
   }
 
-  /**
-   * Returns the file's task definition as {@code FAMILY:REVISION}. Registers a new one only if the
-   * file has changed.
-   */
-  String definition() throws IOException, InterruptedException {
-    ComposeFile read = file.read(name);
-    if (!read.unused().isEmpty()) {
-      err.println(Printable.line("ignored: " + String.join(", ", read.unused())));
+  /** Registers a task definition, unless the newest one says the same as the files. */
+  Registered register() throws InterruptedException {
+    ComposeTask task = read(files, err);
+    Optional<JsonNode> newest = newest(name);
+    if (newest.isEmpty()) {
+      tellFormerName();
     }
-    Map<String, Object> newest = Map.of("familyPrefix", name, "sort", "DESC", "maxResults", 1);
-    JsonNode last = api.call("ListTaskDefinitions", newest).path("taskDefinitionArns");
-    if (!last.isEmpty()) {
-      JsonNode present =
-          api.call("DescribeTaskDefinition", Map.of("taskDefinition", last.path(0).asString()))
-              .path("taskDefinition");
-      if (MAPPER.treeToValue(present, Definition.class).equals(read.definition())) {
-        return TaskTable.name(present, "taskDefinitionArn");
-      }
-    }
-    JsonNode registered =
-        api.call("RegisterTaskDefinition", MAPPER.valueToTree(read.definition()))
-            .path("taskDefinition");
-    String definition = TaskTable.name(registered, "taskDefinitionArn");
+    JsonNode used =
+        newest.isPresent()
+                && MAPPER.treeToValue(newest.get(), Definition.class).equals(task.definition())
+            ? newest.get()
+            : api.call("RegisterTaskDefinition", MAPPER.valueToTree(task.definition()))
+                .path("taskDefinition");
+    String definition = TaskTable.name(used, "taskDefinitionArn");
     out.printf("Using ECS task definition TaskDefinition=%s%n", definition);
-    return definition;
+    Map<String, Object> request = new TreeMap<>(task.runParameters());
+    request.put("taskDefinition", definition);
+    return new Registered(definition, request);
+  }
+
+  private Optional<JsonNode> newest(String family) throws InterruptedException {
+    Map<String, Object> asked = Map.of("familyPrefix", family, "sort", "DESC", "maxResults", 1);
+    JsonNode arns = api.call("ListTaskDefinitions", asked).path("taskDefinitionArns");
+    if (arns.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, String> named = Map.of("taskDefinition", arns.path(0).asString());
+    return Optional.of(api.call("DescribeTaskDefinition", named).path("taskDefinition"));
+  }
+
+  /** A project that gets a name in its files leaves its tasks and volumes under the old one. */
+  private void tellFormerName() throws InterruptedException {
+    Optional<String> former = files.replacedName();
+    if (former.isPresent() && newest(former.get()).isPresent()) {
+      err.println(
+          Printable.line(
+              ("note: the files name this project %s, but a project %s exists too; to use its"
+                      + " tasks and volumes, give --project-name %2$s")
+                  .formatted(name, former.get())));
+    }
+  }
+
+  /** Prints the fields of the definition that the instances of {@code tasks} cannot apply. */
+  void tellNoEffect(List<JsonNode> tasks) {
+    tasks.stream()
+        .flatMap(task -> task.path("attributes").valueStream())
+        .filter(attribute -> attribute.path("name").asString().equals(NoEffect.ATTRIBUTE))
+        .map(attribute -> attribute.path("value").asString())
+        .distinct()
+        .forEach(fields -> err.println(Printable.line("ignored by the instance: " + fields)));
   }
 }

@@ -2,8 +2,8 @@ package dev.ordinal.ecscli;
 
 import dev.ordinal.client.Printable;
 import dev.ordinal.manager.model.EcsException;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The service of a project. */
-record ProjectService(Project project) {
-  /** The time limit in which the number of running tasks must change. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-
+/**
+ * The service of a project.
+ *
+ * @param patience the time in which the number of running tasks must change; zero: do not wait
+ */
+record ProjectService(Project project, Duration patience) {
   private static final long PAUSE_MILLIS = 200;
 
   /** The texts of the events about the state of a service. */
@@ -26,11 +27,13 @@ record ProjectService(Project project) {
 
   private static final String FAILING = "is unable to consistently start tasks successfully.";
 
-  private Optional<JsonNode> present() throws InterruptedException {
+  private Stream<JsonNode> described() throws InterruptedException {
     Map<String, ?> asked = Map.of("services", List.of(project.name()));
-    JsonNode services = project.api().inCluster("DescribeServices", asked).path("services");
-    return services
-        .valueStream()
+    return project.api().inCluster("DescribeServices", asked).path("services").valueStream();
+  }
+
+  private Optional<JsonNode> present() throws InterruptedException {
+    return described()
         .filter(service -> service.path("status").asString().equals("ACTIVE"))
         .findFirst();
   }
@@ -47,46 +50,90 @@ record ProjectService(Project project) {
     return TaskTable.of(project.api(), Map.of("serviceName", project.name())).lines();
   }
 
-  void create(int count, ServiceOptions options) throws IOException, InterruptedException {
-    Map<String, Object> asked = new TreeMap<>(options.deployment());
+  void create(int count, ServiceOptions options) throws InterruptedException {
+    Project.Registered registered = project.register();
+    Map<String, Object> asked = new TreeMap<>(registered.request());
+    asked.putAll(options.deployment());
     asked.putAll(options.balancing());
     asked.put("serviceName", project.name());
-    asked.put("taskDefinition", project.definition());
     asked.put("desiredCount", count);
     var _ = project.api().inCluster("CreateService", asked);
-    project.out().printf("Created an ECS service service=%s%n", project.name());
-    settle(Set.of());
+    project
+        .out()
+        .printf(
+            "Created an ECS service service=%s taskDefinition=%s%n",
+            project.name(), registered.definition());
+    settle(List.of());
   }
 
-  /** Creates or updates the service. An existing one keeps its size, but gets at least one task. */
-  void up(ServiceOptions options) throws IOException, InterruptedException {
-    if (present().isEmpty()) {
+  /**
+   * Creates or updates the service. An existing one keeps its size, but gets at least one task.
+   *
+   * @param isForced whether tasks are replaced even if their definition has not changed
+   */
+  void up(ServiceOptions options, boolean isForced) throws InterruptedException {
+    Optional<JsonNode> present = present();
+    if (present.isEmpty()) {
       create(1, options);
       return;
     }
-    Map<String, Object> asked = new TreeMap<>(options.deployment());
-    asked.put("taskDefinition", project.definition());
-    update(count -> Math.max(1, count), asked);
+    if (!options.balancing().isEmpty()) {
+      project.err().println("ignored: the load balancer, because the service exists already");
+    }
+    Project.Registered registered = project.register();
+    Map<String, Object> asked = new TreeMap<>(registered.request());
+    asked.putAll(options.deployment());
+    asked.put("forceNewDeployment", isForced);
+    update(Math.max(1, desired(present.get())), asked);
+    if (!TaskTable.name(present.get(), "taskDefinition").equals(registered.definition())) {
+      project
+          .out()
+          .printf(
+              "Updated the ECS service with a new task definition. service=%s taskDefinition=%s%n",
+              project.name(), registered.definition());
+    }
+    settle(eventIds(present.get()));
   }
 
   void start() throws InterruptedException {
-    update(count -> Math.max(1, count), Map.of());
+    JsonNode present = required();
+    if (desired(present) == 0) {
+      update(1, Map.of());
+    } else {
+      project
+          .out()
+          .printf(
+              "ECS Service is already running desiredCount=%d serviceName=%s%n",
+              desired(present), project.name());
+    }
+    settle(eventIds(present));
   }
 
   void scale(int count, Map<String, Object> deployment) throws InterruptedException {
-    update(_ -> count, deployment);
+    JsonNode present = required();
+    update(count, deployment);
+    settle(eventIds(present));
   }
 
   void delete() throws InterruptedException {
+    if (present().isEmpty() && described().findAny().isPresent()) {
+      project.out().printf("ECS Service is already deleted serviceName=%s%n", project.name());
+      return;
+    }
     scale(0, Map.of());
     var _ = project.api().inCluster("DeleteService", Map.of("service", project.name()));
     project.out().printf("Deleted ECS service service=%s%n", project.name());
   }
 
-  private void update(IntUnaryOperator size, Map<String, Object> asked)
-      throws InterruptedException {
-    JsonNode present = required();
-    int count = size.applyAsInt(present.path("desiredCount").asInt());
+  private static int desired(JsonNode service) {
+    return service.path("desiredCount").asInt();
+  }
+
+  private static List<String> eventIds(JsonNode service) {
+    return service.path("events").valueStream().map(event -> event.path("id").asString()).toList();
+  }
+
+  private void update(int count, Map<String, Object> asked) throws InterruptedException {
     Map<String, Object> whole = new TreeMap<>(asked);
     whole.putAll(Map.of("service", project.name(), "desiredCount", count));
     var _ = project.api().inCluster("UpdateService", whole);
@@ -94,21 +141,19 @@ record ProjectService(Project project) {
         .out()
         .printf(
             "Updated ECS service successfully desiredCount=%s service=%s%n", count, project.name());
-    Set<String> told = new HashSet<>();
-    present.path("events").forEach(event -> told.add(event.path("id").asString()));
-    settle(told);
   }
 
   /** Waits until the service is steady, and prints its events meanwhile. */
-  private void settle(Set<String> known) throws InterruptedException {
+  private void settle(List<String> known) throws InterruptedException {
     Set<String> told = new HashSet<>(known);
     long changed = System.nanoTime();
     int running = -1;
-    while (true) {
+    while (patience.isPositive()) {
       JsonNode service = required();
       tell(service, told);
       int now = service.path("runningCount").asInt();
       if (isSteady(service)) {
+        project.tellNoEffect(tasks("RUNNING"));
         project
             .out()
             .printf(
@@ -118,23 +163,36 @@ record ProjectService(Project project) {
         return;
       } else if (hasTold(service, FAILING)) {
         throw EcsException.client(
-            "the tasks of service %s keep ending; 'compose service ps' shows them", project.name());
+            "the tasks of service %s keep ending%s", project.name(), lastEnd());
       } else if (now != running) {
         running = now;
         changed = System.nanoTime();
-      } else if (System.nanoTime() - changed > PATIENCE.toNanos()) {
+      } else if (System.nanoTime() - changed > patience.toNanos()) {
         throw EcsException.client(
-            "service %s has had %d running tasks for %d minutes, and should have %d",
-            project.name(), now, PATIENCE.toMinutes(), service.path("desiredCount").asInt());
+            "service %s is not steady after %d s, with %d of %d tasks running; './ordinal cluster"
+                + " why %1$s' says more",
+            project.name(), patience.toSeconds(), now, desired(service));
       }
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
   }
 
+  private List<JsonNode> tasks(String desiredStatus) throws InterruptedException {
+    return project.api().tasks(desiredStatus, Map.of("serviceName", project.name()));
+  }
+
+  private String lastEnd() throws InterruptedException {
+    return tasks("STOPPED").stream()
+        .filter(task -> task.has("stoppedAt"))
+        .max(Comparator.comparingDouble(task -> task.path("stoppedAt").asDouble()))
+        .map(task -> "; " + new TaskEnd(task).explanation())
+        .orElse("");
+  }
+
   private static boolean isSteady(JsonNode service) {
     return service.path("deployments").size() == 1
         && service.path("pendingCount").asInt() == 0
-        && service.path("runningCount").asInt() == service.path("desiredCount").asInt()
+        && service.path("runningCount").asInt() == desired(service)
         && hasTold(service, STEADY);
   }
 

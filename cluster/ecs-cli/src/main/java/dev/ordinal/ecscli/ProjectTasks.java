@@ -1,13 +1,16 @@
 package dev.ordinal.ecscli;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.client.Printable;
 import dev.ordinal.manager.model.EcsException;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -17,6 +20,12 @@ record ProjectTasks(Project project) {
   private static final int CHUNK = 10;
 
   private static final long PAUSE_MILLIS = 200;
+
+  /** A program that cannot start usually exits within this time after its container started. */
+  private static final Duration FIRST_MOMENTS = Duration.ofSeconds(1);
+
+  /** The time for tasks to start or stop. It includes pulling their images. */
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
 
   private String group() {
     return "task:" + project.name();
@@ -36,95 +45,172 @@ record ProjectTasks(Project project) {
   }
 
   /** Starts a task if there is none; otherwise replaces those of older definitions. */
-  void up() throws IOException, InterruptedException {
-    String definition = project.definition();
+  void up() throws InterruptedException {
+    Project.Registered registered = project.register();
     List<JsonNode> running = running();
     if (running.isEmpty()) {
-      run(definition, 1);
+      run(registered.request(), 1);
+      return;
     }
-    List<String> outdated =
-        running.stream()
-            .filter(task -> !TaskTable.name(task, "taskDefinitionArn").equals(definition))
-            .map(ProjectTasks::arn)
-            .toList();
-    for (List<String> some : Lists.partition(outdated, CHUNK)) {
+    project
+        .out()
+        .printf(
+            "Found existing ECS tasks for project CountOfTasks=%d ProjectName=%s%n",
+            running.size(), project.name());
+    Predicate<JsonNode> isCurrent =
+        task -> TaskTable.name(task, "taskDefinitionArn").equals(registered.definition());
+    List<JsonNode> outdated = running.stream().filter(isCurrent.negate()).toList();
+    if (!outdated.isEmpty()) {
+      project
+          .out()
+          .printf("Updating to new task definition taskDefinition=%s%n", registered.definition());
+    }
+    for (List<JsonNode> some : Lists.partition(outdated, CHUNK)) {
       stop(some);
-      run(definition, some.size());
+      run(registered.request(), some.size());
     }
+    awaitStart(running.stream().filter(isCurrent.and(task -> has(task, "PENDING"))).toList());
   }
 
-  void scale(int count) throws IOException, InterruptedException {
-    if (count < 0) {
-      throw new IllegalArgumentException("a project has 0 or more tasks, not " + count);
-    }
-    List<String> running = running().stream().map(ProjectTasks::arn).toList();
+  void scale(int count) throws InterruptedException {
+    List<JsonNode> running = running();
     if (count < running.size()) {
       stop(running.subList(count, running.size()));
     } else if (count > running.size()) {
-      run(project.definition(), count - running.size());
+      run(project.register().request(), count - running.size());
+    } else {
+      project.out().printf("Tasks are already running countOfRunningTasks=%d%n", count);
     }
+  }
+
+  void stop() throws InterruptedException {
+    List<JsonNode> running = running();
+    if (running.isEmpty()) {
+      project.out().printf("No tasks are running ProjectName=%s%n", Printable.of(project.name()));
+    }
+    stop(running);
+  }
+
+  /**
+   * Starts one more task.
+   *
+   * @param commands replace those of the containers with these names
+   */
+  void runOnce(Map<String, List<String>> commands) throws InterruptedException {
+    Map<String, Object> request = new TreeMap<>(project.register().request());
+    List<Map<String, Object>> overrides = new ArrayList<>();
+    commands.forEach((name, command) -> overrides.add(Map.of("name", name, "command", command)));
+    request.put("overrides", Map.of("containerOverrides", overrides));
+    run(request, 1);
   }
 
   private static String arn(JsonNode task) {
     return task.path("taskArn").asString();
   }
 
-  private void run(String definition, int count) throws InterruptedException {
-    List<String> started = new ArrayList<>();
+  private static boolean has(JsonNode task, String status) {
+    return task.path("lastStatus").asString().equals(status);
+  }
+
+  private void run(Map<String, Object> request, int count) throws InterruptedException {
+    List<JsonNode> started = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (int left = count; left > 0 && reasons.isEmpty(); left -= CHUNK) {
-      Map<String, ?> asked =
-          Map.of("taskDefinition", definition, "count", Math.min(left, CHUNK), "group", group());
+      Map<String, Object> asked = new TreeMap<>(request);
+      asked.putAll(Map.of("count", Math.min(left, CHUNK), "group", group()));
       JsonNode answer = project.api().inCluster("RunTask", asked);
-      answer.path("tasks").forEach(task -> started.add(arn(task)));
+      answer.path("tasks").forEach(started::add);
       answer.path("failures").forEach(failure -> reasons.add(failure.path("reason").asString()));
     }
-    await(started, "RUNNING");
+    List<String> distinct = reasons.stream().distinct().toList();
+    distinct.forEach(reason ->
+        project.out().println(Printable.line("Couldn't run containers reason=" + reason)));
+    project.tellNoEffect(started);
+    started.forEach(task -> announce(task, "Starting"));
+    awaitStart(started);
     if (!reasons.isEmpty()) {
       throw EcsException.client(
           "no room for %d of %d tasks: %s; './ordinal cluster explain %s' says more",
           count - started.size(),
           count,
-          reasons.stream().distinct().collect(Collectors.joining(", ")),
-          definition);
+          String.join(", ", distinct),
+          String.valueOf(request.get("taskDefinition")));
     }
   }
 
-  private void stop(List<String> tasks) throws InterruptedException {
-    for (String task : tasks) {
-      var _ = project.api().inCluster("StopTask", Map.of("task", task));
+  /** Waits until {@code tasks} run, and fails if one has stopped with an error by then. */
+  private void awaitStart(List<JsonNode> tasks) throws InterruptedException {
+    if (tasks.isEmpty()) {
+      return;
     }
-    await(tasks, "STOPPED");
-  }
-
-  /** Waits until all of {@code tasks} have reached {@code status} or have stopped. */
-  private void await(List<String> tasks, String status) throws InterruptedException {
-    List<String> waiting = new ArrayList<>(tasks);
-    while (!waiting.isEmpty()) {
-      for (JsonNode task : project.api().describeTasks(waiting)) {
-        String last = task.path("lastStatus").asString();
-        if (last.equals(status) || last.equals("STOPPED")) {
-          waiting.remove(arn(task));
-          tell(task, last);
-        }
-      }
-      if (!waiting.isEmpty()) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    List<JsonNode> seen = await(tasks, "RUNNING");
+    if (seen.stream().anyMatch(task -> has(task, "RUNNING"))) {
+      Thread.sleep(FIRST_MOMENTS);
+      seen = await(seen, "RUNNING");
+    }
+    seen.forEach(this::tell);
+    for (JsonNode task : seen) {
+      TaskEnd end = new TaskEnd(task);
+      if (has(task, "STOPPED") && !end.isSuccess()) {
+        throw EcsException.client("%s", end.explanation());
       }
     }
   }
 
-  private void tell(JsonNode task, String status) {
+  private void stop(List<JsonNode> tasks) throws InterruptedException {
+    for (JsonNode task : tasks) {
+      var _ = project.api().inCluster("StopTask", Map.of("task", arn(task)));
+      announce(task, "Stopping");
+    }
+    await(tasks, "STOPPED").forEach(this::tell);
+  }
+
+  /**
+   * Waits until each of {@code tasks} stays in {@code status} or has stopped; returns them then.
+   */
+  private List<JsonNode> await(List<JsonNode> tasks, String status) throws InterruptedException {
+    long begin = System.nanoTime();
+    Predicate<JsonNode> isThere =
+        task ->
+            has(task, "STOPPED")
+                || (has(task, status) && task.path("desiredStatus").asString().equals(status));
+    while (true) {
+      List<JsonNode> now =
+          project.api().describeTasks(tasks.stream().map(ProjectTasks::arn).toList());
+      Optional<JsonNode> late = now.stream().filter(isThere.negate()).findFirst();
+      if (late.isEmpty()) {
+        return now;
+      } else if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+        throw EcsException.client(
+            "task %s is not %s after %d minutes; './ordinal cluster why %1$s' says more",
+            TaskTable.name(late.get(), "taskArn"), status, PATIENCE.toMinutes());
+      }
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+    }
+  }
+
+  private void announce(JsonNode task, String action) {
     for (JsonNode container : task.path("containers")) {
+      project.out().printf("%s container... container=%s%n", action, name(task, container));
+    }
+  }
+
+  private void tell(JsonNode task) {
+    for (JsonNode container : task.path("containers")) {
+      String status = container.path("lastStatus").asString();
       project
           .out()
           .printf(
-              "%s container... container=%s/%s lastStatus=%s taskDefinition=%s%n",
+              "%s container... container=%s lastStatus=%s taskDefinition=%s desiredStatus=%s%n",
               status.equals("STOPPED") ? "Stopped" : "Started",
-              TaskTable.name(task, "taskArn"),
-              container.path("name").asString(),
+              name(task, container),
               status,
-              TaskTable.name(task, "taskDefinitionArn"));
+              TaskTable.name(task, "taskDefinitionArn"),
+              task.path("desiredStatus").asString());
     }
+  }
+
+  private static String name(JsonNode task, JsonNode container) {
+    return TaskTable.name(task, "taskArn") + "/" + container.path("name").asString();
   }
 }

@@ -2,11 +2,14 @@ package dev.ordinal.ecscli;
 
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.ScopeType;
 
 /** {@code compose service}: keeps tasks of a Compose file running. */
 @Command(
@@ -18,9 +21,19 @@ final class ServiceVerb {
   @ParentCommand
   private ComposeVerb compose;
 
+  @Within(min = 0, max = 1_440)
+  @Option(
+      names = "--timeout",
+      scope = ScopeType.INHERIT,
+      paramLabel = "MINUTES",
+      description =
+          "How long to wait for a change of the running tasks; 0 does not wait (default: 5).")
+  private int minutes = 5;
+
   private int run(Target target, ComposeVerb.Work<ProjectService> work)
       throws IOException, InterruptedException {
-    return compose.run(target, project -> work.on(new ProjectService(project)));
+    return compose.run(
+        target, project -> work.on(new ProjectService(project, Duration.ofMinutes(minutes))));
   }
 
   @Command(name = "create", description = "Creates the service, without tasks.")
@@ -32,9 +45,15 @@ final class ServiceVerb {
   @Command(
       name = "up",
       description = "Creates the service with one task, or updates its task definition.")
-  int up(@Mixin Target target, @Mixin ServiceOptions options)
+  int up(
+      @Mixin Target target,
+      @Mixin ServiceOptions options,
+      @Option(
+              names = "--force-deployment",
+              description = "Replace the tasks even if their definition has not changed.")
+          boolean isForced)
       throws IOException, InterruptedException {
-    return run(target, service -> service.up(options));
+    return run(target, service -> service.up(options, isForced));
   }
 
   @Command(name = "start", description = "Starts one task if the service has none.")

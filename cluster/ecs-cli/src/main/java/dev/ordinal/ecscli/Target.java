@@ -50,7 +50,12 @@ final class Target {
   void ignore(List<String> any) {}
 
   @Option(
-      names = {"--capability-iam", "--verbose", "--no-associate-public-ip-address"},
+      names = {
+        "--capability-iam",
+        "--verbose",
+        "--no-associate-public-ip-address",
+        "--create-log-groups"
+      },
       arity = "0",
       description = "Has no effect.")
   void ignoreFlags(List<Boolean> any) {}

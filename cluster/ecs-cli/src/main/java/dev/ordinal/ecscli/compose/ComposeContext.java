@@ -1,21 +1,15 @@
 package dev.ordinal.ecscli.compose;
 
-import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * The environment in which a Compose file is read.
+ * The environment in which a Compose project is read.
  *
- * @param folder the absolute folder of the file, to which its paths are relative
+ * @param folder the absolute path of the current folder
  * @param variables the environment variables
- * @param lines reads a file named in the Compose file, by absolute path
+ * @param files returns the text of a file by its absolute path; empty if there is no such file
  */
 public record ComposeContext(
-    String folder, SortedMap<String, String> variables, Function<String, List<String>> lines) {
-  /** Resolves a path of the Compose file. */
-  String resolve(String path) {
-    String relative = path.startsWith("./") ? path.substring(2) : path;
-    return path.startsWith("/") ? path : relative.equals(".") ? folder : folder + "/" + relative;
-  }
-}
+    String folder, SortedMap<String, String> variables, Function<String, Optional<String>> files) {}

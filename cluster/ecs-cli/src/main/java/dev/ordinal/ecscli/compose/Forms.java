@@ -8,69 +8,98 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads values for which a Compose file allows several forms. */
 final class Forms {
-  private static final Pattern AMOUNT = Pattern.compile("(?i)(\\d+(?:\\.\\d+)?) ?([bkmg]?)b?");
-  private static final int KIB_BITS = 10;
+  private static final int BRIEF_MAX = 80;
 
   /** The parts of a shell command line. */
   private static final Pattern PART =
       Pattern.compile(
-          "\"(?<double>(?:[^\"\\\\]++|\\\\.)*)\"|'(?<single>[^']*)'"
-              + "|\\\\(?<escaped>.)|(?<plain>[^\\s\"'\\\\]+)|(?<blank>\\s+)");
+          "\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\"|'(?<single>[^']*)'"
+              + "|\\\\(?<escaped>.)|(?<plain>[^\\s\"'\\\\]+)|(?<blank>\\s+)",
+          Pattern.DOTALL);
 
   private Forms() {}
 
-  /** Reads a scalar as text; numbers and booleans too. */
+  /** The beginning of a value, for a message. */
+  static String brief(Object value) {
+    String text = value.toString();
+    return text.length() <= BRIEF_MAX ? text : text.substring(0, BRIEF_MAX) + "...";
+  }
+
+  static IllegalArgumentException expected(String what, Object found) {
+    String text = brief(found);
+    return new IllegalArgumentException(
+        "expected %s, not %s".formatted(what, text.isEmpty() ? "nothing" : text));
+  }
+
+  static boolean isAbsent(JsonNode node) {
+    return node.isNull() || node.isMissingNode();
+  }
+
   static String text(JsonNode node) {
-    if (!node.isValueNode()) {
-      throw new IllegalArgumentException("expected a text, not " + node);
+    if (!node.isString()) {
+      throw expected("a text", node);
     }
     return node.asString();
   }
 
-  /** Reads a list; what is not one would otherwise be left out without a word. */
+  static boolean flag(JsonNode node) {
+    return switch (text(node).toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "y", "on" -> true;
+      case "false", "no", "n", "off" -> false;
+      default -> throw expected("true or false", node);
+    };
+  }
+
+  /** Reads a map. An absent one is empty. */
+  static ObjectNode map(JsonNode node) {
+    if (node instanceof ObjectNode map) {
+      return map;
+    } else if (isAbsent(node)) {
+      return JsonNodeFactory.instance.objectNode();
+    }
+    throw expected("a map of keys and values", node);
+  }
+
+  /** Reads a list. An absent one is empty. */
   static List<JsonNode> items(JsonNode node) {
-    if (!node.isArray() && !node.isNull()) {
-      throw new IllegalArgumentException("must be a list, as in [%s]".formatted(node));
+    if (!node.isArray() && !isAbsent(node)) {
+      throw new IllegalArgumentException("must be a list, as in [%s]".formatted(brief(node)));
     }
     return node.valueStream().toList();
   }
 
   /** Reads one text or a list of texts. */
   static List<String> list(JsonNode node) {
-    return node.isArray()
-        ? node.valueStream().map(Forms::text).toList()
-        : node.isNull() || node.isMissingNode() ? List.of() : List.of(text(node));
+    return node.isString() ? List.of(text(node)) : items(node).stream().map(Forms::text).toList();
   }
 
-  /**
-   * Reads a map, or a list of texts with {@code separator} between key and value. The value may be
-   * missing.
-   */
-  static Map<String, Optional<String>> pairs(JsonNode node, char separator) {
+  /** Reads a map of texts, or a list of {@code KEY=VALUE}. Values may be missing. */
+  static Map<String, Optional<String>> pairs(JsonNode node) {
     if (!node.isObject()) {
-      return pairs(list(node), separator);
+      return pairs(list(node));
     }
     Map<String, Optional<String>> pairs = new LinkedHashMap<>();
-    node.properties()
-        .forEach(each ->
-            pairs.put(
-                each.getKey(),
-                Optional.of(each.getValue()).filter(text -> !text.isNull()).map(Forms::text)));
+    node.forEachEntry((key, value) ->
+        pairs.put(key, Optional.of(value).filter(text -> !text.isNull()).map(Forms::text)));
     return pairs;
   }
 
-  static Map<String, Optional<String>> pairs(List<String> lines, char separator) {
+  static Map<String, Optional<String>> pairs(List<String> lines) {
     Map<String, Optional<String>> pairs = new LinkedHashMap<>();
     for (String line : lines) {
-      int end = line.indexOf(separator);
+      int end = line.indexOf('=');
       if (end < 0) {
         pairs.put(line, Optional.empty());
       } else {
@@ -78,6 +107,13 @@ final class Forms {
       }
     }
     return pairs;
+  }
+
+  /** As {@link #pairs}, with an empty text for a missing value. */
+  static SortedMap<String, String> texts(JsonNode node) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    pairs(node).forEach((key, text) -> texts.put(key, text.orElse("")));
+    return texts;
   }
 
   /** Reads a command: a list, or a line that is split as a shell does. */
@@ -101,7 +137,7 @@ final class Forms {
       part.region(end, line.length());
     }
     if (end < line.length()) {
-      throw new IllegalArgumentException("a quote is not closed in " + line);
+      throw new IllegalArgumentException("a quote is not closed in " + brief(line));
     }
     if (!line.isEmpty()) {
       words.add(word.toString());
@@ -116,15 +152,5 @@ final class Forms {
         : Stream.of("single", "escaped", "plain")
             .flatMap(name -> Stream.ofNullable(part.group(name)))
             .collect(joining());
-  }
-
-  /** Reads an amount of memory, in bytes or with a unit as in {@code 64m}. Returns MiB. */
-  static int mib(JsonNode node) {
-    Matcher amount = AMOUNT.matcher(text(node).strip());
-    if (!amount.matches()) {
-      throw new IllegalArgumentException("not an amount of memory, such as 64m: " + node);
-    }
-    int bits = "bkmg".indexOf(amount.group(2).toLowerCase(Locale.ROOT)) * KIB_BITS;
-    return (int) (Double.parseDouble(amount.group(1)) * (1L << bits) / (1L << (2 * KIB_BITS)));
   }
 }

@@ -1,93 +1,126 @@
 package dev.ordinal.ecscli.compose;
 
-import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Collects the volumes of a task while its containers are read. */
+/** Collects the volumes of a task while its containers are read. Methods return a volume's name. */
 final class Volumes {
   private final String project;
-  private final JsonNode declared;
-  private final ComposeContext around;
+  private final Folder folder;
+  private final Section file;
+
+  /** Those of the ECS parameters, by name. They replace the Compose file's. */
+  private final Map<String, Volume> configured = new TreeMap<>();
 
   /** By their source in the Compose file: a path or a name. */
-  private final Map<String, Volume> volumes = new LinkedHashMap<>();
+  private final Map<String, Volume> used = new LinkedHashMap<>();
 
   /**
    * @param project the prefix of named volumes
-   * @param declared the file's {@code volumes} section
+   * @param file the top of the Compose file
+   * @param parameters the {@code task_definition} of the ECS parameters
    */
-  Volumes(String project, JsonNode declared, ComposeContext around) {
+  Volumes(String project, Folder folder, Section file, Section parameters) {
     this.project = project;
-    this.declared = declared;
-    this.around = around;
+    this.folder = folder;
+    this.file = file;
+    file.section("volumes"); // Those that nothing mounts are named.
+    Stream.concat(
+            parameters.sections("docker_volumes").stream().map(Volumes::ofDocker),
+            parameters.sections("efs_volumes").stream().map(Volumes::ofEfs))
+        .forEach(volume -> configured.put(volume.name(), volume));
   }
 
-  /** Reads a mount of a container: {@code [SOURCE:]TARGET[:ro|rw]}, or a map with these. */
-  MountPoint mount(JsonNode volume) {
-    if (volume.isObject()) {
-      Optional<String> source = volume.optional("source").map(Forms::text);
-      String target = Forms.text(volume.path("target"));
-      return mount(source, target, volume.path("read_only").asBoolean(false));
-    }
-    List<String> parts = new ArrayList<>(List.of(Forms.text(volume).split(":")));
-    boolean readOnly = parts.size() > 1 && parts.getLast().equals("ro");
-    if (parts.size() > 1 && (readOnly || parts.getLast().equals("rw"))) {
-      parts.removeLast();
-    }
-    return switch (parts.size()) {
-      case 1 -> mount(Optional.empty(), parts.getFirst(), readOnly);
-      case 2 -> mount(Optional.of(parts.getFirst()), parts.getLast(), readOnly);
-      default ->
-          throw new IllegalArgumentException("a volume is SOURCE:TARGET[:ro], not " + volume);
-    };
+  private static Volume ofDocker(Section given) {
+    boolean isCreated = given.get("autoprovision", Forms::flag).orElse(false);
+    return docker(given.required("name"), given, given.text("scope").orElse("task"), isCreated);
   }
 
-  private MountPoint mount(Optional<String> source, String target, boolean readOnly) {
-    String next = "volume-" + volumes.size();
-    Volume volume =
-        volumes.computeIfAbsent(
-            source.orElse(next),
-            key -> {
-              if (source.isEmpty()) {
-                return new Volume(next, null);
-              }
-              return isPath(key)
-                  ? new Volume(next, new Volume.Host(around.resolve(atHome(key))))
-                  : new Volume(key, new Volume.Host(lasting(key)));
-            });
-    return new MountPoint(volume.name(), target, readOnly);
+  private static Volume docker(String name, Section given, String scope, boolean isCreated) {
+    var settings =
+        new Volume.DockerVolume(
+            scope,
+            isCreated ? true : null,
+            given.text("driver").orElse("local"),
+            given.get("driver_opts", Forms::texts).orElse(null),
+            given.get("labels", Forms::texts).orElse(null));
+    return new Volume(name, null, settings, null, null);
   }
 
-  private static boolean isPath(String source) {
-    return source.startsWith("/") || source.startsWith(".") || source.startsWith("~");
+  private static Volume ofEfs(Section given) {
+    String point = given.text("access_point").orElse(null);
+    String iam = given.text("iam").orElse(null);
+    var settings =
+        new Volume.EfsVolume(
+            given.required("filesystem_id"),
+            given.text("root_directory").orElse(null),
+            given.text("transit_encryption").orElse(null),
+            given.get("transit_encryption_port", Amounts::integer).orElse(null),
+            point == null && iam == null ? null : new Volume.EfsAccess(point, iam));
+    return new Volume(given.required("name"), null, null, settings, null);
   }
 
-  private String atHome(String path) {
-    String home = around.variables().getOrDefault("HOME", "~");
-    return path.equals("~") || path.startsWith("~/") ? home + path.substring(1) : path;
+  private String nextName() {
+    return "volume-" + used.size();
+  }
+
+  /** A volume that is deleted with its task. */
+  String anonymous() {
+    String name = nextName();
+    used.put(":" + name, new Volume(name, null));
+    return name;
+  }
+
+  String bind(String path) {
+    String name = nextName();
+    return used.computeIfAbsent(path, _ -> new Volume(name, new Volume.Host(path))).name();
   }
 
   /**
-   * The name of a persistent volume in the container engine: {@code PROJECT_NAME}, as in Compose,
-   * unless the file gives it a name or declares it external.
+   * The file of a secret or config, if it is one.
+   *
+   * @param kind {@code secrets} or {@code configs}
    */
-  private String lasting(String name) {
-    JsonNode volume = declared.path(name);
-    JsonNode external = volume.path("external");
-    String given = volume.path("name").asString(external.path("name").asString(""));
-    if (!given.isEmpty()) {
-      return given;
-    }
-    return external.isObject() || external.asBoolean(false) ? name : project + "_" + name;
+  Optional<String> file(String kind, String name) {
+    return file.section(kind).section(name).text("file").map(folder::resolve).map(this::bind);
   }
 
+  String named(String name) {
+    return used.computeIfAbsent(
+            name, _ -> configured.containsKey(name) ? configured.get(name) : declared(name))
+        .name();
+  }
+
+  /**
+   * A volume that outlives the task. Docker calls it {@code PROJECT_NAME}, unless the file gives it
+   * a name or declares it external.
+   */
+  private Volume declared(String name) {
+    Section volume = file.section("volumes").section(name);
+    boolean isOldSyntax = volume.peek("external").isObject();
+    boolean isExternal = isOldSyntax || volume.get("external", Forms::flag).orElse(false);
+    String inDocker =
+        volume
+            .text("name")
+            .or(() -> isOldSyntax ? volume.section("external").text("name") : Optional.empty())
+            .filter(given -> !given.isEmpty())
+            .orElse(isExternal ? name : project + "_" + name);
+    boolean isPlain =
+        volume.text("driver").orElse("local").equals("local")
+            && volume.peek("driver_opts").isEmpty()
+            && volume.peek("labels").isEmpty();
+    return isPlain
+        ? new Volume(name, new Volume.Host(inDocker))
+        : docker(inDocker, volume, "shared", !isExternal);
+  }
+
+  /** The volumes that are mounted, then the other ones of the ECS parameters. */
   List<Volume> all() {
-    return List.copyOf(volumes.values());
+    return Stream.concat(used.values().stream(), configured.values().stream()).distinct().toList();
   }
 }
