@@ -3,8 +3,10 @@ package dev.ordinal.agent;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.link.ManagerSocket;
+import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.manager.channel.ChannelService;
+import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Resource;
@@ -75,6 +77,7 @@ public final class Agent implements AutoCloseable {
     this.machine = machine;
     this.runtime = runtime;
     this.identity = identity;
+    services.put(LogQuery.KIND, new OutputService(runtime.output()));
   }
 
   /**
@@ -203,6 +206,7 @@ public final class Agent implements AutoCloseable {
           leftovers.delete(tasks::containsKey);
           if (!isFirst) {
             runtime.sweep(Instant.now());
+            new OutputRetention(manager, machine.cluster(), runtime.output()).sweep();
           }
         } catch (RuntimeException fault) {
           LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");

@@ -1,6 +1,8 @@
 package dev.ordinal.agent;
 
 import dev.ordinal.agent.link.ManagerCalls;
+import dev.ordinal.agent.output.OutputLimits;
+import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
@@ -102,8 +104,24 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Keeps the instance's identity across restarts (default: ${DEFAULT-VALUE}).")
+      description =
+          "Keeps the instance's identity and the output of tasks across restarts"
+              + " (default: ${DEFAULT-VALUE}).")
   private Path data = Path.of(".ordinal/agent");
+
+  @Within(min = 1)
+  @Option(
+      names = "--log-container-max",
+      paramLabel = "MIB",
+      description = "The newest output kept of each container (default: ${DEFAULT-VALUE}).")
+  private int logContainerMib = OutputLimits.CONTAINER_MIB;
+
+  @Within(min = 1)
+  @Option(
+      names = "--log-total-max",
+      paramLabel = "MIB",
+      description = "The output kept of all containers together (default: ${DEFAULT-VALUE}).")
+  private int logTotalMib = OutputLimits.TOTAL_MIB;
 
   @Within(min = 0)
   @Option(
@@ -148,10 +166,12 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     }
     Path folder = data.toAbsolutePath();
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
+    OutputStore output =
+        new OutputStore(folder.resolve("logs"), OutputLimits.ofMib(logContainerMib, logTotalMib));
     ContainerRuntime runtime =
         docker
-            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull, folder)
-            : new ProcessRuntime(folder.resolve("tasks"), patience);
+            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull, folder, output)
+            : new ProcessRuntime(folder.resolve("tasks"), patience, output);
     HttpClient http = HttpTls.client();
     Agent agent =
         new Agent(

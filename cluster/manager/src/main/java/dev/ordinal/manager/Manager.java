@@ -14,10 +14,12 @@ import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.HttpHandler;
 import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
+import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetAddress;
@@ -67,6 +69,7 @@ public final class Manager implements AutoCloseable {
             store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     Map<String, CallerService> channels = new HashMap<>();
+    channels.put(LogQuery.KIND, new LogsService(store, agents));
     AgentServices services = new AgentServices(agents, channels);
     this.server =
         HttpHandler.listen(settings.address(), site, services, client.access(), settings.secrets());

@@ -19,6 +19,21 @@ public record OutputRequest(
     @Nullable Tail tail,
     boolean follow,
     boolean hasRun) {
+  public OutputRequest following() {
+    return new OutputRequest(task, container, millis, positions, tail, true, hasRun);
+  }
+
+  /** For a reader that was told already if the whole log is missing. */
+  public OutputRequest withoutNoticeOfLoss() {
+    return new OutputRequest(task, container, millis, positions, tail, follow, false);
+  }
+
+  /** Continues this request at a position that an answer has reached. */
+  public OutputRequest from(long position) {
+    Range rest = new Range(position, positions.until());
+    return new OutputRequest(task, container, millis, rest, null, follow, hasRun);
+  }
+
   /** From {@code from}, and before {@code until}. */
   public record Range(long from, long until) {
     public static final Range ALL = startingAt(0);

@@ -8,10 +8,40 @@ import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** Opens channels to agents: directly, or through the manager that an agent is connected to. */
-public record AgentChannels(ClusterStore store, AgentSessions sessions, PeerManagers peers) {
+public final class AgentChannels {
   private static final String RELAY = "relay";
+
+  /** Full windows and their buffers take a quarter of the heap at most. */
+  private static final int CHANNELS_MAX =
+      Math.clamp(
+          Runtime.getRuntime().maxMemory() / 4 / (2 * MessageChannel.WINDOW_BYTES), 128, 4_096);
+
+  private final ClusterStore store;
+  private final AgentSessions sessions;
+  private final PeerManagers peers;
+  private final Semaphore free = new Semaphore(CHANNELS_MAX);
+
+  public AgentChannels(ClusterStore store, AgentSessions sessions, PeerManagers peers) {
+    this.store = store;
+    this.sessions = sessions;
+    this.peers = peers;
+  }
+
+  public AgentSessions sessions() {
+    return sessions;
+  }
+
+  public PeerManagers peers() {
+    return peers;
+  }
+
+  /** The number of open channels that this manager's callers use, to any agent. */
+  public int size() {
+    return CHANNELS_MAX - free.availablePermits();
+  }
 
   /** What one manager asks of another. */
   record Relay(String cluster, String instance, ChannelRequest request) {}
@@ -26,8 +56,24 @@ public record AgentChannels(ClusterStore store, AgentSessions sessions, PeerMana
    */
   public MessageChannel open(String cluster, String instance, String kind, Object body)
       throws ChannelException, InterruptedException {
-    AgentSession.Name name = AgentSessions.name(cluster, instance);
-    ChannelRequest request = ChannelRequest.of(kind, body);
+    if (!free.tryAcquire()) {
+      throw new ChannelException(
+          "This manager has %d channels to agents, its limit. Close one, or use another manager."
+              .formatted(CHANNELS_MAX));
+    }
+    try {
+      MessageChannel channel =
+          route(AgentSessions.name(cluster, instance), ChannelRequest.of(kind, body));
+      channel.onClosed(free::release);
+      return channel;
+    } catch (ChannelException | InterruptedException | RuntimeException e) {
+      free.release();
+      throw e;
+    }
+  }
+
+  private MessageChannel route(AgentSession.Name name, ChannelRequest request)
+      throws ChannelException, InterruptedException {
     Optional<ManagerAddress> other = otherManager(name);
     if (other.isEmpty()) {
       return sessions.openChannel(name, request);

@@ -143,6 +143,9 @@ final class ChannelGate {
     # HELP ordinal_manager_agent_channels Open channels to these agents.
     # TYPE ordinal_manager_agent_channels gauge
     ordinal_manager_agent_channels %d
+    # HELP ordinal_manager_outgoing_channels Open channels to any agent for the callers here.
+    # TYPE ordinal_manager_outgoing_channels gauge
+    ordinal_manager_outgoing_channels %d
     # HELP ordinal_manager_channels Open channels of callers and other managers, up to %d.
     # TYPE ordinal_manager_channels gauge
     ordinal_manager_channels %d
@@ -156,6 +159,7 @@ final class ChannelGate {
         .formatted(
             agents.sessions().size(),
             agents.sessions().channels(),
+            agents.size(),
             CHANNELS_MAX,
             CHANNELS_MAX - free.availablePermits(),
             admitted.sum(),

@@ -1,0 +1,49 @@
+package dev.ordinal.manager.logs;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class LogPrinterTest {
+  private static final String TASK = "0123abcd-0000-4000-8000-000000000000";
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  private void print(boolean withPrefix) throws IOException {
+    LogPrinter printer = new LogPrinter(out, err, withPrefix, withPrefix);
+    printer.print(entry("web", LogSource.STDOUT, "\033[31m\377"));
+    printer.print(entry("web", LogSource.STDERR, "oops\n"));
+    printer.print(entry("web", LogSource.STDOUT, "half"));
+    printer.print(entry("db", LogSource.STDOUT, "up\r\n"));
+    printer.print(entry("db", LogSource.NOTICE, "away \033[2J\n"));
+    printer.flush();
+  }
+
+  private static LogEntry entry(String container, LogSource source, String text) {
+    return new LogEntry(TASK, container, source, Instant.EPOCH, 1, text.getBytes(ISO_8859_1));
+  }
+
+  @Test
+  void withoutAPrefixNothingIsAddedToStandardOutput() throws IOException {
+    print(false);
+    assertThat(out.toString(ISO_8859_1)).isEqualTo("\033[31m\377halfup\r\n");
+    assertThat(err.toString(ISO_8859_1)).isEqualTo("oops\nordinal: away \\x1b[2J\n");
+  }
+
+  @Test
+  void aPrefixBeginsEachLineButNoLaterPieceOfOne() throws IOException {
+    print(true);
+    assertThat(out.toString(ISO_8859_1))
+        .isEqualTo(
+            """
+            1970-01-01T00:00:00.000Z 0123abcd/web | \033[31m\377half
+            1970-01-01T00:00:00.000Z 0123abcd/db | up\r
+            """);
+    assertThat(err.toString(ISO_8859_1)).endsWith("ordinal: 0123abcd/db: away \\x1b[2J\n");
+  }
+}

@@ -1,0 +1,179 @@
+package dev.ordinal.manager.output;
+
+import dev.ordinal.manager.agents.Caller;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.logs.LogEntry;
+import dev.ordinal.manager.logs.LogQuery;
+import dev.ordinal.manager.logs.OutputRequest;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Serves one query: the history first, and then, if asked, what the containers write next. */
+final class LogSession implements AutoCloseable {
+  /** Each takes a channel to an agent. */
+  static final int CONTAINERS_MAX = 100;
+
+  private static final Duration LOOK_PAUSE = Duration.ofMillis(500);
+
+  private final LogsService site;
+  private final Caller caller;
+  private final LogQuery query;
+  private final MessageChannel channel;
+  private final CallerOutput out;
+  private final List<Thread> followers = new ArrayList<>();
+
+  /** The containers that were shown or left out for good. */
+  private final Set<String> known = new HashSet<>();
+
+  private boolean hasToldLimit;
+
+  LogSession(LogsService site, Caller caller, LogQuery query, MessageChannel channel) {
+    this.site = site;
+    this.caller = caller;
+    this.query = query;
+    this.channel = channel;
+    this.out = new CallerOutput(channel);
+  }
+
+  void run() throws ChannelException, InterruptedException {
+    TaskSelection selection =
+        TaskSelection.of(site.store().current(), query.cluster(), query.target());
+    List<ContainerRef> all = containers(selection);
+    requireContainer(selection, all);
+    all.forEach(container -> known.add(identity(container)));
+    if (all.isEmpty()) {
+      out.notice("%s has no tasks yet.".formatted(selection.name()));
+    } else if (all.size() > CONTAINERS_MAX) {
+      out.notice(
+          "This shows the %d running or newest of %d containers. Name a task to see another."
+              .formatted(CONTAINERS_MAX, all.size()));
+    }
+    history(all.stream().limit(CONTAINERS_MAX).toList().reversed());
+    if (query.follow()) {
+      follow(selection);
+    } else if (selection.kind() == TaskSelection.Kind.TASK) {
+      tellIfNeverStarted(selection.tasks().getFirst());
+    }
+  }
+
+  private List<ContainerRef> containers(TaskSelection selection) {
+    return selection.tasks().stream()
+        .flatMap(ContainerRef::of)
+        .filter(each -> query.container() == null || each.name().equals(query.container()))
+        .toList();
+  }
+
+  /** A scheduler may use the ID of a stopped task again. */
+  private static String identity(ContainerRef container) {
+    return container.key() + "/" + container.task().createdAt().millis();
+  }
+
+  private void requireContainer(TaskSelection selection, List<ContainerRef> found) {
+    if (found.isEmpty() && !selection.tasks().isEmpty()) {
+      throw EcsException.invalid(
+          "%s has no container '%s', only %s.",
+          selection.name(),
+          query.container(),
+          selection.tasks().stream()
+              .flatMap(ContainerRef::of)
+              .map(ContainerRef::name)
+              .distinct()
+              .sorted()
+              .collect(Collectors.joining(", ")));
+    }
+  }
+
+  private void tellIfNeverStarted(Task task) throws ChannelException, InterruptedException {
+    Task.Progress progress = task.progress();
+    if (progress.stopCode() == Task.StopCode.TASK_FAILED_TO_START) {
+      String text = "The task failed to start: " + progress.stoppedReason();
+      out.send(List.of(LogEntry.notice(task.id(), "", Instant.now(), text)));
+    }
+  }
+
+  private void history(List<ContainerRef> containers)
+      throws ChannelException, InterruptedException {
+    try (LogHistory history = new LogHistory(site.agents())) {
+      history.send(containers, query, out);
+      Map<ContainerRef, String> failures = history.failures();
+      boolean goesOn =
+          query.follow()
+              && containers.stream().anyMatch(each -> !each.task().progress().isStopped());
+      if (!goesOn && !failures.isEmpty() && failures.size() == containers.size()) {
+        throw new ChannelException(failures.values().iterator().next());
+      }
+      for (Map.Entry<ContainerRef, String> failure : failures.entrySet()) {
+        out.send(List.of(failure.getKey().notice(Instant.now(), failure.getValue())));
+      }
+      for (ContainerRef container : containers) {
+        if (query.follow() && !container.task().progress().isStopped()) {
+          OutputRequest request = LogHistory.request(container, query);
+          OptionalLong reached = history.position(container);
+          request = reached.isPresent() ? request.from(reached.getAsLong()) : request;
+          start(container, request, failures.getOrDefault(container, ""));
+        }
+      }
+    }
+  }
+
+  private void start(ContainerRef container, OutputRequest request, String told) {
+    followers.add(
+        Thread.ofVirtual()
+            .name("logs")
+            .start(new LogFollower(site, container, request, told, out)));
+  }
+
+  private void follow(TaskSelection first) throws ChannelException, InterruptedException {
+    boolean isOfTask = first.kind() == TaskSelection.Kind.TASK;
+    String target = first.kind().name().toLowerCase(Locale.ROOT) + ":" + first.name();
+    long seen = 0;
+    // A caller sends nothing, so this waits for its end.
+    while (!(isOfTask && followers.isEmpty()) && !channel.await(LOOK_PAUSE)) {
+      caller.requireRead(); // A right that was taken away ends the stream.
+      followers.removeIf(follower -> !follower.isAlive());
+      Catalog catalog = site.store().latest();
+      if (!isOfTask && catalog.order() != seen) {
+        boolean isComplete = pickUp(containers(TaskSelection.of(catalog, first.cluster(), target)));
+        seen = isComplete ? catalog.order() : seen;
+      }
+    }
+  }
+
+  /** Follows new containers from their first line. Returns false if some must wait for a place. */
+  private boolean pickUp(List<ContainerRef> all) throws ChannelException, InterruptedException {
+    known.retainAll(all.stream().map(LogSession::identity).collect(Collectors.toSet()));
+    for (ContainerRef container : all.reversed()) {
+      if (known.contains(identity(container))) {
+        continue;
+      } else if (followers.size() >= CONTAINERS_MAX) {
+        if (!hasToldLimit) {
+          out.notice("%d containers are followed; new ones wait.".formatted(CONTAINERS_MAX));
+        }
+        hasToldLimit = true;
+        return false;
+      }
+      known.add(identity(container));
+      OutputRequest.Range since = OutputRequest.Range.startingAt(query.sinceMillis());
+      start(container, container.request(since, OutputRequest.Range.ALL, null), "");
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    followers.forEach(Thread::interrupt);
+  }
+}
