@@ -1,9 +1,11 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
+import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
 import dev.ordinal.manager.listener.ErrorText;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
@@ -22,11 +24,13 @@ final class ApiHandler {
   private static final String TARGET = "AmazonEC2ContainerServiceV20141113.";
 
   private final EcsApi api;
+  private final CloudWatchLogs logs;
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
   private final Repeats repeats = new Repeats();
 
-  ApiHandler(ApiContext site, Authorizer authorizer) {
+  ApiHandler(ApiContext site, AgentChannels agents, Authorizer authorizer) {
+    this.logs = new CloudWatchLogs(site, agents);
     this.api = new EcsApi(site);
     this.webhooks = new WebhookHandler(new WebhookCalls(site.store()));
     this.authorizer = authorizer;
@@ -85,6 +89,9 @@ final class ApiHandler {
     if (ofWebhooks) {
       return !request.method().equals("GET");
     }
+    if (request.header("x-amz-target").startsWith(CloudWatchLogs.TARGET)) {
+      return false; // Only its reading calls are served.
+    }
     String operation = request.header("x-amz-target").replaceFirst(".*\\.", "");
     boolean looks = Stream.of("Describe", "List", "Get").anyMatch(operation::startsWith);
     return !looks && !request.method().equals("GET");
@@ -99,6 +106,9 @@ final class ApiHandler {
   }
 
   private String operate(String target, SignedRequest request, String token) {
+    if (target.startsWith(CloudWatchLogs.TARGET)) {
+      return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body());
+    }
     String scheme = request.header(SCHEME).equals("https") ? "https" : "http";
     ApiRequest beside =
         new ApiRequest(token, scheme + "://" + request.header("host"), atLeast(request));

@@ -66,7 +66,7 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
       AccessControl access,
       Map<String, String> secrets) {
     Authorizer authorizer = new Authorizer(secrets, new Permits(access));
-    ApiHandler api = new ApiHandler(site, authorizer);
+    ApiHandler api = new ApiHandler(site, services.agents(), authorizer);
     AgentHandler agents =
         new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");

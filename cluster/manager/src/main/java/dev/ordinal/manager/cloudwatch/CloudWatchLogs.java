@@ -1,0 +1,53 @@
+package dev.ordinal.manager.cloudwatch;
+
+import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.json.WireJson;
+import dev.ordinal.manager.model.EcsException;
+
+/** Answers the operations of CloudWatch Logs that read. All others are refused by name. */
+public record CloudWatchLogs(ApiContext site, AgentChannels agents) {
+  /** How the header X-Amz-Target begins. */
+  public static final String TARGET = "Logs_20140328.";
+
+  private static final WireJson JSON =
+      new WireJson(
+          Times.MILLIS, why -> new EcsException(EcsException.Kind.SERIALIZATION, "%s", why));
+
+  /**
+   * Returns the answer in JSON.
+   *
+   * @throws EcsException if the request is refused
+   */
+  public String answer(String operation, String body) {
+    try {
+      return JSON.write(perform(operation, body));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new EcsException(EcsException.Kind.SERVER, "The manager is shutting down.");
+    }
+  }
+
+  private Object perform(String operation, String body) throws InterruptedException {
+    LogGroups groups = new LogGroups(site.store().current(), site.realm());
+    GroupCalls calls = new GroupCalls(groups, site.now().millis());
+    return switch (operation) {
+      case "DescribeLogGroups" ->
+          calls.describeGroups(JSON.read(body, GroupCalls.GroupsRequest.class));
+      case "DescribeLogStreams" ->
+          calls.describeStreams(JSON.read(body, GroupCalls.StreamsRequest.class));
+      case "GetLogEvents" ->
+          new StreamReading(groups, agents).get(JSON.read(body, StreamReading.Request.class));
+      case "FilterLogEvents" ->
+          new GroupSearch(agents, JSON.read(body, GroupSearch.Request.class)).run(groups);
+      default ->
+          throw new EcsException(
+              EcsException.Kind.UNKNOWN_OPERATION,
+              "Ordinal does not offer %s. Of CloudWatch Logs it has DescribeLogGroups,"
+                  + " DescribeLogStreams, GetLogEvents and FilterLogEvents. A log group exists as"
+                  + " soon as a task definition names it.",
+              operation);
+    };
+  }
+}

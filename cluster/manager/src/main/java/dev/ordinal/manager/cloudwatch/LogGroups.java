@@ -1,0 +1,129 @@
+package dev.ordinal.manager.cloudwatch;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.output.ContainerRef;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log groups and streams at one moment. They are not stored: a group exists while a task
+ * definition names it, and a stream while its task can be described.
+ */
+record LogGroups(Catalog catalog, Realm realm) {
+  private static final Pattern ARN =
+      Pattern.compile("arn:[^:]*:logs:[^:]*:[^:]*:log-group:([^:]+).*");
+
+  /** The output of one container. */
+  record LogStream(String name, ContainerRef container) {
+    long createdMillis() {
+      return container.task().createdAt().millis();
+    }
+
+    /** When its task stopped; {@code now} if it has not. */
+    long endMillis(long now) {
+      Moment stopped = container.task().progress().stoppedAt();
+      return stopped == null ? now : stopped.millis();
+    }
+  }
+
+  SortedSet<String> names() {
+    return catalog
+        .definitions()
+        .flatMap(definition -> definition.containerDefinitions().stream())
+        .flatMap(container -> option(container, "awslogs-group").stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The name in the ARN of a group, or the name itself. */
+  static String name(String identifier) {
+    Matcher arn = ARN.matcher(identifier);
+    return arn.matches() ? arn.group(1) : identifier;
+  }
+
+  /** The group that a request names in one of two ways. */
+  String require(@Nullable String name, @Nullable String identifier) {
+    if ((name == null) == (identifier == null)) {
+      throw EcsException.invalid("Give either logGroupName or logGroupIdentifier.");
+    }
+    String group = name == null ? name(Objects.requireNonNull(identifier)) : name;
+    if (!names().contains(group)) {
+      throw new EcsException(
+          EcsException.Kind.RESOURCE_NOT_FOUND,
+          "The specified log group does not exist: no task definition has the awslogs-group %s.",
+          group);
+    }
+    return group;
+  }
+
+  String arn(String group) {
+    return "arn:aws:logs:%s:%s:log-group:%s".formatted(realm.region(), realm.account(), group);
+  }
+
+  /** The streams of a group in all clusters, by name. */
+  List<LogStream> streams(String group) {
+    Map<String, List<ContainerDefinition>> logging = new HashMap<>();
+    return catalog.clusters().stream()
+        .flatMap(cluster -> catalog.tasks(cluster.clusterName()))
+        .map(Versioned::value)
+        .flatMap(task ->
+            logging
+                .computeIfAbsent(task.taskDefinitionArn(), arn -> containers(arn, group))
+                .stream()
+                .flatMap(definition -> stream(task, definition)))
+        .sorted(Comparator.comparing(LogStream::name))
+        .toList();
+  }
+
+  private List<ContainerDefinition> containers(String definition, String group) {
+    return catalog.definition(definition).stream()
+        .flatMap(found -> found.containerDefinitions().stream())
+        .filter(container -> option(container, "awslogs-group").equals(Optional.of(group)))
+        .toList();
+  }
+
+  /** As in ECS, it is PREFIX/CONTAINER/TASK. Without a prefix, it is the ID of the container. */
+  private static Stream<LogStream> stream(Task task, ContainerDefinition definition) {
+    Optional<String> prefix = option(definition, "awslogs-stream-prefix");
+    return ContainerRef.of(task)
+        .filter(container -> container.name().equals(definition.name()))
+        .map(container ->
+            new LogStream(
+                prefix
+                    .map(first -> String.join("/", first, container.name(), task.id()))
+                    .orElseGet(() -> id(container.container())),
+                container));
+  }
+
+  /** Docker's ID if it has one. That of a process is not unique. */
+  private static String id(Container container) {
+    String id = container.runtime().runtimeId();
+    return id != null && id.matches("[0-9a-f]{64}")
+        ? id
+        : Realm.name(Realm.Kind.CONTAINER, container.containerArn());
+  }
+
+  private static Optional<String> option(ContainerDefinition container, String name) {
+    return Optional.ofNullable(container.logConfiguration())
+        .filter(log -> log.logDriver().equals("awslogs"))
+        .map(ContainerDefinition.LogConfiguration::options)
+        .map(options -> options.get(name));
+  }
+}
