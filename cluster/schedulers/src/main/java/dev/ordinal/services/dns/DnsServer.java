@@ -5,36 +5,33 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.xbill.DNS.Flags;
-import org.xbill.DNS.Message;
 
 /** Answers DNS queries for the targets of services, over UDP and TCP. */
 public final class DnsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
-  /** Queries are short: a name has at most 255 bytes. */
-  private static final int QUESTION_BYTES_MAX = 2_048;
-
-  private static final int ANSWER_BYTES_MAX = 65_535;
   private static final int CONNECTIONS_MAX = 200;
   private static final int IDLE_MILLIS_MAX = 10_000;
   private static final int PORTS_TRIED_MAX = 20;
 
-  private final ServiceNames names;
-  private final Supplier<Catalog> latest;
+  private final DnsResponder responder;
   private final ServerSocket connections;
   private final DatagramSocket datagrams;
   private final Semaphore free = new Semaphore(CONNECTIONS_MAX);
@@ -42,8 +39,7 @@ public final class DnsServer implements AutoCloseable {
 
   private DnsServer(ServiceNames names, InetSocketAddress listen, Supplier<Catalog> latest)
       throws IOException {
-    this.names = names;
-    this.latest = latest;
+    this.responder = new DnsResponder(names, latest);
     this.connections = new ServerSocket(listen.getPort(), 0, listen.getAddress());
     try {
       this.datagrams =
@@ -91,20 +87,35 @@ public final class DnsServer implements AutoCloseable {
   }
 
   private void takeDatagrams() {
-    byte[] buffer = new byte[QUESTION_BYTES_MAX];
+    byte[] buffer = new byte[DnsResponder.PAYLOAD_BYTES_MAX];
     while (!datagrams.isClosed()) {
       DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
       try {
         datagrams.receive(packet);
-        Message question = new Message(Arrays.copyOf(buffer, packet.getLength()));
-        if (question.getHeader().getFlag(Flags.QR)) {
-          continue; // This is an answer. Two servers would answer each other for ever.
+        byte[] query = Arrays.copyOf(buffer, packet.getLength());
+        Optional<byte[]> answer =
+            responder.answer(
+                query, DnsResponder.Transport.UDP, () -> addressFor(packet.getSocketAddress()));
+        if (answer.isPresent()) {
+          datagrams.send(
+              new DatagramPacket(answer.get(), answer.get().length, packet.getSocketAddress()));
         }
-        byte[] answer = answer(question, ServiceNames.datagramBytes(question));
-        datagrams.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
       } catch (IOException | RuntimeException unanswered) {
         LOG.atDebug().setCause(unanswered).log("a datagram has no answer");
       }
+    }
+  }
+
+  /** The address from which datagrams go to {@code client}. Finding it sends nothing. */
+  private InetAddress addressFor(SocketAddress client) {
+    if (!datagrams.getLocalAddress().isAnyLocalAddress()) {
+      return datagrams.getLocalAddress();
+    }
+    try (DatagramSocket route = new DatagramSocket()) {
+      route.connect(client);
+      return route.getLocalAddress();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -130,10 +141,14 @@ public final class DnsServer implements AutoCloseable {
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(connection.getOutputStream()));
       while (true) {
-        byte[] answer =
-            answer(new Message(in.readNBytes(in.readUnsignedShort())), ANSWER_BYTES_MAX);
-        out.writeShort(answer.length);
-        out.write(answer);
+        byte[] query = in.readNBytes(in.readUnsignedShort());
+        Optional<byte[]> answer =
+            responder.answer(query, DnsResponder.Transport.TCP, connection::getLocalAddress);
+        if (answer.isEmpty()) {
+          return;
+        }
+        out.writeShort(answer.get().length);
+        out.write(answer.get());
         out.flush();
       }
     } catch (IOException | RuntimeException ended) {
@@ -141,10 +156,6 @@ public final class DnsServer implements AutoCloseable {
     } finally {
       free.release();
     }
-  }
-
-  private byte[] answer(Message question, int bytes) {
-    return names.answer(question, latest.get()).toWire(bytes);
   }
 
   @Override

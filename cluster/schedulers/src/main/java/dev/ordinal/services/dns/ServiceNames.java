@@ -10,14 +10,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
 import org.xbill.DNS.Name;
-import org.xbill.DNS.OPTRecord;
-import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
@@ -27,7 +27,7 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * Answers DNS queries for the targets of a service (RFC 1035; SRV: RFC 2782). The name is {@code
+ * The zone of services (RFC 1035; SRV: RFC 2782). The name of a service is {@code
  * SERVICE.CLUSTER.DOMAIN}, with or without the prefix {@code _ANY._tcp.} that clients of SRV
  * records use. If {@code ANY} is the name or container port of one of several load balancers, the
  * answer has the ports for that one.
@@ -36,10 +36,11 @@ final class ServiceNames {
   /** How long answers may be cached. Tasks that are removed keep answering for longer. */
   static final long TTL_SECONDS = 2;
 
-  /** The size of UDP answers for clients that do not state a size (RFC 1035, section 4.2.1). */
-  private static final int DATAGRAM_BYTES = 512;
+  /** What the records of one answer may take, so that it fits into a message of 65,535 bytes. */
+  private static final int RECORDS_BYTES_MAX = 64_000;
 
-  private static final int PAYLOAD_BYTES_MAX = 8_192;
+  /** An AAAA record with a compressed name; an SRV record takes less, without its target. */
+  private static final int RECORD_BYTES = 28;
 
   /** A name has at most 255 bytes; service, cluster and task need the rest. */
   private static final int DOMAIN_BYTES_MAX = 80;
@@ -47,6 +48,7 @@ final class ServiceNames {
   private static final long SERIAL_MASK = 0xFFFF_FFFFL;
 
   private final Name domain;
+  private final Name server;
 
   /**
    * @param domain such as {@code ordinal.internal}
@@ -62,66 +64,70 @@ final class ServiceNames {
       throw new IllegalArgumentException(
           "a domain has at most %d letters, '%s' has more".formatted(DOMAIN_BYTES_MAX, domain));
     }
+    this.server = within("ns", this.domain);
   }
 
-  /** The largest UDP answer that the client of {@code question} accepts. */
-  static int datagramBytes(Message question) {
-    OPTRecord options = question.getOPT();
-    return options == null
-        ? DATAGRAM_BYTES
-        : Math.clamp(options.getPayloadSize(), DATAGRAM_BYTES, PAYLOAD_BYTES_MAX);
-  }
-
-  /** Answers {@code question} in the state {@code seen}. */
-  Message answer(Message question, Catalog seen) {
-    Message answer = new Message(question.getHeader().getID());
-    answer.getHeader().setFlag(Flags.QR);
-    answer.getHeader().setOpcode(question.getHeader().getOpcode());
-    if (question.getHeader().getFlag(Flags.RD)) {
-      answer.getHeader().setFlag(Flags.RD);
-    }
-    if (question.getOPT() != null) {
-      answer.addRecord(new OPTRecord(PAYLOAD_BYTES_MAX, 0, 0), Section.ADDITIONAL);
-    }
-    Record asked = question.getQuestion();
-    if (question.getHeader().getOpcode() != Opcode.QUERY) {
-      answer.getHeader().setRcode(Rcode.NOTIMP);
-    } else if (asked == null) {
-      answer.getHeader().setRcode(Rcode.FORMERR);
-    } else {
-      answer.addRecord(asked, Section.QUESTION);
-      answer(asked, answer, seen);
-    }
-    return answer;
-  }
-
-  private void answer(Record asked, Message answer, Catalog seen) {
-    if (!asked.getName().subdomain(domain)) {
+  /**
+   * Fills {@code answer} with the result of the question {@code asked}.
+   *
+   * @param own returns the address at which the client reaches this server
+   */
+  void answer(Record asked, Message answer, Catalog seen, Supplier<InetAddress> own) {
+    Name name = asked.getName();
+    int type = asked.getType();
+    boolean isInternet = asked.getDClass() == DClass.IN || asked.getDClass() == DClass.ANY;
+    if (!name.subdomain(domain) || !isInternet || type == Type.AXFR || type == Type.IXFR) {
       answer.getHeader().setRcode(Rcode.REFUSED);
       return;
     }
     answer.getHeader().setFlag(Flags.AA);
-    Optional<List<Reached>> found = find(asked.getName(), seen);
-    if (found.isEmpty() && !asked.getName().equals(domain)) {
-      answer.getHeader().setRcode(Rcode.NXDOMAIN);
-    }
-    List<Reached> reached = new ArrayList<>(found.orElse(List.of()));
-    if (!reached.isEmpty()) {
-      // Rotates the answers, for clients that always take the first one.
-      Collections.rotate(reached, answer.getHeader().getID());
-    }
-    if (asked.getType() == Type.SRV) {
-      reached.removeIf(each -> each.port() == 0);
-      reached.forEach(each -> answer.addRecord(each.service(asked.getName()), Section.ANSWER));
-      addresses(reached).forEach(each -> answer.addRecord(each, Section.ADDITIONAL));
+    if (name.equals(domain)) {
+      addApex(type, answer, seen, own);
+    } else if (name.equals(server)) {
+      addAddresses(asked, List.of(new Reached(server, own.get(), 0)), answer);
     } else {
-      addresses(reached.stream().map(each -> each.as(asked.getName())).toList()).stream()
-          .filter(each -> each.getType() == asked.getType())
-          .forEach(each -> answer.addRecord(each, Section.ANSWER));
+      find(name, seen)
+          .ifPresentOrElse(
+              reached -> addTargets(asked, reached, answer),
+              () -> answer.getHeader().setRcode(Rcode.NXDOMAIN));
     }
     if (answer.getSection(Section.ANSWER).isEmpty()) {
       answer.addRecord(authority(seen), Section.AUTHORITY);
     }
+  }
+
+  private void addApex(int type, Message answer, Catalog seen, Supplier<InetAddress> own) {
+    if (type == Type.SOA || type == Type.ANY) {
+      answer.addRecord(authority(seen), Section.ANSWER);
+    } else if (type == Type.NS) {
+      answer.addRecord(new NSRecord(domain, DClass.IN, TTL_SECONDS, server), Section.ANSWER);
+      answer.addRecord(new Reached(server, own.get(), 0).record(), Section.ADDITIONAL);
+    }
+  }
+
+  private static void addTargets(Record asked, List<Reached> found, Message answer) {
+    List<Reached> reached = new ArrayList<>(found);
+    // Rotates the answers, for clients that always take the first one.
+    Collections.rotate(reached, answer.getHeader().getID());
+    if (asked.getType() != Type.SRV) {
+      addAddresses(asked, reached, answer);
+      return;
+    }
+    int nameBytes = reached.stream().mapToInt(each -> each.name().length()).max().orElse(0);
+    List<Reached> served =
+        reached.stream()
+            .filter(each -> each.port() != 0)
+            .limit(RECORDS_BYTES_MAX / (RECORD_BYTES + nameBytes))
+            .toList();
+    served.forEach(each -> answer.addRecord(each.service(asked.getName()), Section.ANSWER));
+    addresses(served).forEach(each -> answer.addRecord(each, Section.ADDITIONAL));
+  }
+
+  private static void addAddresses(Record asked, List<Reached> reached, Message answer) {
+    addresses(reached.stream().map(each -> each.as(asked.getName())).toList()).stream()
+        .filter(each -> each.getType() == asked.getType() || asked.getType() == Type.ANY)
+        .limit(RECORDS_BYTES_MAX / RECORD_BYTES)
+        .forEach(each -> answer.addRecord(each, Section.ANSWER));
   }
 
   /**
@@ -152,8 +158,8 @@ final class ServiceNames {
         domain,
         DClass.IN,
         TTL_SECONDS,
-        domain,
-        domain,
+        server,
+        within("hostmaster", domain),
         serial,
         TTL_SECONDS,
         TTL_SECONDS,
@@ -166,22 +172,31 @@ final class ServiceNames {
     return reached.stream().map(Reached::record).distinct().toList();
   }
 
-  /** Finds the targets of a name; empty if there is no such name. */
+  /**
+   * Finds the targets of a name below the domain; empty if there is no such name. A name that only
+   * has others below it exists without targets: NXDOMAIN would deny those too (RFC 8020).
+   */
   private Optional<List<Reached>> find(Name name, Catalog seen) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
       labels.add(name.getLabelString(i));
     }
-    if (labels.size() < 2) {
-      return Optional.empty();
-    }
     String cluster = labels.removeLast();
+    if (labels.isEmpty()) {
+      return seen.clusters().stream()
+          .filter(each -> each.isActive() && each.clusterName().equalsIgnoreCase(cluster))
+          .findAny()
+          .map(_ -> List.of());
+    }
     String service = labels.removeLast();
-    boolean isWhole = labels.isEmpty() || (labels.size() == 2 && labels.getFirst().startsWith("_"));
+    boolean isPrefix = labels.stream().allMatch(label -> label.startsWith("_"));
+    boolean isWhole = labels.isEmpty() || (labels.size() == 2 && isPrefix);
     List<Service> named = seen.servicesNamed(cluster, service).toList();
     if (named.size() != 1) {
       // If several services match, none is returned, as it could be the wrong one.
       return Optional.empty();
+    } else if (labels.size() == 1 && isPrefix) {
+      return Optional.of(List.of());
     }
     String port =
         isWhole && !labels.isEmpty() ? labels.getFirst().substring(1).toLowerCase(Locale.ROOT) : "";
