@@ -128,11 +128,7 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
   }
 
   private static boolean hasTold(Service service, String message) {
-    long changed = service.deployments().getFirst().updatedAt().millis();
-    return service.events().stream()
-        .takeWhile(event ->
-            event.createdAt().millis() >= changed && !event.message().endsWith(Service.STEADY))
-        .anyMatch(event -> isSame(event, message));
+    return service.eventsSinceSteady().anyMatch(event -> isSame(event, message));
   }
 
   /** Ignores the named instance, as the closest match changes while others fill up. */

@@ -49,7 +49,7 @@ public final class ServiceScheduler implements AutoCloseable {
     this.store = store;
     this.pace = pace;
     this.tasks = new ServiceTasks(new TaskLauncher(store, realm), clock);
-    this.loop = new ReconcileLoop(store, "services", null, this::reconcile);
+    this.loop = new ReconcileLoop(store, Service.SCHEDULER, null, this::reconcile);
   }
 
   /**

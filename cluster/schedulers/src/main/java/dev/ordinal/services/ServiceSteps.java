@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.placement.ServiceDemand;
@@ -28,9 +29,7 @@ import java.util.stream.Collectors;
  * search for.
  */
 record ServiceSteps(ServiceEvents events) {
-  private static final String UNPLACED =
-      "was unable to place a task because no container instance met all of its requirements."
-          + " Reason: ";
+  private static final String UNPLACED = ServiceAction.UNPLACED.text();
 
   /** In one transaction. */
   private static final int STOPPED_MAX = 100;
@@ -97,7 +96,8 @@ record ServiceSteps(ServiceEvents events) {
       messages.add(ServiceEvents.named(unhealthy) + " failed container health checks.");
     }
     messages.add(
-        "has stopped %d running tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
+        ServiceAction.TASKS_STOPPED.text()
+            + "%d running tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
     events.decide(
         messages,
         now ->
@@ -132,16 +132,10 @@ record ServiceSteps(ServiceEvents events) {
           own.stream()
               .filter(task -> service.isOfNewest(task) && Health.hasEndedUnasked(task))
               .max(Comparator.comparingLong(Task::stoppedMillis))
-              .ifPresent(last ->
-                  events.tellOnce(
-                      "is unable to consistently start tasks successfully.", " " + end(last)));
-      case STUCK ->
-          events.tellOnce(
-              "was unable to stop or start tasks during a deployment because of the service"
-                  + " deployment configuration. Update the minimumHealthyPercent or maximumPercent"
-                  + " value and try again.");
-      case PROTECTED ->
-          events.tellOnce("was unable to scale in due to (reason tasks under protection).");
+              .ifPresent(
+                  last -> events.tellOnce(ServiceAction.START_IMPAIRED.text(), " " + end(last)));
+      case STUCK -> events.tellOnce(ServiceAction.STUCK.text());
+      case PROTECTED -> events.tellOnce(ServiceAction.PROTECTED.text());
       case OVER -> deactivate();
       case CHANGING, PAUSING, CROWDED, HALTED -> {}
     }

@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.NetworkConfiguration;
+import dev.ordinal.manager.model.PlacementFailure;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
@@ -138,25 +139,13 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
         .map(closest ->
             new Result(
                 started.tasks(),
-                "The closest matching (container-instance %s) %s."
-                    .formatted(closest.getKey(), describe(closest.getValue())),
+                PlacementFailure.sentence(closest.getKey(), closest.getValue()),
                 started.details().getOrDefault(closest.getKey(), "")))
-        .orElse(
-            new Result(started.tasks(), "No Container Instances were found in your cluster.", ""));
+        .orElse(new Result(started.tasks(), PlacementFailure.NO_INSTANCES, ""));
   }
 
   private static int rank(String reason) {
     int check = CHECKS.indexOf(reason);
     return check < 0 ? CHECKS.size() : check;
-  }
-
-  private static String describe(String reason) {
-    return switch (reason) {
-      case "RESOURCE:CPU" -> "has insufficient CPU units available";
-      case "RESOURCE:MEMORY" -> "has insufficient memory available";
-      case "RESOURCE:PORTS" -> "is already using a port required by your task";
-      case "ATTRIBUTE" -> "is missing an attribute required by your task";
-      default -> "encountered error \"%s\"".formatted(reason.replaceAll("\\.$", ""));
-    };
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.services;
 
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
@@ -21,10 +22,11 @@ record TargetChanges(ServiceEvents events, PortCheck ports) {
   List<Candidate> apply(TargetPlan plan) {
     if (!plan.unknown().isEmpty()) {
       events.tellOnce(
-          "was unable to register %s: a container instance needs the attribute %s, its IP address."
-              .formatted(
-                  ServiceEvents.named(plan.unknown().stream().map(Task::id).toList()),
-                  Traffic.ADDRESS));
+          ServiceAction.UNREGISTERED.text()
+              + "%s: a container instance needs the attribute %s, its IP address."
+                  .formatted(
+                      ServiceEvents.named(plan.unknown().stream().map(Task::id).toList()),
+                      Traffic.ADDRESS));
     }
     List<Target> added = new ArrayList<>();
     List<Candidate> refusing = new ArrayList<>();

@@ -10,14 +10,15 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.EventFormat;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Events of clusters as lines of JSON. Each has the task or instance as {@code DescribeTasks} or
- * {@code DescribeContainerInstances} returned it right after the change.
+ * Events of clusters as lines of JSON. Those of a task or instance have its description as it was
+ * right after the change.
  */
 public record EventLines(EventFormat format, Realm realm) {
   private static final JsonMapper MAPPER = Times.TEXT.mapper();
@@ -40,7 +41,22 @@ public record EventLines(EventFormat format, Realm realm) {
       String region,
       List<String> resources,
       long order,
-      Object detail) {}
+      Object detail) {
+    /** With an ID of its own, as one transaction can cause several events about a service. */
+    private Event numbered(int index) {
+      return new Event(
+          version,
+          TaskTemplate.id(id, index),
+          detailType,
+          source,
+          account,
+          time,
+          region,
+          resources,
+          order,
+          detail);
+    }
+  }
 
   private record CloudEvent(
       String specversion,
@@ -69,39 +85,46 @@ public record EventLines(EventFormat format, Realm realm) {
   /** Adds the cluster, which the description of an instance lacks. */
   private record OfInstance(String clusterArn, @JsonUnwrapped DescribedInstance instance) {}
 
-  /** One line for each changed task and instance, without line breaks. */
+  /** One line for each event of a transaction, without line breaks. */
   public List<String> of(Changed changed, Moment now) {
     List<String> lines = new ArrayList<>();
     for (Task task : changed.tasks()) {
       DescribedTask described = DescribedTask.of(new Versioned<>(task, changed.order()));
-      lines.add(line(TASK, task.taskArn(), changed.order(), now, described));
+      lines.add(line(event(TASK, task.taskArn(), changed.order(), now, described)));
     }
     for (InstanceState state : changed.instances()) {
-      lines.add(
-          line(
-              INSTANCE,
-              state.instance().containerInstanceArn(),
-              changed.order(),
-              now,
-              new OfInstance(
-                  realm.arn(Realm.Kind.CLUSTER, state.cluster()), DescribedInstance.of(state))));
+      String arn = state.instance().containerInstanceArn();
+      OfInstance described =
+          new OfInstance(
+              realm.arn(Realm.Kind.CLUSTER, state.cluster()), DescribedInstance.of(state));
+      lines.add(line(event(INSTANCE, arn, changed.order(), now, described)));
+    }
+    for (ServiceChange change : changed.services()) {
+      String arn = change.after().service().serviceArn();
+      List<ServiceEventDetail> details = ServiceEventDetail.of(change);
+      for (int i = 0; i < details.size(); i++) {
+        ServiceEventDetail detail = details.get(i);
+        lines.add(line(event(detail.detailType(), arn, changed.order(), now, detail).numbered(i)));
+      }
     }
     return lines;
   }
 
-  private String line(String type, String arn, long order, Moment now, Object detail) {
-    Event event =
-        new Event(
-            "0",
-            TaskTemplate.id(arn, Math.toIntExact(order & Integer.MAX_VALUE)),
-            type,
-            "aws.ecs",
-            realm.account(),
-            now,
-            realm.region(),
-            List.of(arn),
-            order,
-            detail);
+  private Event event(String type, String arn, long order, Moment now, Object detail) {
+    return new Event(
+        "0",
+        TaskTemplate.id(arn, Math.toIntExact(order & Integer.MAX_VALUE)),
+        type,
+        "aws.ecs",
+        realm.account(),
+        now,
+        realm.region(),
+        List.of(arn),
+        order,
+        detail);
+  }
+
+  private String line(Event event) {
     return MAPPER.writeValueAsString(
         switch (format) {
           case CLOUDWATCH -> event;

@@ -9,6 +9,8 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.manager.catalog.Keys.InstanceName;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +65,34 @@ final class ChangeReader implements Subscription.Handler {
         tasks.add(documents.read(new Row(change.key(), content, record.order()), Task.class));
       }
     }
-    return new Changed(record.order().value(), tasks, instances(record, names));
+    return new Changed(record.order().value(), tasks, instances(record, names), services(record));
+  }
+
+  /** Compares two snapshots, so every reader derives the same changes from a record. */
+  private List<ServiceChange> services(JournalRecord record) {
+    List<List<String>> names =
+        record.changes().stream()
+            .filter(change -> !change.isDeletion())
+            .map(Change::key)
+            .filter(ServiceRecords::has)
+            .map(key -> Keys.parts(key).stream().skip(2).toList())
+            .filter(name -> name.size() == 2)
+            .distinct()
+            .toList();
+    if (names.isEmpty()) {
+      return List.of();
+    }
+    Catalog before =
+        new Catalog(snapshots.apply(OrderId.of(record.order().value() - 1)), documents);
+    Catalog after = new Catalog(snapshots.apply(record.order()), documents);
+    List<ServiceChange> changes = new ArrayList<>();
+    for (List<String> name : names) {
+      ManagedService old =
+          ServiceRecords.find(before, name.getFirst(), name.getLast()).orElse(null);
+      ServiceRecords.find(after, name.getFirst(), name.getLast())
+          .ifPresent(service -> changes.add(new ServiceChange(old, service)));
+    }
+    return changes;
   }
 
   private List<InstanceState> instances(JournalRecord record, SortedSet<InstanceName> names) {

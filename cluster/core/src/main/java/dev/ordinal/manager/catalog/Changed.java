@@ -1,22 +1,31 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
 
 /**
- * The tasks and instances that one transaction changed.
+ * The tasks, instances and services that one transaction changed.
  *
  * @param order its order ID
  * @param tasks as they are after it, by cluster and ID
  * @param instances likewise, without deleted ones
+ * @param services likewise, with their state before it
  */
-public record Changed(long order, List<Task> tasks, List<InstanceState> instances) {
+public record Changed(
+    long order, List<Task> tasks, List<InstanceState> instances, List<ServiceChange> services) {
   public Changed {
     tasks = List.copyOf(tasks);
     instances = List.copyOf(instances);
+    services = List.copyOf(services);
+  }
+
+  /** Without services. */
+  public Changed(long order, List<Task> tasks, List<InstanceState> instances) {
+    this(order, tasks, instances, List.of());
   }
 
   public boolean isEmpty() {
-    return tasks.isEmpty() && instances.isEmpty();
+    return tasks.isEmpty() && instances.isEmpty() && services.isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.client.Key;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
@@ -15,6 +16,11 @@ public final class ServiceRecords {
 
   public static Optional<ManagedService> find(Catalog catalog, String cluster, String name) {
     return catalog.service(cluster, name).map(service -> joined(catalog, service));
+  }
+
+  /** Whether {@code key} is that of one of the two records. */
+  static boolean has(Key key) {
+    return Keys.SERVICES.has(key) || Keys.parts(key).get(1).equals(DETAILS.name());
   }
 
   /** Returns {@code service} with its details. */

@@ -3,6 +3,7 @@ package dev.ordinal.manager.model;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ public record Service(
 
   /** How the event ends that reports a steady state. */
   public static final String STEADY = "has reached a steady state.";
+
+  /** The name under which service schedulers publish their figures. */
+  public static final String SCHEDULER = "services";
 
   private static final int EVENTS_MAX = 100;
 
@@ -179,6 +183,14 @@ public record Service(
 
   public Service with(Status other) {
     return with(other, desiredCount, taskDefinition, deployments, events);
+  }
+
+  /** The events since the service was last steady or changed, the newest first. */
+  public Stream<Event> eventsSinceSteady() {
+    long changed = deployments.getFirst().updatedAt().millis();
+    return events.stream()
+        .takeWhile(
+            event -> event.createdAt().millis() >= changed && !event.message().endsWith(STEADY));
   }
 
   /** The last event's message; empty: there is none. */

@@ -250,6 +250,12 @@ public record Task(
       return stoppedReason != null && stoppedReason.startsWith(STOPPED_BY_SCHEDULER);
     }
 
+    /** Whether a scheduler stopped the task as unhealthy. */
+    public boolean hasFailedChecks() {
+      return stopCode == StopCode.SERVICE_SCHEDULER_INITIATED
+          && String.valueOf(stoppedReason).startsWith(FAILED_CHECKS);
+    }
+
     public boolean isStopped() {
       return lastStatus == TaskStatus.STOPPED;
     }
