@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,15 +21,27 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "ordinal cluster",
     mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "explain | schedulers | secret",
-    description = "Explains placements, shows what schedulers do, and stores secrets.",
-    subcommands = {ExplainVerb.class, SecretVerbs.class})
+    synopsisSubcommandLabel = "VERB",
+    description = "Shows what runs in a cluster and what is wrong, and stores secrets.",
+    subcommands = {
+      ServicesVerb.class,
+      TasksVerb.class,
+      InstancesVerb.class,
+      WhyVerb.class,
+      ExplainVerb.class,
+      SecretVerbs.class
+    })
 public final class ClusterMain {
   private ClusterMain() {}
 
   public static void main(String[] arguments) {
     String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
-    System.exit(CommandLines.of(new ClusterMain(), new PlainErrors()).execute(given));
+    System.exit(line().execute(given));
+  }
+
+  /** The command line, for those who run it in their own process. */
+  public static CommandLine line() {
+    return CommandLines.of(new ClusterMain(), new PlainErrors());
   }
 
   @Command(

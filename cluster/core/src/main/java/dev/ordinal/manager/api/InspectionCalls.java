@@ -1,12 +1,38 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.inspect.NamedTasks;
+import dev.ordinal.manager.inspect.ServiceSummary;
 import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.inspect.TaskSummary;
 
 /** The operations behind {@code ordinal cluster}. ECS does not have them. They only read. */
 record InspectionCalls(ApiContext site) {
   void addTo(EcsApi api) {
     api.addOwn(NamedTasks.OPERATION, NamedTasks.Query.class, this::namedTasks);
+    api.addOwn(
+        Diagnosis.OPERATION,
+        NamedTasks.Query.class,
+        (asked, request) ->
+            inspector(request).diagnose(asked.cluster(), ApiRequest.given(asked.name(), "name")));
+    api.addOwn(
+        ServiceSummary.OPERATION,
+        ServiceSummary.Query.class,
+        (asked, request) -> ServiceSummary.list(inspector(request), asked));
+    api.addOwn(
+        TaskSummary.OPERATION,
+        TaskSummary.Query.class,
+        (asked, request) -> TaskSummary.list(inspector(request), asked));
+    api.addOwn(
+        InstanceSummary.OPERATION,
+        InstanceSummary.Query.class,
+        (asked, request) -> InstanceSummary.list(inspector(request), asked));
+  }
+
+  private Inspector inspector(ApiRequest request) {
+    return new Inspector(site.read(request), site.now());
   }
 
   private NamedTasks namedTasks(NamedTasks.Query asked, ApiRequest request) {

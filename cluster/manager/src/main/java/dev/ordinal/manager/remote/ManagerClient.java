@@ -1,5 +1,6 @@
 package dev.ordinal.manager.remote;
 
+import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.inspect.NamedTasks;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.EcsException;
@@ -73,6 +74,11 @@ public final class ManagerClient implements AutoCloseable {
   /** Passes the headers that sign a GET or a websocket to {@code header}; none without a key. */
   public void sign(URI uri, BiConsumer<String, String> header) {
     signer.ifPresent(known -> known.sign(uri, header));
+  }
+
+  /** Opens streams, such as logs, with the same managers and key. */
+  public ManagerChannels channels() {
+    return new ManagerChannels(http, managers, signer);
   }
 
   /** Resolves the name of a service, job or task, see {@link TaskSelection#of}. */

@@ -1,0 +1,273 @@
+package dev.ordinal.manager.diagnosis;
+
+import static dev.ordinal.manager.diagnosis.Phrases.between;
+import static dev.ordinal.manager.diagnosis.Phrases.count;
+import static dev.ordinal.manager.diagnosis.Phrases.definition;
+import static dev.ordinal.manager.diagnosis.Phrases.shortId;
+
+import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
+import dev.ordinal.manager.model.ServiceDeployment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Explains the state of a service: every problem that it has now, the most important first. */
+public final class ServiceDiagnosis {
+  /** A task that has run for this long no longer counts as part of a crash loop. */
+  private static final long STABLE_MILLIS = 40_000;
+
+  /** Failures that a service has recovered from are mentioned for this long. */
+  private static final long RECENT_MILLIS = 3_600_000;
+
+  private final ManagedService managed;
+  private final Service service;
+  private final List<Task> tasks;
+  private final List<Instance> instances;
+  private final ClusterEvidence cluster;
+  private final List<Task> live;
+
+  /** The live tasks of the primary deployment. */
+  private final List<Task> current;
+
+  private final int desired;
+
+  /**
+   * Prepares a diagnosis.
+   *
+   * @param tasks of the service, including stopped ones
+   * @param instances all registered ones of its cluster
+   */
+  public ServiceDiagnosis(
+      ManagedService managed, List<Task> tasks, List<Instance> instances, ClusterEvidence cluster) {
+    this.managed = managed;
+    this.service = managed.service();
+    this.tasks = List.copyOf(tasks);
+    this.instances = List.copyOf(instances);
+    this.cluster = cluster;
+    this.live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
+    this.current = live.stream().filter(service::isOfNewest).toList();
+    this.desired =
+        service.isDaemon() && service.isActive()
+            ? demand().daemonPlaces(instances).size()
+            : service.desiredCount();
+  }
+
+  private ServiceDemand demand() {
+    return ServiceDemand.ofAll(service, cluster.definitions());
+  }
+
+  /** For a daemon, the number of instances that should run it. */
+  public int desired() {
+    return desired;
+  }
+
+  public long running() {
+    return live.stream().filter(Task::isRunning).count();
+  }
+
+  public long pending() {
+    return live.size() - running();
+  }
+
+  public Diagnosis diagnose() {
+    if (!service.isActive()) {
+      long left = tasks.stream().filter(task -> !task.progress().isStopped()).count();
+      return Diagnosis.of(
+          Cause.DELETED,
+          "Service %s was deleted, and has %s left."
+              .formatted(service.serviceName(), count(left, "task")));
+    }
+    return Stream.of(
+            noScheduler(),
+            failedDeployment(),
+            lostAgents(),
+            unplaced(),
+            failing(),
+            unwell(),
+            blocked())
+        .flatMap(Optional::stream)
+        .reduce(Diagnosis::and)
+        .orElseGet(this::well)
+        .after(summary());
+  }
+
+  private String summary() {
+    long primary = current.stream().filter(Task::isRunning).count();
+    long older = running() - primary;
+    return "Service %s runs %d of %s of %s%s."
+        .formatted(
+            service.serviceName(),
+            primary,
+            count(desired, "task"),
+            definition(service.taskDefinition()),
+            older == 0 ? "" : ", and %d of other deployments".formatted(older));
+  }
+
+  private Optional<Diagnosis> noScheduler() {
+    return cluster.hasScheduler()
+        ? Optional.empty()
+        : Optional.of(
+            Diagnosis.of(
+                Cause.NO_SCHEDULER,
+                "No service scheduler is running, so no task is started or replaced. Start one with"
+                    + " 'ordinal scheduler'."));
+  }
+
+  private Optional<Diagnosis> failedDeployment() {
+    ServiceDeployment latest = managed.latest();
+    if (!latest.hasFailed()) {
+      return Optional.empty();
+    }
+    String failed =
+        "The deployment of %s was stopped by %s."
+            .formatted(
+                definition(latest.target().template().taskDefinition()),
+                latest.outcome().cause() == ServiceDeployment.Cause.USER
+                    ? "a user"
+                    : "the circuit breaker");
+    if (managed.isHalted()) {
+      String next = "It starts no more tasks. Update the service to deploy again.";
+      return Optional.of(Diagnosis.of(Cause.DEPLOYMENT_FAILED, failed + " " + next));
+    }
+    String back =
+        switch (latest.status()) {
+          case ROLLBACK_SUCCESSFUL -> "The service was rolled back to %s.";
+          case ROLLBACK_FAILED -> "The rollback to %s failed too.";
+          case ROLLBACK_IN_PROGRESS, IN_PROGRESS, SUCCESSFUL, STOPPED ->
+              "The service is rolling back to %s.";
+        };
+    Diagnosis rollback =
+        Diagnosis.of(
+            Cause.ROLLED_BACK, failed + " " + back.formatted(definition(service.taskDefinition())));
+    return Optional.of(
+        failures(latest.id()).findFirst().map(this::failure).map(rollback::and).orElse(rollback));
+  }
+
+  private Optional<Diagnosis> lostAgents() {
+    List<Task> lost =
+        live.stream().filter(task -> !cluster.isConnected().test(task.instanceId())).toList();
+    return lost.stream()
+        .findFirst()
+        .map(first ->
+            Diagnosis.of(
+                Cause.LOST_AGENT,
+                "The state of %s is unknown: the agent of instance %s is not connected."
+                    .formatted(count(lost.size(), "task"), shortId(first.instanceId())),
+                "Check that machine, and start 'ordinal agent' there."));
+  }
+
+  private Optional<Diagnosis> unplaced() {
+    boolean runsNowhere = service.isDaemon() && desired == 0;
+    // During a deployment, older tasks may hold room that they are about to give up.
+    boolean mayMakeRoom =
+        live.size() > current.size() && standing(EnumSet.of(ServiceAction.UNPLACED)).isEmpty();
+    if ((current.size() >= desired && !runsNowhere) || mayMakeRoom || managed.isHalted()) {
+      return Optional.empty();
+    }
+    ServiceDemand demand = demand();
+    TaskDefinition definition = cluster.definitions().apply(service.taskDefinition()).orElseThrow();
+    if (!service.isDaemon() || runsNowhere) {
+      return new PlacementDiagnosis(service, definition, demand).on(instances);
+    }
+    Set<String> missing = new TreeSet<>(demand.daemonPlaces(instances));
+    current.forEach(task -> missing.remove(task.instanceId()));
+    List<Instance> places = instances.stream().filter(each -> missing.contains(each.id())).toList();
+    return places.isEmpty()
+        ? Optional.empty()
+        : new PlacementDiagnosis(service, definition, demand).on(places);
+  }
+
+  /** The last failure of the primary deployment, unless a later task has proved stable. */
+  private Optional<Diagnosis> failing() {
+    List<Task> failures = failures(managed.revision().id()).toList();
+    List<Task> stable = current.stream().filter(this::isStable).toList();
+    return failures.stream()
+        .findFirst()
+        .filter(_ -> stable.size() < desired)
+        .filter(last ->
+            stable.stream().allMatch(task -> task.createdAt().millis() < last.stoppedMillis()))
+        .map(last ->
+            failure(last)
+                .after("%s of this deployment failed.".formatted(count(failures.size(), "task"))));
+  }
+
+  private Diagnosis failure(Task task) {
+    Diagnosis end = TaskDiagnosis.of(task, cluster);
+    return end.cause().isProblem()
+        ? end
+        : new Diagnosis(Cause.CRASHED, end.sentences(), end.output())
+            .and(Diagnosis.of(Cause.CRASHED, "The command of a service must keep running."));
+  }
+
+  /** The newest first. */
+  private Stream<Task> failures(String deployment) {
+    return tasks.stream()
+        .filter(task -> deployment.equals(task.startedBy()) && TaskDiagnosis.hasEndedUnasked(task))
+        .sorted(Comparator.comparingLong(Task::stoppedMillis).reversed());
+  }
+
+  private boolean isStable(Task task) {
+    Moment started = task.progress().startedAt();
+    return started != null
+        && task.progress().healthStatus() != HealthStatus.UNHEALTHY
+        && cluster.now().millis() - started.millis() >= STABLE_MILLIS;
+  }
+
+  /** One task that is unhealthy or does not start, and has not stopped yet. */
+  private Optional<Diagnosis> unwell() {
+    return tasks.stream()
+        .filter(task -> !task.progress().isStopped())
+        .filter(
+            task -> !task.isRunning() || task.progress().healthStatus() == HealthStatus.UNHEALTHY)
+        .map(task -> TaskDiagnosis.of(task, cluster))
+        .filter(each -> each.cause().isProblem() && each.cause() != Cause.LOST_AGENT)
+        .findFirst();
+  }
+
+  private Optional<Diagnosis> blocked() {
+    return standing(
+            EnumSet.of(ServiceAction.STUCK, ServiceAction.PROTECTED, ServiceAction.UNREGISTERED))
+        .map(event ->
+            Diagnosis.of(Cause.BLOCKED, "The scheduler " + ServiceAction.withoutService(event)));
+  }
+
+  /** The newest such event since the service was last steady or changed. */
+  private Optional<Service.Event> standing(Set<ServiceAction> actions) {
+    return service
+        .eventsSinceSteady()
+        .filter(event -> ServiceAction.of(event).filter(actions::contains).isPresent())
+        .findFirst();
+  }
+
+  private Diagnosis well() {
+    if (managed.latest().isInProgress()) {
+      return Diagnosis.of(
+          Cause.DEPLOYING,
+          "Its deployment began %s ago, and completes when the new tasks are healthy."
+              .formatted(between(managed.latest().since(), cluster.now())),
+          "Nothing is wrong so far.");
+    } else if (running() != desired || pending() > 0) {
+      return Diagnosis.of(
+          Cause.SCALING, "Tasks are starting or stopping. Nothing is wrong so far.");
+    }
+    Diagnosis well = Diagnosis.of(Cause.OK, "Nothing is wrong now.");
+    return failures(managed.revision().id())
+        .findFirst()
+        .filter(last -> cluster.now().millis() - last.stoppedMillis() < RECENT_MILLIS)
+        .map(last -> well.and(failure(last).after("It has recovered from a failure.")))
+        .orElse(Diagnosis.of(Cause.OK, "Nothing is wrong."));
+  }
+}

@@ -1,0 +1,48 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.diagnosis.ClusterEvidence;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.ServiceDiagnosis;
+import dev.ordinal.manager.diagnosis.TaskDiagnosis;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the evidence for diagnoses from one state of the store. */
+public record Inspector(Catalog catalog, Moment now) {
+  /**
+   * Diagnoses a service, a task, or the most telling task of a job.
+   *
+   * @param name as in {@link TaskSelection#of}
+   */
+  public Diagnosis diagnose(@Nullable String cluster, String name) {
+    TaskSelection found = TaskSelection.of(catalog, cluster, name);
+    ClusterEvidence evidence = evidence(found.cluster());
+    return switch (found.kind()) {
+      case TASK -> TaskDiagnosis.of(found.tasks().getFirst(), evidence);
+      case JOB ->
+          found.tasks().stream()
+              .map(task -> TaskDiagnosis.of(task, evidence))
+              .filter(each -> each.cause().isProblem())
+              .findFirst()
+              .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
+      case SERVICE ->
+          new ServiceDiagnosis(
+                  ServiceRecords.find(catalog, found.cluster(), found.name()).orElseThrow(),
+                  found.tasks(),
+                  catalog.forPlacement(found.cluster()),
+                  evidence)
+              .diagnose();
+    };
+  }
+
+  ClusterEvidence evidence(String cluster) {
+    return new ClusterEvidence(
+        now,
+        instance -> catalog.isConnected(cluster, instance),
+        catalog::definition,
+        catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Service.SCHEDULER)));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.query.InstanceQuery;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A container instance as a row of a table.
+ *
+ * @param tasks those that have not stopped
+ * @param cpu in units, 1,024 a core
+ * @param memory in MiB
+ */
+public record InstanceSummary(
+    String id,
+    ContainerInstance.Status status,
+    boolean agentConnected,
+    int tasks,
+    Capacity cpu,
+    Capacity memory,
+    @Nullable String type,
+    @Nullable String zone) {
+  public static final String OPERATION = "ListInstanceSummaries";
+
+  /** How much of a resource is free, and how much there is. */
+  public record Capacity(long free, long total) {}
+
+  /**
+   * Which instances to list.
+   *
+   * @param all also deregistered ones
+   * @param filter in the cluster query language
+   */
+  public record Query(
+      @Nullable String cluster,
+      @Nullable Boolean all,
+      @Nullable String filter,
+      @Nullable Integer limit) {}
+
+  /** Those that have lost their agent first, then by ID. */
+  public static Summaries<InstanceSummary> list(Inspector inspector, Query query) {
+    Catalog catalog = inspector.catalog();
+    Optional<InstanceQuery> filter = Optional.ofNullable(query.filter()).map(PlacementRules::query);
+    List<InstanceState> matching =
+        catalog.instanceStates(TaskSelection.activeCluster(catalog, query.cluster())).stream()
+            .filter(state -> Boolean.TRUE.equals(query.all()) || state.instance().isRegistered())
+            .filter(state -> filter.isEmpty() || filter.get().matches(state.forPlacement()))
+            .sorted(
+                Comparator.comparing((InstanceState state) -> !state.instance().isRegistered())
+                    .thenComparing(InstanceState::agentConnected))
+            .toList();
+    return Summaries.of(matching, query.limit(), inspector.now(), InstanceSummary::of);
+  }
+
+  private static InstanceSummary of(InstanceState state) {
+    Instance instance = state.forPlacement();
+    return new InstanceSummary(
+        state.id(),
+        state.instance().status(),
+        state.agentConnected(),
+        state.tasks().size(),
+        new Capacity(state.free().cpu(), state.instance().registered(Resource.CPU)),
+        new Capacity(state.free().memory(), state.instance().registered(Resource.MEMORY)),
+        instance.attribute("ecs.instance-type"),
+        instance.attribute("ecs.availability-zone"));
+  }
+}

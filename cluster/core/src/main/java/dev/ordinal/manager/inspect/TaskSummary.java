@@ -1,0 +1,149 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.diagnosis.ClusterEvidence;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.diagnosis.TaskDiagnosis;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task as a row of a table.
+ *
+ * @param shortId names only this task; it is the whole ID where two begin alike
+ * @param status {@code PENDING}, {@code RUNNING}, {@code STOPPING} or {@code STOPPED}
+ * @param note the ports of a live task, or why a task has stopped
+ */
+public record TaskSummary(
+    String id,
+    String shortId,
+    String group,
+    String definition,
+    Status status,
+    String instance,
+    Moment createdAt,
+    String note) {
+  public static final String OPERATION = "ListTaskSummaries";
+
+  private static final int NOTE_LENGTH_MAX = 60;
+
+  /** The reported and the desired status in one word. */
+  public enum Status {
+    PENDING,
+    RUNNING,
+    STOPPING,
+    STOPPED;
+
+    static Status of(Task task) {
+      if (task.progress().isToStop()) {
+        return task.progress().isStopped() ? STOPPED : STOPPING;
+      }
+      return task.isRunning() ? RUNNING : PENDING;
+    }
+  }
+
+  /**
+   * Which tasks to list. Null means any.
+   *
+   * @param name of a service, job or task, as in {@link TaskSelection#of}
+   * @param instance the beginning of its ID
+   */
+  public record Query(
+      @Nullable String cluster,
+      @Nullable String name,
+      @Nullable String instance,
+      @Nullable String family,
+      @Nullable Set<Status> statuses,
+      @Nullable Integer limit) {
+    private boolean matches(Task task) {
+      return (statuses == null || statuses.contains(Status.of(task)))
+          && (instance == null || task.instanceId().startsWith(instance))
+          && (family == null
+              || Phrases.definition(task.taskDefinitionArn()).startsWith(family + ":"));
+    }
+  }
+
+  /** Live tasks first, and in each part the newest first. */
+  public static Summaries<TaskSummary> list(Inspector inspector, Query query) {
+    Catalog catalog = inspector.catalog();
+    Optional<TaskSelection> named =
+        Optional.ofNullable(query.name())
+            .map(name -> TaskSelection.of(catalog, query.cluster(), name));
+    String cluster =
+        named
+            .map(TaskSelection::cluster)
+            .orElseGet(() -> TaskSelection.activeCluster(catalog, query.cluster()));
+    List<Task> all = catalog.tasks(cluster).map(Versioned::value).toList();
+    List<Task> matching =
+        named.map(TaskSelection::tasks).orElse(all).stream()
+            .filter(query::matches)
+            .sorted(TaskSelection.LIVE_AND_NEW_FIRST)
+            .toList();
+    Set<String> ambiguous = ambiguousPrefixes(all);
+    ClusterEvidence evidence = inspector.evidence(cluster);
+    return Summaries.of(
+        matching, query.limit(), inspector.now(), task -> of(task, ambiguous, evidence));
+  }
+
+  /** {@code tasks} are sorted by ID, so equal prefixes are neighbours. */
+  private static Set<String> ambiguousPrefixes(List<Task> tasks) {
+    Set<String> ambiguous = new HashSet<>();
+    String previous = "";
+    for (Task task : tasks) {
+      String prefix = Phrases.shortId(task.id());
+      if (prefix.equals(previous)) {
+        ambiguous.add(prefix);
+      }
+      previous = prefix;
+    }
+    return ambiguous;
+  }
+
+  private static TaskSummary of(Task task, Set<String> ambiguous, ClusterEvidence evidence) {
+    String prefix = Phrases.shortId(task.id());
+    return new TaskSummary(
+        task.id(),
+        ambiguous.contains(prefix) ? task.id() : prefix,
+        task.group(),
+        Phrases.definition(task.taskDefinitionArn()),
+        Status.of(task),
+        task.instanceId(),
+        task.createdAt(),
+        Phrases.cut(note(task, TaskDiagnosis.of(task, evidence)), NOTE_LENGTH_MAX));
+  }
+
+  private static String note(Task task, Diagnosis diagnosis) {
+    Diagnosis.Output output = diagnosis.output();
+    Optional<String> exit =
+        task.progress().containers().stream()
+            .filter(each -> output != null && each.name().equals(output.container()))
+            .filter(each -> each.exitCode() != null && task.progress().hasEndedByItself())
+            .map(each -> "exit code " + each.exitCode())
+            .findFirst();
+    if (diagnosis.cause().isProblem()) {
+      return diagnosis.cause().label() + exit.map(code -> ", " + code).orElse("");
+    } else if (task.progress().isToStop()) {
+      return exit.orElse(Objects.requireNonNullElse(task.progress().stoppedReason(), ""));
+    }
+    Stream<String> ports =
+        task.progress().containers().stream()
+            .flatMap(each -> each.networkBindings().stream())
+            .filter(binding -> binding.hostPort() != 0)
+            .map(binding -> binding.hostPort() + "->" + binding.containerPort())
+            .distinct();
+    boolean isHealthy = task.progress().healthStatus() == HealthStatus.HEALTHY;
+    return Stream.concat(isHealthy ? Stream.of("healthy") : Stream.empty(), ports)
+        .collect(Collectors.joining(", "));
+  }
+}

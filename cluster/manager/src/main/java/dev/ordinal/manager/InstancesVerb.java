@@ -1,0 +1,55 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.inspect.InstanceSummary;
+import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.terminal.Table;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ordinal cluster instances}. */
+@Command(
+    name = "instances",
+    description = "Lists container instances, those that have lost their agent first.")
+final class InstancesVerb extends TableVerb<InstanceSummary> {
+  @Option(
+      names = "--filter",
+      paramLabel = "EXPRESSION",
+      description = "Only instances that match, in the cluster query language.")
+  private @Nullable String filter;
+
+  @Option(names = "--all", description = "Also deregistered instances.")
+  private boolean all;
+
+  @Option(names = "--full-ids", description = "Print whole IDs, as the ECS API needs them.")
+  private boolean fullIds;
+
+  InstancesVerb() {
+    super(InstanceSummary.OPERATION, InstanceSummary.class, "instances");
+  }
+
+  @Override
+  Object query(String cluster, int limit) {
+    return new InstanceSummary.Query(cluster, all, filter, limit);
+  }
+
+  @Override
+  Table table(Summaries<InstanceSummary> found) {
+    Table table =
+        new Table("instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone");
+    for (InstanceSummary row : found.rows()) {
+      table.row(
+          fullIds ? row.id() : Phrases.shortId(row.id()),
+          row.status(),
+          row.agentConnected() ? "connected" : "lost",
+          row.tasks(),
+          row.cpu().free() + "/" + row.cpu().total(),
+          row.memory().free() + "/" + row.memory().total(),
+          Objects.requireNonNullElse(row.type(), "-"),
+          Objects.requireNonNullElse(row.zone(), "-"));
+    }
+    return table;
+  }
+}

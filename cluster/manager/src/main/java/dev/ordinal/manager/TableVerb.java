@@ -1,0 +1,64 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.client.Printable;
+import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.remote.ManagerClient;
+import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Verb;
+import dev.ordinal.terminal.Within;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A verb that prints the first rows of a table that a manager has made. */
+abstract class TableVerb<T> extends Verb {
+  private final String operation;
+  private final Class<T> row;
+  private final String noun;
+
+  @Within(min = 1, max = Summaries.ROWS_MAX)
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The most rows to print (default: ${DEFAULT-VALUE}).")
+  private int limit = Summaries.ROWS_DEFAULT;
+
+  @Mixin private ManagerOptions manager = new ManagerOptions();
+
+  TableVerb(String operation, Class<T> row, String noun) {
+    this.operation = operation;
+    this.row = row;
+    this.noun = noun;
+  }
+
+  abstract Object query(String cluster, int limit);
+
+  abstract Table table(Summaries<T> found);
+
+  private Summaries<T> read(JsonNode answer) {
+    JsonMapper mapper = Times.SECONDS.mapper();
+    return mapper.treeToValue(
+        answer, mapper.getTypeFactory().constructParametricType(Summaries.class, row));
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (ManagerClient client = manager.connect()) {
+      Summaries<T> found =
+          read(client.call(operation, query(client.cluster(), limit), JsonNode.class));
+      out().println(table(found).text());
+      if (found.total() == 0) {
+        err().printf("no such %s in the cluster %s%n", noun, Printable.of(client.cluster()));
+      } else if (found.total() > found.rows().size()) {
+        err()
+            .printf(
+                "%,d of %,d %s; --limit shows more%n", found.rows().size(), found.total(), noun);
+      }
+      err().flush();
+      return 0;
+    }
+  }
+}

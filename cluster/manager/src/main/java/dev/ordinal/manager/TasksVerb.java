@@ -1,0 +1,83 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.manager.inspect.TaskSummary;
+import dev.ordinal.terminal.Table;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster tasks}. */
+@Command(
+    name = "tasks",
+    description = "Lists tasks, the newest first. Stopped ones follow if you give a name or --all.")
+final class TasksVerb extends TableVerb<TaskSummary> {
+  @Parameters(arity = "0..1", paramLabel = "SERVICE|JOB|TASK", description = "Only its tasks.")
+  private @Nullable String name;
+
+  @Option(names = "--all", description = "Also stopped tasks.")
+  private boolean all;
+
+  @Option(
+      names = "--status",
+      split = ",",
+      paramLabel = "STATUS",
+      description = "Only tasks that are pending, running, stopping or stopped.")
+  private List<TaskSummary.Status> statuses = List.of();
+
+  @Option(
+      names = "--instance",
+      paramLabel = "ID",
+      description = "Only tasks on this instance; the ID may be shortened.")
+  private @Nullable String instance;
+
+  @Option(
+      names = "--family",
+      paramLabel = "NAME",
+      description = "Only tasks of this family of task definitions.")
+  private @Nullable String family;
+
+  @Option(names = "--full-ids", description = "Print whole IDs, as the ECS API needs them.")
+  private boolean fullIds;
+
+  TasksVerb() {
+    super(TaskSummary.OPERATION, TaskSummary.class, "tasks");
+  }
+
+  @Override
+  Object query(String cluster, int limit) {
+    return new TaskSummary.Query(cluster, name, instance, family, wanted(), limit);
+  }
+
+  private Set<TaskSummary.Status> wanted() {
+    if (statuses.isEmpty()) {
+      return all || name != null
+          ? EnumSet.allOf(TaskSummary.Status.class)
+          : EnumSet.complementOf(EnumSet.of(TaskSummary.Status.STOPPED));
+    } else if (all) {
+      throw usage("give --all or --status, not both");
+    }
+    return EnumSet.copyOf(statuses);
+  }
+
+  @Override
+  Table table(Summaries<TaskSummary> found) {
+    Table table = new Table("task", "group", "definition", "status", "instance", "age", "note");
+    for (TaskSummary row : found.rows()) {
+      table.row(
+          fullIds ? row.id() : row.shortId(),
+          row.group(),
+          row.definition(),
+          row.status(),
+          fullIds ? row.instance() : Phrases.shortId(row.instance()),
+          Phrases.between(row.createdAt(), found.now()),
+          row.note());
+    }
+    return table;
+  }
+}
