@@ -259,6 +259,11 @@ public interface OrdinalClient extends AutoCloseable {
   /** Shows and changes how much history the store retains. */
   Retention retention();
 
+  /** Finds the order ID of a wall-clock time, and the time of an order ID. */
+  default Timeline timeline() {
+    throw new UnsupportedOperationException("this client has no timeline");
+  }
+
   /** Lists and changes the replicas of the store, for operators. */
   Membership membership();
 

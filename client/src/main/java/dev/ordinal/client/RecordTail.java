@@ -74,7 +74,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
       if (order.compareTo(after) <= 0) {
         throw new StreamGapException("record %s came after order ID %s".formatted(order, after));
       }
-      handler.accept(RowCodec.record(record));
+      handler.onRecord(RowCodec.record(record), RowCodec.stamp(record));
       after = order;
     }
   }

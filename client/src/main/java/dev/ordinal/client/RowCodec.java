@@ -5,9 +5,11 @@ import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Label;
 import dev.ordinal.proto.store.v1.Range;
 import dev.ordinal.proto.store.v1.Record;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads rows and records, writes ranges and prefixes. */
@@ -34,6 +36,17 @@ final class RowCodec {
         labels(message),
         changes(message),
         Value.of(message.getDigest()));
+  }
+
+  static RecordStamp stamp(Record message) {
+    return new RecordStamp(
+        time(message.getTimeMillis()),
+        message.getCaller().isEmpty() ? Optional.empty() : Optional.of(message.getCaller()));
+  }
+
+  /** 0 is no time. */
+  static Optional<Instant> time(long millis) {
+    return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
   }
 
   static Map<String, String> labels(Record message) {

@@ -319,6 +319,11 @@ final class StoreClient implements OrdinalClient {
   }
 
   @Override
+  public Timeline timeline() {
+    return new StoreTimeline(calls);
+  }
+
+  @Override
   public Membership membership() {
     return new StoreMembership(calls, loop, replicas);
   }

@@ -13,6 +13,14 @@ public interface Subscription extends AutoCloseable {
    * the subscription's own thread. If a call throws, the same record is delivered again.
    */
   interface Handler extends Consumer<JournalRecord> {
+    /**
+     * Receives a record with its time and its caller. The subscription calls this method, which
+     * passes the record to {@link #accept} unless it is overridden.
+     */
+    default void onRecord(JournalRecord record, RecordStamp stamp) {
+      accept(record);
+    }
+
     /** Everything through {@code order} that matches was delivered. */
     default void onProgress(OrderId order) {}
 
@@ -21,5 +29,16 @@ public interface Subscription extends AutoCloseable {
      * retained, or the identity lacks the right {@code subscribe}.
      */
     default void onEnd(OrdinalException cause) {}
+  }
+
+  /** A {@link Handler} for programs that need the time or the caller of each record. */
+  interface StampedHandler extends Handler {
+    @Override
+    void onRecord(JournalRecord record, RecordStamp stamp);
+
+    @Override
+    default void accept(JournalRecord record) {
+      onRecord(record, RecordStamp.NONE);
+    }
   }
 }

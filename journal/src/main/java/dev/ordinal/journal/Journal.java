@@ -3,6 +3,7 @@ package dev.ordinal.journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.feed.Feed;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.read.MomentReader;
 import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.JournalRecord;
@@ -245,6 +246,11 @@ public final class Journal implements AutoCloseable {
 
   public SnapshotReader reader() {
     return reader;
+  }
+
+  /** Translates between order IDs and wall-clock times, as of now. */
+  public MomentReader moments() {
+    return new MomentReader(store);
   }
 
   public Feed feed() {

@@ -78,7 +78,9 @@ public final class CommandCodec {
    * is built.
    */
   public static Command decode(byte[] bytes) {
-    return decode(bytes, false);
+    return StampCodec.isStamped(bytes)
+        ? StampCodec.decode(bytes, rest -> decode(rest, false))
+        : decode(bytes, false);
   }
 
   /**

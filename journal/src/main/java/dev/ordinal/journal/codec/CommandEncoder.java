@@ -36,6 +36,9 @@ public final class CommandEncoder {
       case Command.Judged(Command judged, long at) -> {
         return withJudgedAt(encode(judged), at);
       }
+      case Command.Stamped(Command stamped, var stamp, int following) -> {
+        return StampCodec.prepend(stamp, following, encode(stamped));
+      }
       case Command.OpenSession(long ttlMillis, String name, long nonce) ->
           message.getOpenSessionBuilder().setTtlMillis(ttlMillis).setName(name).setNonce(nonce);
       case Command.Retain(var change) -> message.setRetention(RetentionCodec.toMessage(change));

@@ -12,6 +12,7 @@ import dev.ordinal.journal.record.RecordOrigin;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Label;
+import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Counter;
 import dev.ordinal.proto.store.v1.Deleted;
@@ -71,6 +72,13 @@ public final class RecordCodec {
             .setSequence(journalRecord.origin().sequence())
             .setClockMillis(journalRecord.origin().clockMillis())
             .setDigest(UnsafeByteOperations.unsafeWrap(journalRecord.digest().bytes()));
+    Stamp stamp = journalRecord.origin().stamp();
+    if (stamp.timeMillis() != 0) {
+      message.setTimeMillis(stamp.timeMillis());
+    }
+    if (!stamp.caller().isEmpty()) {
+      message.setCaller(stamp.caller());
+    }
     for (Label label : journalRecord.labels()) {
       message.addLabelsBuilder().setName(label.name()).setValue(label.value());
     }
@@ -105,7 +113,8 @@ public final class RecordCodec {
             message.getSlot(),
             message.getSession(),
             message.getSequence(),
-            message.getClockMillis()),
+            message.getClockMillis(),
+            new Stamp(message.getTimeMillis(), message.getCaller())),
         message.getLabelsList().stream()
             .map(label -> new Label(label.getName(), label.getValue()))
             .toList(),

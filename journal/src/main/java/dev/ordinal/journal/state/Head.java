@@ -18,6 +18,7 @@ import dev.ordinal.journal.validation.Horizon;
  * @param sessionsOpened how many sessions were ever opened; the last one has this number
  * @param retention the floor, the retention policy and the holds
  * @param settings the feature level and the quota
+ * @param times the wall-clock times of the last order ID and of the floor
  */
 public record Head(
     long history,
@@ -28,7 +29,8 @@ public record Head(
     long leasesMade,
     long sessionsOpened,
     Retention retention,
-    StoreSettings settings) {
+    StoreSettings settings,
+    WallTimes times) {
   private static final long SESSIONS_UNHEARD_MAX = 1L << 32;
 
   public Head {
@@ -50,7 +52,8 @@ public record Head(
         0,
         0,
         Retention.initial(RetentionPolicy.STANDARD),
-        StoreSettings.INITIAL);
+        StoreSettings.INITIAL,
+        WallTimes.NONE);
   }
 
   /**
@@ -59,19 +62,38 @@ public record Head(
    */
   public Head in(long other) {
     long opened = sessionsOpened + SESSIONS_UNHEARD_MAX;
-    return new Head(other, slot, order, horizon, clock, leasesMade, opened, retention, settings);
+    return new Head(
+        other, slot, order, horizon, clock, leasesMade, opened, retention, settings, times);
   }
 
   /** The head after one more order ID. */
   Head at(OrderTip next) {
     return new Head(
-        history, slot, next, horizon, clock, leasesMade, sessionsOpened, retention, settings);
+        history,
+        slot,
+        next,
+        horizon,
+        clock,
+        leasesMade,
+        sessionsOpened,
+        retention,
+        settings,
+        times);
   }
 
   /** The head when the clock has moved. */
   Head at(Clock next) {
     return new Head(
-        history, slot, order, horizon, next, leasesMade, sessionsOpened, retention, settings);
+        history,
+        slot,
+        order,
+        horizon,
+        next,
+        leasesMade,
+        sessionsOpened,
+        retention,
+        settings,
+        times);
   }
 
   /** The input for deciding where the retention policy puts the floor. */
@@ -83,13 +105,28 @@ public record Head(
   /** The head after a change of retention. */
   Head retaining(Retention next) {
     return new Head(
-        history, slot, order, horizon, clock, leasesMade, sessionsOpened, next, settings);
+        history, slot, order, horizon, clock, leasesMade, sessionsOpened, next, settings, times);
   }
 
   /** The head after a change of settings. */
   Head under(StoreSettings next) {
     return new Head(
-        history, slot, order, horizon, clock, leasesMade, sessionsOpened, retention, next);
+        history, slot, order, horizon, clock, leasesMade, sessionsOpened, retention, next, times);
+  }
+
+  /** The head after a change of the wall-clock times. */
+  Head timed(WallTimes next) {
+    return new Head(
+        history,
+        slot,
+        order,
+        horizon,
+        clock,
+        leasesMade,
+        sessionsOpened,
+        retention,
+        settings,
+        next);
   }
 
   /**

@@ -21,6 +21,7 @@ import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Reserved;
+import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.ConflictIndex;
 import dev.ordinal.journal.validation.Horizon;
@@ -67,6 +68,12 @@ public final class StateMachine {
 
   /** The size of the keys that this slot has changed, by {@link Horizon.Limits#bytesOf}. */
   private long slotBytes;
+
+  /** The stamp of the command that is being applied. */
+  private Stamp stamp = Stamp.NONE;
+
+  /** How many of the next commands of this slot have that stamp. */
+  private int stampsLeft;
 
   private StateMachine(
       StateView stored, Capacity capacity, ConflictIndex index, Validator validator) {
@@ -184,9 +191,15 @@ public final class StateMachine {
     sessions.begin(slot);
     leases.begin();
     slotBytes = 0;
+    stampsLeft = 0;
     Work work = new Work(slot, new SlotView(stored, leases), new ArrayList<>());
     List<Outcome> outcomes = new ArrayList<>(commands.size());
     for (Command command : commands) {
+      if (stampsLeft > 0) {
+        stampsLeft--;
+      } else {
+        stamp = Stamp.NONE;
+      }
       outcomes.add(apply(command, work));
     }
     head = headAfter(slot, entryHash, outcomes);
@@ -206,6 +219,7 @@ public final class StateMachine {
           rulesChangedSince(at)
               ? new Outcome.RulesChanged(head.order().order())
               : apply(judged, work);
+      case Command.Stamped stamped -> applyStamped(stamped, work);
       case Command.OpenSession open -> sessions.open(open);
       case Command.CloseSession close -> sessions.close(close);
       case Command.GrantLease grant -> leases.grant(grant);
@@ -214,10 +228,18 @@ public final class StateMachine {
           new Outcome.KeptAlive(leases.keepAlive(kept), sessions.keepAlive(open));
       case Command.Tick tick -> tick(tick, work);
       case Command.Barrier() -> move(head.clock().marked(work.slot()));
-      case Command.Retain(RetentionChange change) -> retain(change);
+      case Command.Retain(RetentionChange change) -> retain(change, work);
       case Command.Configure(SettingsChange change) -> configure(change);
       case Command.Malformed malformed -> new Outcome.Malformed(malformed.reason());
     };
+  }
+
+  private Outcome applyStamped(Command.Stamped stamped, Work work) {
+    if (isInForce(FeatureLevel.V0_3)) {
+      stamp = stamped.stamp();
+      stampsLeft = stamped.following();
+    }
+    return apply(stamped.command(), work);
   }
 
   /**
@@ -263,10 +285,24 @@ public final class StateMachine {
     return new Outcome.ClockMarked(clock.mark(), clock.millis());
   }
 
-  private Outcome retain(RetentionChange change) {
+  private Outcome retain(RetentionChange change, Work work) {
     RetentionStep step = RetentionStep.of(head, change);
+    long floor = step.after().floor();
+    if (floor > head.retention().floor() && head.times().lastMillis() != 0) {
+      head = head.timed(head.times().trimmed(floor, timeOf(floor, work)));
+    }
     keep(step.after());
     return step.outcome();
+  }
+
+  /** The wall-clock time of an order ID above the floor. */
+  private long timeOf(long order, Work work) {
+    long beforeSlot = head.order().order() - work.records().size();
+    JournalRecord found =
+        order > beforeSlot
+            ? work.records().get((int) (order - beforeSlot - 1))
+            : stored.recordsAfter(order - 1, 1).getFirst();
+    return found.origin().stamp().timeMillis();
   }
 
   /** Also drops expired holds and returns the floor, as version 0.2 does for its own level. */
@@ -348,7 +384,12 @@ public final class StateMachine {
     long bytes = last.bytes() + RecordSize.of(labels, effects);
     head = head.at(new Head.OrderTip(order, origin.session(), digest, bytes));
     RecordOrigin from =
-        new RecordOrigin(work.slot(), origin.session(), origin.sequence(), head.clock().millis());
+        new RecordOrigin(
+            work.slot(),
+            origin.session(),
+            origin.sequence(),
+            head.clock().millis(),
+            stampOf(order));
     work.present().committed(order, effects);
     for (Effect effect : effects) {
       slotBytes += Horizon.Limits.bytesOf(effect.key().length());
@@ -358,6 +399,15 @@ public final class StateMachine {
     }
     work.records().add(new JournalRecord(order, from, labels, effects, digest, last.bytes()));
     return order;
+  }
+
+  /** The stamp for the record {@code order}, with its time put in order by {@link WallTimes}. */
+  private Stamp stampOf(long order) {
+    if (stamp.timeMillis() != head.times().lastMillis()) {
+      head = head.timed(head.times().committed(order, stamp.timeMillis()));
+      stamp = new Stamp(head.times().lastMillis(), stamp.caller());
+    }
+    return stamp;
   }
 
   private Head headAfter(long slot, Digest entryHash, List<Outcome> outcomes) {
@@ -370,6 +420,7 @@ public final class StateMachine {
         leases.madeCount(),
         sessions.openedCount(),
         head.retention(),
-        head.settings());
+        head.settings(),
+        head.times());
   }
 }

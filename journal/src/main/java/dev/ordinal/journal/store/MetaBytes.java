@@ -8,6 +8,7 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.WallTimes;
 import dev.ordinal.journal.validation.Horizon;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
@@ -77,7 +78,7 @@ final class MetaBytes {
   static byte[] encode(Head head) {
     Horizon horizon = head.horizon();
     byte[] holds = encode(head.retention().holds());
-    byte[] settings = encode(head.settings());
+    byte[] settings = encode(head.settings(), head.times());
     return ByteBuffer.allocate(HEAD_BYTES_MIN + holds.length + settings.length)
         .putLong(head.history())
         .putLong(head.slot().slot())
@@ -105,11 +106,17 @@ final class MetaBytes {
         .array();
   }
 
-  private static byte[] encode(StoreSettings settings) {
+  private static byte[] encode(StoreSettings settings, WallTimes times) {
     byte level = (byte) settings.level().number();
-    return formatAt(settings.level()) == FORMAT_0_2
-        ? new byte[] {level}
-        : ByteBuffer.allocate(1 + Long.BYTES).put(level).putLong(settings.quotaBytes()).array();
+    if (formatAt(settings.level()) == FORMAT_0_2) {
+      return new byte[] {level};
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(2 + (3 + times.setbacks().size()) * Long.BYTES);
+    bytes.put(level).putLong(settings.quotaBytes());
+    bytes.putLong(times.lastMillis()).putLong(times.floorMillis());
+    bytes.put((byte) times.setbacks().size());
+    times.setbacks().forEach(bytes::putLong);
+    return bytes.array();
   }
 
   private static byte[] encode(List<Hold> holds) {
@@ -153,7 +160,22 @@ final class MetaBytes {
             buffer.getLong(),
             new RetentionPolicy(buffer.getLong(), buffer.getLong(), buffer.getLong()),
             holds(buffer)),
-        settings(buffer));
+        settings(buffer),
+        times(buffer));
+  }
+
+  /** Formats before 7 have no times. */
+  private static WallTimes times(ByteBuffer buffer) {
+    if (!buffer.hasRemaining()) {
+      return WallTimes.NONE;
+    }
+    long lastMillis = buffer.getLong();
+    long floorMillis = buffer.getLong();
+    List<Long> setbacks = new ArrayList<>();
+    for (int left = Byte.toUnsignedInt(buffer.get()); left > 0; left--) {
+      setbacks.add(buffer.getLong());
+    }
+    return new WallTimes(lastMillis, floorMillis, setbacks);
   }
 
   /** Format 4 has no settings. Formats 5 and 6 have only the level. */

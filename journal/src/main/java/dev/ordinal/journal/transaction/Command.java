@@ -42,6 +42,16 @@ public sealed interface Command {
   }
 
   /**
+   * The first command of a proposal. {@code stamp} applies to it and to the {@code following}
+   * commands, so a batch of transactions carries the time and the caller once.
+   */
+  record Stamped(Command command, Stamp stamp, int following) implements Command {
+    public Stamped {
+      Numbers.requireNatural("a count of commands", following);
+    }
+  }
+
+  /**
    * Opens a session, or finds the one that was opened with the same nonce.
    *
    * @param ttlMillis how long the session lives after its last use, in replicated time

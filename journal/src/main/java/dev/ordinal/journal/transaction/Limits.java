@@ -78,6 +78,9 @@ public record Limits(
       case Command.Judged(Command judged, _) -> {
         return breach(judged);
       }
+      case Command.Stamped(Command stamped, _, _) -> {
+        return breach(stamped);
+      }
       case Command.OpenSession open ->
           counts.require("session name bytes", utf8(open.name()), SESSION_NAME_BYTES_MAX);
       case Command.CloseSession close -> {}

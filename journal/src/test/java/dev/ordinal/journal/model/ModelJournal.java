@@ -137,6 +137,7 @@ public final class ModelJournal {
           haveRules() && haveRulesChanged(at)
               ? new Outcome.RulesChanged(lastOrder())
               : apply(slot, judged);
+      case Command.Stamped(Command stamped, _, _) -> apply(slot, stamped);
       case Command.OpenSession opening -> sessions.open(slot, opening);
       case Command.CloseSession closing -> sessions.close(closing);
       case Command.GrantLease granting -> leases.grant(granting);

@@ -94,7 +94,8 @@ class ConcurrentReadsTest {
             0,
             0,
             head.retention().under(POLICY).movedTo(slot - RETAINED, slot),
-            head.settings()),
+            head.settings(),
+            head.times()),
         List.of(new JournalRecord(slot, origin, List.of(), List.of(effect), Digest.START, 0)),
         List.of(),
         List.of());

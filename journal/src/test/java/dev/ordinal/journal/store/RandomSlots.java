@@ -78,7 +78,8 @@ final class RandomSlots {
             slot * 3,
             head.sessionsOpened() + random.nextInt(2),
             retention(order),
-            head.settings());
+            head.settings(),
+            head.times());
     return new Changes(head, records, changed, leaseChanges());
   }
 

@@ -141,7 +141,8 @@ class UnreadableBlockTest {
             before.leasesMade(),
             before.sessionsOpened(),
             before.retention(),
-            before.settings());
+            before.settings(),
+            before.times());
     return new Changes(after, List.of(record), List.of(), List.of());
   }
 

@@ -16,6 +16,7 @@ public enum Demand {
   SOME_RIGHT(
       "any right",
       "ordinal.store.v1.Store/OpenSession",
+      "ordinal.store.v1.Store/FindMoment",
       "ordinal.store.v1.Store/Status",
       "ordinal.store.v1.Retention/Show"),
   READ(

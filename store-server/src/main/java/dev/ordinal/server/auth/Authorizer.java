@@ -80,7 +80,7 @@ public final class Authorizer {
   }
 
   /**
-   * Whether any rule exists. If not, calls are not authenticated, and transactions are not stamped.
+   * Whether any rule exists. If not, calls are not authenticated, and transactions are not marked.
    */
   public boolean hasRules() {
     return !policy.isEmpty();
@@ -228,6 +228,11 @@ public final class Authorizer {
             .rights()
             .of(authenticated(caller).who().name())
             .allow(RequiredRight.of(Right.READ, key));
+  }
+
+  /** Whether {@code caller} may see who committed a record. */
+  public boolean maySeeCallers(@Nullable AuthorizedCall caller) {
+    return caller == null ? !isEnforced() : mayAll(caller.who());
   }
 
   /** Writes the audit line, and returns the error for the caller. */

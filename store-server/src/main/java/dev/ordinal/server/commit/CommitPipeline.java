@@ -6,7 +6,9 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
@@ -53,7 +55,7 @@ public final class CommitPipeline {
   public void submit(@Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
     CheckedCommand checked = admit(author, transaction, commit);
     if (checked != null) {
-      propose(SlotProposal.of(checked.encoded(), checked.submit()), commit);
+      propose(author, SlotProposal.of(checked.encoded(), checked.submit()), commit);
     }
   }
 
@@ -74,8 +76,8 @@ public final class CommitPipeline {
     SlotProposal proposal = new SlotProposal();
     try {
       for (Payload command : group.commands()) {
-        Payload stamped = stamp(command, group.authorizedAt());
-        proposal.add(stamped, wellFormed(CommandCodec.decode(stamped.bytes())));
+        Payload judged = judgedAt(command, group.authorizedAt());
+        proposal.add(judged, wellFormed(CommandCodec.decode(judged.bytes())));
       }
       IdentityQuotas.Amounts wanted =
           group
@@ -87,7 +89,7 @@ public final class CommitPipeline {
       commit.onRejected(failure);
       return;
     }
-    propose(proposal, commit);
+    propose(author, proposal, commit);
   }
 
   /**
@@ -102,21 +104,21 @@ public final class CommitPipeline {
       return;
     }
     Payload encoded = Payload.wrap(CommandEncoder.encode(command));
-    propose(SlotProposal.of(encoded, command), new Internal(onOutcome, onNoOutcome));
+    propose(null, SlotProposal.of(encoded, command), new Internal(onOutcome, onNoOutcome));
   }
 
   /**
-   * Runs all checks on a client's transaction: stamp, decode, authorize, precheck, disk quota,
+   * Runs all checks on a client's transaction: mark, decode, authorize, precheck, disk quota,
    * author's quota. Returns null if {@code commit} has got its result instead.
    */
   @Nullable CheckedCommand admit(
       @Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
     Outcome known;
     try {
-      // The stamp is read before the rules are: a change between the two must not go unnoticed.
-      Payload stamped =
-          access.hasRules() ? stamp(transaction, replica.progress().order()) : transaction;
-      CheckedCommand checked = gate.authorize(author, stamped, decodeTransaction(stamped));
+      // The order ID is read before the rules are: a change between the two must not go unnoticed.
+      Payload judged =
+          access.hasRules() ? judgedAt(transaction, replica.progress().order()) : transaction;
+      CheckedCommand checked = gate.authorize(author, judged, decodeTransaction(judged));
       commit.onDecoded(checked.submit().transaction());
       // Before the quotas: the retry of a committed transaction gets its outcome in a full store.
       known = precheck.outcomeOf(checked.submit());
@@ -137,7 +139,7 @@ public final class CommitPipeline {
    * Records in the command which access rules authorized it. The state machine refuses the command
    * if a rule changed after {@code order}, so a revoked right cannot be used by a queued request.
    */
-  private static Payload stamp(Payload command, long order) {
+  private static Payload judgedAt(Payload command, long order) {
     return CommitFrames.judgedAt(command, order);
   }
 
@@ -167,7 +169,12 @@ public final class CommitPipeline {
     }
   }
 
-  void propose(SlotProposal proposal, ProposalCallback callback) {
+  /** Adds the time and the caller, once all replicas can store them. */
+  void propose(@Nullable AuthorizedCall author, SlotProposal proposal, ProposalCallback callback) {
+    if (replica.journal().head().settings().level().isAtLeast(FeatureLevel.V0_3)) {
+      String caller = author == null || author.who().isNobody() ? "" : author.who().name();
+      proposal.stamp(new Stamp(Math.max(0, System.currentTimeMillis()), caller));
+    }
     replica.propose(proposal, callback);
   }
 

@@ -54,7 +54,7 @@ public final class TransactionBatch {
   }
 
   private void propose() {
-    pipeline.propose(proposal, new Proposed(waiting, replies));
+    pipeline.propose(author, proposal, new Proposed(waiting, replies));
   }
 
   /** Hands each transaction of one proposal its result. */

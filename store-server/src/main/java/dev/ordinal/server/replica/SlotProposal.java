@@ -3,7 +3,9 @@ package dev.ordinal.server.replica;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.codec.StampCodec;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Stamp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,6 +35,16 @@ public final class SlotProposal {
     encoded.add(command);
     commands.add(decoded);
     bytes += command.length();
+  }
+
+  /** Gives all commands the time and the caller of their records. Call it last, and once. */
+  public void stamp(Stamp stamp) {
+    int following = commands.size() - 1;
+    Payload first = encoded.getFirst();
+    Payload stamped = Payload.wrap(StampCodec.prepend(stamp, following, first.bytes()));
+    encoded.set(0, stamped);
+    commands.set(0, new Command.Stamped(commands.getFirst(), stamp, following));
+    bytes += stamped.length() - first.length();
   }
 
   List<Payload> encoded() {

@@ -25,6 +25,7 @@ import dev.ordinal.server.rpc.commit.UnaryCommit;
 import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
 import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.rpc.lease.SessionCalls;
+import dev.ordinal.server.rpc.read.MomentCalls;
 import dev.ordinal.server.rpc.read.PageReader;
 import dev.ordinal.server.rpc.read.ReadCalls;
 import dev.ordinal.server.rpc.subscribe.FeedThread;
@@ -128,7 +129,7 @@ public final class ClientServices {
     ReadCalls reads = new ReadCalls(store, pages, new HotKeyQueue(replica, threads.timer));
     SessionCalls sessions = new SessionCalls(replica.journal(), access);
     SubscribeCalls subscriptions =
-        new SubscribeCalls(store, threads.pool, threads.feed, backend.replies());
+        new SubscribeCalls(store, access, threads.pool, threads.feed, backend.replies());
     return service(
         StoreGrpc.getServiceDescriptor(),
         single(
@@ -139,6 +140,7 @@ public final class ClientServices {
         single(StoreGrpc.getSubscribeMethod(), subscriptions::subscribe),
         route(StoreGrpc.getReadMethod(), reads::read),
         route(StoreGrpc.getReadStreamMethod(), reads::readStream),
+        route(StoreGrpc.getFindMomentMethod(), new MomentCalls(replica.journal())::find),
         route(StoreGrpc.getOpenSessionMethod(), sessions::open),
         route(StoreGrpc.getCloseSessionMethod(), sessions::close),
         route(StoreGrpc.getQueryOutcomeMethod(), sessions::query),

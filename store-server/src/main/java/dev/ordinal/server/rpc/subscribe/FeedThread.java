@@ -28,8 +28,10 @@ public final class FeedThread implements AutoCloseable {
   private final ConcurrencyLimit admission;
   private final Replies replies;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
-  private final RecordReplies whole = new RecordReplies(false);
-  private final RecordReplies bare = new RecordReplies(true);
+  private final RecordReplies whole = new RecordReplies(false, true);
+  private final RecordReplies wholeWithoutCallers = new RecordReplies(false, false);
+  private final RecordReplies bare = new RecordReplies(true, true);
+  private final RecordReplies bareWithoutCallers = new RecordReplies(true, false);
   private final Thread thread;
   private volatile boolean closed;
   private volatile boolean woken;
@@ -50,8 +52,11 @@ public final class FeedThread implements AutoCloseable {
   }
 
   /** For {@link Subscriber#pump} alone. */
-  public RecordReplies replies(boolean keysOnly) {
-    return keysOnly ? bare : whole;
+  public RecordReplies replies(boolean keysOnly, boolean showsCallers) {
+    if (showsCallers) {
+      return keysOnly ? bare : whole;
+    }
+    return keysOnly ? bareWithoutCallers : wholeWithoutCallers;
   }
 
   public void add(Subscriber subscriber) {

@@ -22,6 +22,7 @@ final class RecordReplies {
   private static final int KEPT_BYTES_MAX = 16 << 10;
 
   private final boolean keysOnly;
+  private final boolean showsCallers;
 
   /** A ring of recent records, indexed by order ID, and their encodings. */
   private final JournalRecord[] records = new JournalRecord[KEPT];
@@ -32,7 +33,8 @@ final class RecordReplies {
   private SubscribeReply reply = SubscribeReply.getDefaultInstance();
 
   /** {@code keysOnly} omits the values. */
-  RecordReplies(boolean keysOnly) {
+  RecordReplies(boolean keysOnly, boolean showsCallers) {
+    this.showsCallers = showsCallers;
     this.keysOnly = keysOnly;
   }
 
@@ -72,9 +74,11 @@ final class RecordReplies {
       return encoded[place];
     }
     Record whole = RecordCodec.toMessage(one);
+    Record shown =
+        whole.hasCaller() && !showsCallers ? whole.toBuilder().clearCaller().build() : whole;
     ByteString bytes =
         Records.newBuilder()
-            .addRecords(keysOnly ? withoutValues(whole) : whole)
+            .addRecords(keysOnly ? withoutValues(shown) : shown)
             .build()
             .toByteString();
     if (bytes.size() <= KEPT_BYTES_MAX) {

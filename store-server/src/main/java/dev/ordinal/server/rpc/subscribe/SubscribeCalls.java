@@ -5,6 +5,8 @@ import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.ReadCallback;
@@ -16,17 +18,21 @@ import dev.ordinal.server.rpc.read.ReadQuery;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** The method {@code Subscribe}. */
 public final class SubscribeCalls {
   public static final int PREFIXES_MAX = 256;
 
   private final StoreApi store;
+  private final Authorizer access;
   private final ReadPool pool;
   private final FeedThread feed;
   private final Replies replies;
 
-  public SubscribeCalls(StoreApi store, ReadPool pool, FeedThread feed, Replies replies) {
+  public SubscribeCalls(
+      StoreApi store, Authorizer access, ReadPool pool, FeedThread feed, Replies replies) {
+    this.access = access;
     this.store = store;
     this.pool = pool;
     this.feed = feed;
@@ -40,6 +46,7 @@ public final class SubscribeCalls {
   public void subscribe(SubscribeRequest request, StreamObserver<SubscribeReply> observer) {
     ServerCallStreamObserver<SubscribeReply> reply = Replies.ignoringCancellation(observer);
     CallFlow flow = CallFlow.current();
+    AuthorizedCall caller = CurrentCall.caller();
     replies.guarded(
         reply,
         () -> {
@@ -52,13 +59,14 @@ public final class SubscribeCalls {
               request.getHistory(),
               CurrentCall.readDeadline(),
               new ReadCallback(
-                  _ -> replies.guarded(reply, () -> begin(request, selection, flow, reply)),
+                  _ -> replies.guarded(reply, () -> begin(request, caller, selection, flow, reply)),
                   failure -> reply.onError(Replies.toGrpc(failure))));
         });
   }
 
   private void begin(
       SubscribeRequest request,
+      @Nullable AuthorizedCall caller,
       Selection selection,
       CallFlow flow,
       ServerCallStreamObserver<SubscribeReply> reply) {
@@ -69,7 +77,7 @@ public final class SubscribeCalls {
         new Subscriber(
             subscription,
             request,
-            feed.replies(request.getKeysOnly()),
+            () -> feed.replies(request.getKeysOnly(), access.maySeeCallers(caller)),
             store.status().head().history(),
             flow,
             reply);

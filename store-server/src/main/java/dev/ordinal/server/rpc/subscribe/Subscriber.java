@@ -15,6 +15,7 @@ import dev.ordinal.server.rpc.read.PageReader;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * One subscriber. It pulls the next event from the journal whenever its client can receive one.
@@ -29,7 +30,7 @@ final class Subscriber implements AutoCloseable {
 
   private final Subscription subscription;
   private final boolean keysOnly;
-  private final RecordReplies records;
+  private final Supplier<RecordReplies> records;
   private final long gatherNanos;
   private final long history;
   private final CallFlow flow;
@@ -38,11 +39,11 @@ final class Subscriber implements AutoCloseable {
   private volatile boolean ended;
   private long notBeforeNanos = System.nanoTime();
 
-  /** {@code records} belongs to the feed thread. */
+  /** {@code records} gives the feed thread's encoder for the caller's present rights. */
   Subscriber(
       Subscription subscription,
       SubscribeRequest request,
-      RecordReplies records,
+      Supplier<RecordReplies> records,
       long history,
       CallFlow flow,
       ServerCallStreamObserver<SubscribeReply> reply) {
@@ -101,7 +102,7 @@ final class Subscriber implements AutoCloseable {
           case FeedEvent.State state -> message().setState(rows(state)).build();
           case FeedEvent.Records(List<JournalRecord> batch) -> {
             notBeforeNanos = nowNanos + gatherNanos;
-            yield records.of(history, batch);
+            yield records.get().of(history, batch);
           }
           case FeedEvent.Progress(long order) -> {
             notBeforeNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(PROGRESS_MILLIS);
