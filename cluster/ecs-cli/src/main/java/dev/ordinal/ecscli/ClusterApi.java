@@ -3,6 +3,9 @@ package dev.ordinal.ecscli;
 import com.google.common.collect.Lists;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.logs.LogQuery;
+import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +29,7 @@ final class ClusterApi implements AutoCloseable {
   private final String cluster;
   private final HttpClient http = HttpTls.client();
   private final ManagerCalls calls;
+  private final ManagerChannels channels;
 
   /**
    * @throws EcsException if nothing listens at {@code endpoint}
@@ -38,6 +43,7 @@ final class ClusterApi implements AutoCloseable {
     }
     this.cluster = cluster;
     this.calls = new ManagerCalls(http, List.of(endpoint)).within(PATIENCE);
+    this.channels = new ManagerChannels(http, List.of(endpoint), Optional.empty());
   }
 
   static boolean answers(URI endpoint) {
@@ -106,6 +112,10 @@ final class ClusterApi implements AutoCloseable {
     Map<String, String> asked = new TreeMap<>(filter);
     asked.put("desiredStatus", desired);
     return describeTasks(list("ListTasks", "taskArns", asked));
+  }
+
+  LogReader logs(LogQuery query) throws IOException, InterruptedException {
+    return LogReader.open(channels, query);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +28,14 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     description =
         "Creates clusters on this machine and runs Compose files in them, as Amazon's ecs-cli did.",
-    subcommands = ComposeVerb.class)
+    subcommands = {ComposeVerb.class, LogsVerb.class})
 public final class EcsCliMain {
   private final Path home;
   private final Supplier<List<String>> program;
+  private final PrintStream bytes;
 
-  private EcsCliMain(Path home, Supplier<List<String>> program) {
+  private EcsCliMain(Path home, Supplier<List<String>> program, PrintStream bytes) {
+    this.bytes = bytes;
     this.home = home;
     this.program = program;
   }
@@ -51,7 +54,19 @@ public final class EcsCliMain {
    * @param program the command that starts this verb
    */
   static CommandLine commandLine(Path home, Supplier<List<String>> program) {
-    return CommandLines.of(new EcsCliMain(home.toAbsolutePath(), program), new PlainErrors());
+    return commandLine(home, program, System.out);
+  }
+
+  /**
+   * @param bytes gets the output of containers, which need not be text
+   */
+  static CommandLine commandLine(Path home, Supplier<List<String>> program, PrintStream bytes) {
+    return CommandLines.of(
+        new EcsCliMain(home.toAbsolutePath(), program, bytes), new PlainErrors());
+  }
+
+  PrintStream bytes() {
+    return bytes;
   }
 
   Path home() {

@@ -8,8 +8,15 @@ import tools.jackson.databind.JsonNode;
 record TaskEnd(JsonNode task) {
   /** Whether it ended by itself, and all its containers ran and exited with 0. */
   boolean isSuccess() {
-    return task.path("stopCode").asString("").equals("EssentialContainerExited")
-        && containers().allMatch(each -> each.path("exitCode").asInt(-1) == 0);
+    return hasEndedByItself() && containers().allMatch(TaskEnd::isSuccess);
+  }
+
+  private static boolean isSuccess(JsonNode container) {
+    return container.path("exitCode").asInt(-1) == 0;
+  }
+
+  private boolean hasEndedByItself() {
+    return task.path("stopCode").asString("").equals("EssentialContainerExited");
   }
 
   private Stream<JsonNode> containers() {
@@ -19,11 +26,18 @@ record TaskEnd(JsonNode task) {
   /** One line with the reason, the containers' exit codes, and the command that shows more. */
   String explanation() {
     String id = TaskTable.name(task, "taskArn");
+    boolean mayBeMeantToEnd =
+        hasEndedByItself() && !isSuccess() && containers().anyMatch(TaskEnd::isSuccess);
+    String hint =
+        mayBeMeantToEnd
+            ? "; a service that is meant to end needs 'essential: false' in ecs-params.yml"
+            : "";
     return "task %s stopped: %s (%s); './ordinal ecs-cli logs --task-id %1$s' shows its output"
-        .formatted(
-            id,
-            task.path("stoppedReason").asString("no reason is known"),
-            containers().map(TaskEnd::end).collect(Collectors.joining("; ")));
+            .formatted(
+                id,
+                task.path("stoppedReason").asString("no reason is known"),
+                containers().map(TaskEnd::end).collect(Collectors.joining("; ")))
+        + hint;
   }
 
   private static String end(JsonNode container) {

@@ -9,17 +9,22 @@ import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.cloud.LocalMachine;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,12 +76,13 @@ class ComposeCommandsTest {
   private static String run(String... arguments) {
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output, true);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int code =
-        EcsCliMain.commandLine(folder.resolve("home"), List::of)
+        EcsCliMain.commandLine(folder.resolve("home"), List::of, new PrintStream(bytes))
             .setOut(out)
             .setErr(out)
             .execute(arguments);
-    return code + "\n" + output;
+    return code + "\n" + output + bytes.toString(StandardCharsets.ISO_8859_1);
   }
 
   /** A project of one service, web. */
@@ -144,6 +150,22 @@ class ComposeCommandsTest {
     assertThat(site.compose("service", "rm")).startsWith("0\n").contains("Deleted ECS service");
     assertThat(site.compose("service", "rm"))
         .isEqualTo("0\nECS Service is already deleted serviceName=steady\n");
+  }
+
+  @Test
+  void logsPrintsTheBytesThatATaskWrote() throws IOException {
+    Site site = Site.of("talker", "mem_limit: 8m\ncommand: [printf, 'one\\n\\033[1m\\377two\\n']");
+    Matcher task = Pattern.compile("container=([^/]+)/web").matcher(site.compose("up"));
+    assertThat(task.find()).isTrue();
+    String id = task.group(1);
+    assertThat(run("logs", "--task-id", id, "--follow")).isEqualTo("0\none\n\033[1m\377two\n");
+    assertThat(run("logs", "--task-id", id, "--filter-pattern", "one", "-t", "--since", "60"))
+        .matches("0\n[-\\d]+T[\\d:.]+Z\\sone\n");
+    assertThat(run("logs", "--task-id", id, "--end-time", "2001-01-01T00:00:00Z")).isEqualTo("0\n");
+    assertThat(run("logs", "--task-id", id, "--container-name", "db"))
+        .startsWith("1\n")
+        .contains("db");
+    assertThat(run("logs", "--task-id", "nothing")).startsWith("1\n").contains("nothing");
   }
 
   @Test

@@ -69,13 +69,8 @@ public final class ComposeProject {
 
   /** Variables that are set already stay. Among {@code envFiles}, later ones override. */
   private void addVariables(List<String> envFiles) {
-    Map<String, String> added = new TreeMap<>();
-    Lookup known = Lookup.of(variables).or(Lookup.of(added));
-    for (String path : envFiles) {
-      String text = files.text(path);
-      added.putAll(Place.at(path, () -> EnvFile.read(text, interpolation, known)));
-    }
-    added.forEach(variables::putIfAbsent);
+    EnvFile.readAll(envFiles, files, interpolation, Lookup.of(variables))
+        .forEach(variables::putIfAbsent);
   }
 
   private List<String> composeFiles() {
@@ -173,7 +168,7 @@ public final class ComposeProject {
           "these variables are not set, and are empty: "
               + String.join(", ", interpolation.unset()));
     }
-    return new TaskReader(name, folder, model, parameters, notes).read(options.taskRoleArn());
+    return new TaskReader(name, model, parameters, notes).read(options.taskRoleArn());
   }
 
   private ObjectNode ecsParams(Lookup known) {

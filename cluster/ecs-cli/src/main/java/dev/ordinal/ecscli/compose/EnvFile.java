@@ -4,6 +4,7 @@ import dev.ordinal.ecscli.compose.Interpolation.Lookup;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,18 @@ final class EnvFile {
     return new EnvFile(text, interpolation, outer).read();
   }
 
-  /** The same for {@code format: raw}, where quotes and dollar signs are part of the value. */
+  /** The variables of several files, of which later ones override earlier ones. */
+  static Map<String, String> readAll(
+      List<String> paths, SourceFiles files, Interpolation interpolation, Lookup outer) {
+    Map<String, String> all = new TreeMap<>();
+    for (String path : paths) {
+      String text = files.text(path);
+      all.putAll(Place.at(path, () -> read(text, interpolation, outer.or(Lookup.of(all)))));
+    }
+    return all;
+  }
+
+  /** Reads {@code format: raw}, where quotes and dollar signs are part of the value. */
   static Map<String, String> readRaw(String text, Lookup outer) {
     List<String> lines =
         text.lines()

@@ -27,6 +27,17 @@ record LongSyntax(Folder folder) {
     return result;
   }
 
+  /** A copy of the top-level {@code secrets} or {@code configs}, with absolute paths. */
+  ObjectNode files(JsonNode declared) {
+    ObjectNode copy = Forms.map(declared).deepCopy();
+    for (JsonNode each : copy) {
+      each.optional("file")
+          .map(Forms::text)
+          .ifPresent(path -> Forms.map(each).put("file", folder.resolve(path)));
+    }
+    return copy;
+  }
+
   private JsonNode value(String key, JsonNode value) {
     return switch (key) {
       case "environment", "labels", "sysctls" -> pairs(value);

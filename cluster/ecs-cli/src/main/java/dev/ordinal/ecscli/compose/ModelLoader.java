@@ -2,10 +2,8 @@ package dev.ordinal.ecscli.compose;
 
 import dev.ordinal.ecscli.compose.Interpolation.Lookup;
 import dev.ordinal.ecscli.compose.YamlTree.Document;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,12 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Combines Compose files into one tree, as {@code docker compose config} does: it replaces
- * variables, resolves {@code extends}, merges the files, selects profiles and reads {@code
- * env_file}.
+ * variables, resolves {@code include} and {@code extends}, merges the files, selects profiles and
+ * reads {@code env_file}.
  */
 final class ModelLoader {
   private static final int SERVICES_MAX = 100;
-  private static final int EXTENDS_MAX = 32;
+  private static final int CHAIN_MAX = 32;
 
   /** More do not fit into a task definition. The limit bounds the work of merging. */
   private static final int SERVICE_VALUES_MAX = 10_000;
@@ -48,31 +46,78 @@ final class ModelLoader {
    * @param folder the project's folder; the paths in all of {@code paths} are relative to it
    */
   ObjectNode load(List<String> paths, Folder folder, List<String> profiles) {
-    ObjectNode model = JsonNodeFactory.instance.objectNode();
-    for (String path : paths) {
-      for (Document document : files.yaml(path)) {
-        ObjectNode base = model;
-        model = Place.at(path, () -> override(base, source(path, folder, document)));
-      }
-    }
+    ObjectNode model = merged(paths, folder, List.of());
     if (model.path("services").isEmpty()) {
       throw new IllegalArgumentException(
           "a Compose file has its containers under 'services', %s has none"
               .formatted(String.join(" with ", paths)));
     }
     ObjectNode active = model.objectNode();
-    model
-        .path("services")
-        .forEachEntry((name, service) -> {
-          if (Place.at("profiles of service " + name, () -> isActive(service, profiles))) {
-            active.set(
-                name, Place.at("env_file of service " + name, () -> withEnvironment(service)));
-          }
-        });
+    var environment = new ServiceEnvironment(files, interpolation, variables);
+    for (String name : model.path("services").propertyNames()) {
+      JsonNode service = model.path("services").path(name);
+      if (Place.at("profiles of service " + name, () -> isActive(service, profiles))) {
+        ObjectNode resolved =
+            Place.at("env_file of service " + name, () -> environment.resolve(service));
+        active.set(name, resolved.remove(List.of("profiles")));
+      }
+    }
     if (active.isEmpty()) {
       throw new IllegalArgumentException("every service has profiles; choose one with --profile");
     }
     return model.set("services", active);
+  }
+
+  /**
+   * @param including the files whose {@code include} led here
+   */
+  private ObjectNode merged(List<String> paths, Folder folder, List<String> including) {
+    ObjectNode model = JsonNodeFactory.instance.objectNode();
+    for (String path : paths) {
+      if (including.contains(path) || including.size() > CHAIN_MAX) {
+        throw new IllegalArgumentException(
+            "files include each other in a cycle, or more than %d deep".formatted(CHAIN_MAX));
+      }
+      List<String> longer = Stream.concat(including.stream(), Stream.of(path)).toList();
+      for (Document document : files.yaml(path)) {
+        Source source = Place.at(path, () -> source(path, folder, document));
+        ObjectNode base = Place.at("include in " + path, () -> included(source, longer));
+        ObjectNode earlier = Merge.files(model, base);
+        model = Place.at(path, () -> override(earlier, source));
+      }
+    }
+    return model;
+  }
+
+  private ObjectNode included(Source source, List<String> including) {
+    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    for (JsonNode entry : Forms.items(source.tree().path("include"))) {
+      all = Merge.files(all, included(entry, source.folder(), including));
+    }
+    return all;
+  }
+
+  /** An included project has a folder and a {@code .env} of its own. */
+  private ObjectNode included(JsonNode entry, Folder from, List<String> including) {
+    List<String> paths =
+        Forms.list(entry.isObject() ? entry.path("path") : entry).stream()
+            .map(from::resolve)
+            .toList();
+    if (paths.isEmpty() || !files.has(paths.getFirst())) {
+      throw Forms.expected("the path of an existing file", entry);
+    }
+    Folder folder =
+        entry
+            .optional("project_directory")
+            .map(given -> new Folder(from.resolve(Forms.text(given)), from.home()))
+            .orElseGet(() -> from.of(paths.getFirst()));
+    List<String> envFiles =
+        entry.has("env_file")
+            ? Forms.list(entry.path("env_file")).stream().map(from::resolve).toList()
+            : Stream.of(folder.resolve(".env")).filter(files::has).toList();
+    Lookup own =
+        variables.or(Lookup.of(EnvFile.readAll(envFiles, files, interpolation, variables)));
+    return new ModelLoader(files, interpolation, own).merged(paths, folder, including);
   }
 
   private Source source(String path, Folder folder, Document document) {
@@ -98,7 +143,13 @@ final class ModelLoader {
     for (List<String> path : source.replaced()) {
       kept = Merge.without(kept, path);
     }
-    return Merge.files(kept, base.objectNode().setAll(source.tree()).set("services", services));
+    ObjectNode own = base.objectNode().setAll(source.tree());
+    for (String kind : List.of("secrets", "configs")) {
+      own.optional(kind)
+          .map(all -> Place.at(kind, () -> new LongSyntax(source.folder()).files(all)))
+          .ifPresent(all -> own.set(kind, all));
+    }
+    return Merge.files(kept, own.remove(List.of("include")).set("services", services));
   }
 
   /**
@@ -111,11 +162,12 @@ final class ModelLoader {
     String link = "%s in %s".formatted(name, source.file());
     if (given.isMissingNode()) {
       throw new IllegalArgumentException("there is no service " + link);
-    } else if (chain.contains(link) || chain.size() > EXTENDS_MAX) {
+    } else if (chain.contains(link) || chain.size() > CHAIN_MAX) {
       throw new IllegalArgumentException(
-          "services extend each other in a cycle, or more than %d deep".formatted(EXTENDS_MAX));
+          "services extend each other in a cycle, or more than %d deep".formatted(CHAIN_MAX));
     }
     ObjectNode own = new LongSyntax(source.folder()).of(name, bounded(name, given));
+    ServiceEnvironment.inherit(own, variables);
     JsonNode parent = own.remove("extends");
     if (parent == null) {
       return own;
@@ -166,34 +218,5 @@ final class ModelLoader {
         || own.contains("")
         || profiles.contains("*")
         || own.stream().anyMatch(profiles::contains);
-  }
-
-  /** The service's own variables override those of its files; later files override earlier ones. */
-  private ObjectNode withEnvironment(JsonNode service) {
-    Map<String, Optional<String>> own = Forms.pairs(service.path("environment"));
-    Map<String, String> values = new LinkedHashMap<>();
-    Lookup known =
-        variables.or(Lookup.of(values)).or(name -> own.getOrDefault(name, Optional.empty()));
-    for (JsonNode file : service.path("env_file")) {
-      values.putAll(envFile(file, known));
-    }
-    own.forEach((name, value) ->
-        value
-            .or(() -> variables.get(name))
-            .ifPresentOrElse(set -> values.put(name, set), () -> values.remove(name)));
-    ObjectNode result = JsonNodeFactory.instance.objectNode().setAll(Forms.map(service));
-    values.forEach(result.putObject("environment")::put);
-    return result.remove(List.of("env_file", "profiles"));
-  }
-
-  private Map<String, String> envFile(JsonNode file, Lookup known) {
-    String path = Forms.text(file.path("path"));
-    boolean isRequired = file.optional("required").map(Forms::flag).orElse(true);
-    String text = isRequired ? files.text(path) : files.find(path).orElse("");
-    return switch (file.optional("format").map(Forms::text).orElse("")) {
-      case "" -> Place.at(path, () -> EnvFile.read(text, interpolation, known));
-      case "raw" -> EnvFile.readRaw(text, known);
-      default -> throw Forms.expected("the format raw", file.path("format"));
-    };
   }
 }

@@ -27,8 +27,7 @@ final class TaskReader {
    * @param ecsParams the content of {@code ecs-params.yml}
    * @param notes those that the result starts with
    */
-  TaskReader(
-      String project, Folder folder, ObjectNode model, ObjectNode ecsParams, List<String> notes) {
+  TaskReader(String project, ObjectNode model, ObjectNode ecsParams, List<String> notes) {
     this.project = project;
     this.notes = new ArrayList<>(notes);
     file = Section.of(model, "", this.notes);
@@ -38,7 +37,7 @@ final class TaskReader {
         .path("services")
         .forEachEntry((name, service) ->
             services.put(name, Section.of(Forms.map(service), "service " + name, this.notes)));
-    volumes = new Volumes(project, folder, file, parameters);
+    volumes = new Volumes(project, file, parameters);
   }
 
   ComposeTask read(Optional<String> taskRoleArn) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /** Collects the volumes of a task while its containers are read. Methods return a volume's name. */
 final class Volumes {
   private final String project;
-  private final Folder folder;
   private final Section file;
 
   /** Those of the ECS parameters, by name. They replace the Compose file's. */
@@ -25,9 +24,8 @@ final class Volumes {
    * @param file the top of the Compose file
    * @param parameters the {@code task_definition} of the ECS parameters
    */
-  Volumes(String project, Folder folder, Section file, Section parameters) {
+  Volumes(String project, Section file, Section parameters) {
     this.project = project;
-    this.folder = folder;
     this.file = file;
     file.section("volumes"); // Those that nothing mounts are named.
     Stream.concat(
@@ -87,7 +85,7 @@ final class Volumes {
    * @param kind {@code secrets} or {@code configs}
    */
   Optional<String> file(String kind, String name) {
-    return file.section(kind).section(name).text("file").map(folder::resolve).map(this::bind);
+    return file.section(kind).section(name).text("file").map(this::bind);
   }
 
   String named(String name) {

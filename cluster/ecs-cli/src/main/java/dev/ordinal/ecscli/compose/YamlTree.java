@@ -63,8 +63,8 @@ final class YamlTree {
             .build();
     List<Document> documents = new ArrayList<>();
     try {
-      checkDepth(new Parse(settings).parseString(text));
-      for (Node root : new Compose(settings).composeAllFromString(text)) {
+      String checked = checked(text, new Parse(settings));
+      for (Node root : new Compose(settings).composeAllFromString(checked)) {
         replaced.clear();
         documents.add(new Document(Forms.map(value(root, 0)), List.copyOf(replaced)));
       }
@@ -77,6 +77,29 @@ final class YamlTree {
       throw new IllegalArgumentException("this is not valid YAML: " + wrong.getMessage(), wrong);
     }
     return documents;
+  }
+
+  /**
+   * Checks the syntax and the depth. YAML allows tabs between tokens but the parser does not, so
+   * each tab at which it stops is replaced by a space, unless it indents a line.
+   */
+  private static String checked(String given, Parse parser) {
+    String text = given;
+    for (long parsed = 0; ; parsed += text.length()) {
+      try {
+        checkDepth(parser.parseString(text));
+        return text;
+      } catch (MarkedYamlEngineException wrong) {
+        int at = text.offsetByCodePoints(0, wrong.getProblemMark().map(Mark::getIndex).orElse(0));
+        int start = text.lastIndexOf('\n', at) + 1;
+        if (!text.startsWith("\t", at)
+            || text.substring(start, at).isBlank()
+            || parsed > CHARACTERS_MAX) {
+          throw wrong;
+        }
+        text = text.substring(0, at) + ' ' + text.substring(at + 1);
+      }
+    }
   }
 
   private static int line(Optional<Mark> mark) {

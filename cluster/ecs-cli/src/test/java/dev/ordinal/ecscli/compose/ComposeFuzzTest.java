@@ -51,7 +51,12 @@ class ComposeFuzzTest {
           secrets: {key: {file: key}}
           """,
           "compose.override.yaml",
-          "services: {web: {ports: [3], mem_limit: 1g, logging: {driver: a}, dns: !reset []}}",
+          """
+          include: [{path: [sub/other.yml], project_directory: sub, env_file: .env}]
+          services: {web: {ports: [3], mem_limit: 1g, logging: {driver: a}, dns: !reset []}}
+          """,
+          "sub/other.yml",
+          "services: {other: {image: any, environment: [B]}}",
           ".env",
           "export B=1 # c\nC=\"a\\n${B:?x}\"\nD='a\\'b'\nE\n",
           "ecs-params.yml",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -91,11 +92,25 @@ class ComposeProjectTest {
     assertThatThrownBy(Site.withKeys("extends: web")::read).hasMessageContaining("in a cycle");
     assertThatThrownBy(Site.withKeys("extends: {file: compose.yaml, service: web}")::read)
         .hasMessageContaining("in a cycle");
+    assertThatThrownBy(Site.of("include: [compose.yaml]")::read).hasMessageContaining("in a cycle");
     assertThatThrownBy(Site.withKeys("ports: [1-65535]")::read).hasMessageContaining("1000 ports");
     assertThatThrownBy(Site.withKeys("user: " + "${A:-".repeat(99) + "}".repeat(99))::read)
         .hasMessageContaining("nested 32 deep");
     assertThatThrownBy(Site.of(WEB).file(".env", "A=a\n" + "A=$A$A\n".repeat(99))::read)
         .hasMessageContaining("expand to at most");
+  }
+
+  @Test
+  void tabsSeparateAsSpacesDo() {
+    for (String keys :
+        List.of(
+            "user:\tme",
+            "user: me\t",
+            "user: 'me'\t# c",
+            "user: me\ndns:\t\n  - a",
+            "user: me\ndns: [a,\tb]")) {
+      assertThat(Site.withKeys(keys).container().user()).as(keys).isEqualTo("me");
+    }
   }
 
   @Test

@@ -1,0 +1,6 @@
+include:
+  - db/compose.yaml
+  - path: [db/cache.yaml]
+    project_directory: .
+services:
+  web: {image: any, depends_on: [db]}
