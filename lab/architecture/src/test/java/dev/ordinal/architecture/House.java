@@ -9,6 +9,7 @@ final class House {
   /** Same input, same output: the packages that decide. They do nothing else. */
   static final String[] PURE = {
     "dev.ordinal.agent.life..",
+    "dev.ordinal.backup.catalog..",
     "dev.ordinal.batch.model..",
     "dev.ordinal.batch.plan..",
     "dev.ordinal.blox.model..",
@@ -17,6 +18,7 @@ final class House {
     "dev.ordinal.consensus.entry..",
     "dev.ordinal.consensus.core..",
     "dev.ordinal.consensus.quorum..",
+    "dev.ordinal.console.view..",
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.experiment.cell..",
     "dev.ordinal.journal.merging..",
@@ -30,6 +32,7 @@ final class House {
     "dev.ordinal.journal.transaction..",
     "dev.ordinal.journal.validation..",
     "dev.ordinal.manager.audit..",
+    "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",

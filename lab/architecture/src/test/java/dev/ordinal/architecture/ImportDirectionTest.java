@@ -26,6 +26,8 @@ class ImportDirectionTest {
             "blox",
             "batch",
             "ecscli",
+            "backup",
+            "console",
             "chaos",
             "experiment");
     for (String module : modules) {
@@ -79,6 +81,7 @@ class ImportDirectionTest {
             "dev.ordinal.cloud..",
             "dev.ordinal.ecscli..",
             "dev.ordinal.cli..",
+            "dev.ordinal.console..",
             "dev.ordinal.bench..")
         .should()
         .dependOnClassesThat()
@@ -95,6 +98,7 @@ class ImportDirectionTest {
             "dev.ordinal.proto..",
             "dev.ordinal.client..",
             "dev.ordinal.server..",
+            "dev.ordinal.backup..",
             "dev.ordinal.journal.codec..")
         .should()
         .dependOnClassesThat()
@@ -147,7 +151,7 @@ class ImportDirectionTest {
   void micrometerIsKnownOnlyWhereMetricsAreMade() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("dev.ordinal.server.metrics..")
+        .resideOutsideOfPackages("dev.ordinal.server.metrics..", "dev.ordinal.backup.metrics..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.micrometer..", "io.prometheus..")
