@@ -302,6 +302,7 @@ class DockerRunTest {
         DockerRuntime pulling = engine.runtime(ImagePull.ALWAYS, folder)) {
       ObjectNode main = SamplePayloads.container("{}").put("image", registry.image());
       registry.push(1);
+      main.putObject("registryAuthentication").put("username", "me").put("password", "wrong");
       assertThat(new Run(task("{}", main), pulling).ended().last("main").reason())
           .startsWith("CannotPullContainerError")
           .containsIgnoringCase("auth")

@@ -4,16 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -23,7 +29,9 @@ public final class TestRegistry implements AutoCloseable {
   private static final String LOGIN =
       "Basic " + Base64.getEncoder().encodeToString("me:pw".getBytes(UTF_8));
 
-  private final HttpServer server;
+  private static final String UNAUTHORIZED = "{\"errors\": [{\"code\": \"UNAUTHORIZED\"}]}";
+
+  private final HttpsServer server;
 
   /** By digest or tag. */
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
@@ -31,10 +39,23 @@ public final class TestRegistry implements AutoCloseable {
   private final String image;
 
   public TestRegistry() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(selfSigned()));
     server.createContext("/v2/", this::serve);
     server.start();
     image = "127.0.0.1:%d/app".formatted(server.getAddress().getPort());
+  }
+
+  /** Docker accepts any certificate on loopback. Plain HTTP would cost it a timeout of 10 s. */
+  @SuppressWarnings("deprecation") // Its successor needs one more library.
+  private static SSLContext selfSigned() throws IOException {
+    try {
+      var certificate = new io.netty.handler.ssl.util.SelfSignedCertificate("localhost", "EC", 256);
+      var builder = SslContextBuilder.forServer(certificate.key(), certificate.cert());
+      return ((JdkSslContext) builder.sslProvider(SslProvider.JDK).build()).context();
+    } catch (CertificateException e) {
+      throw new IOException("cannot make a certificate", e);
+    }
   }
 
   public String image() {
@@ -91,7 +112,9 @@ public final class TestRegistry implements AutoCloseable {
       byte[] file = files.get(path.substring(path.lastIndexOf('/') + 1));
       if (!LOGIN.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
         exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"test\"");
-        exchange.sendResponseHeaders(401, -1);
+        exchange.getResponseHeaders().add("Content-Type", "application/json");
+        exchange.sendResponseHeaders(401, 0);
+        exchange.getResponseBody().write(UNAUTHORIZED.getBytes(UTF_8));
       } else if (file == null || exchange.getRequestMethod().equals("HEAD")) {
         exchange.sendResponseHeaders(404, -1); // Docker then asks with GET.
       } else {
