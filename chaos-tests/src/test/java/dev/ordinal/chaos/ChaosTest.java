@@ -40,6 +40,7 @@ class ChaosTest {
   }
 
   @Tag("long")
+  @Tag("alone")
   @Test
   void everyPromiseIsKeptWithMutualTlsAndRoles() throws Exception {
     Launcher encrypted = LocalTls.switchOn(Servers.faultyLauncher(), folder.resolve("certs"));
@@ -68,6 +69,7 @@ class ChaosTest {
   }
 
   @Tag("long")
+  @Tag("alone")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that was away until the log no longer reached it, under load. */
 @Tag("long")
+@Tag("alone")
 class LateReplicaTest {
   private static final int NODES = 3;
   private static final int CLIENTS = 4;

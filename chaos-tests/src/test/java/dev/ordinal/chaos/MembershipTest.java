@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dordinal.seed=N} draws the same kills and the same transactions again.
  */
 @Tag("long")
+@Tag("alone")
 class MembershipTest {
   private static final int ROUNDS = Integer.getInteger("ordinal.rounds", 1);
   private static final int ROUNDS_WITH_KILLS = Integer.getInteger("ordinal.killRounds", 1);

@@ -65,6 +65,7 @@ class LimitsTest {
 
   @Test
   @Tag("long")
+  @Tag("alone")
   void nobodyElseNoticesWhoPassesALimit() throws Exception {
     try (LocalCluster cluster = Servers.startAsUsersDo(folder);
         OrdinalClient client =

@@ -84,6 +84,7 @@ class MixedVersionsTest {
    * the others.
    */
   @Tag("long")
+  @Tag("alone")
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
   void aRollingUpgradeUnderLoadKeepsEveryPromiseAndThenAllowsRules(Release release)
