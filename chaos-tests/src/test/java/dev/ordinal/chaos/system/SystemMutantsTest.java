@@ -23,7 +23,9 @@ class SystemMutantsTest {
   @ParameterizedTest
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
-    assertThat(MutantHunt.of(mutant, Path.of(".."), SystemCheck.class).violation())
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of(".."), SystemCheck.class);
+    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
+    assertThat(hunt.violation())
         .as("what is wrong within %d seeds", mutant.seedsMax())
         .isNotEmpty();
   }

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param seedsMax within how many seeds the simulator must find it; 0: only runs of real replicas
  *     do
+ * @param knownSeed a seed that has shown it, which tests try first; 0: none is noted
  */
-public record Mutant(String name, int seedsMax, List<Edit> edits) {
+public record Mutant(String name, int seedsMax, long knownSeed, List<Edit> edits) {
   /** {@code file} is the path behind {@code src/main/java/dev/ordinal/}. */
   public record Edit(String file, String find, String replace) {}
 

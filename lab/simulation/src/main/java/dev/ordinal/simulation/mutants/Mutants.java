@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Reads planted bugs from resources that look like diffs. */
 public final class Mutants {
-  private static final Pattern TITLE = Pattern.compile("(.+?)(?: \\((\\d+) seeds\\))?");
+  private static final Pattern TITLE =
+      Pattern.compile("(.+?)(?: \\((\\d+) seeds(?:, try (\\d+))?\\))?");
 
   private Mutants() {}
 
@@ -28,7 +29,8 @@ public final class Mutants {
 
   /**
    * Those in {@code resource} beside {@code place}. A bug begins with {@code ===}, its name, and
-   * within how many seeds it must be found; each of its edits with {@code ---} and the file.
+   * within how many seeds it must be found; each of its edits with {@code ---} and the file. A bug
+   * that is slow to find also names a seed that shows it: {@code (4000 seeds, try 913)}.
    */
   public static List<Mutant> read(Class<?> place, String resource) {
     try {
@@ -47,8 +49,9 @@ public final class Mutants {
       throw new IllegalArgumentException("no planted bug: " + text);
     }
     int seedsMax = title.group(2) == null ? 0 : Integer.parseInt(title.group(2));
+    long knownSeed = title.group(3) == null ? 0 : Long.parseLong(title.group(3));
     return new Mutant(
-        title.group(1), seedsMax, Stream.of(parts).skip(1).map(Mutants::edit).toList());
+        title.group(1), seedsMax, knownSeed, Stream.of(parts).skip(1).map(Mutants::edit).toList());
   }
 
   private static Mutant.Edit edit(String text) {

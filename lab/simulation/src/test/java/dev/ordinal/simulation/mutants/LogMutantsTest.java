@@ -16,8 +16,8 @@ class LogMutantsTest {
   @ParameterizedTest
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
-    assertThat(MutantHunt.of(mutant, Path.of("..", ".."), DamagedLog.class).violation())
-        .as("a violation within %d seeds", mutant.seedsMax())
-        .isNotEmpty();
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), DamagedLog.class);
+    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
+    assertThat(hunt.violation()).as("a violation within %d seeds", mutant.seedsMax()).isNotEmpty();
   }
 }

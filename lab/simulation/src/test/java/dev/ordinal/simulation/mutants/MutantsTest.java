@@ -18,8 +18,8 @@ class MutantsTest {
   @ParameterizedTest
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
-    assertThat(MutantHunt.of(mutant, Path.of("..", ".."), SeedCheck.class).violation())
-        .as("a violation within %d seeds", mutant.seedsMax())
-        .isNotEmpty();
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), SeedCheck.class);
+    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
+    assertThat(hunt.violation()).as("a violation within %d seeds", mutant.seedsMax()).isNotEmpty();
   }
 }
