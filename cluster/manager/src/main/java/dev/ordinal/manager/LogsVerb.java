@@ -1,0 +1,114 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.inspect.NamedTasks;
+import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.logs.LogPrinter;
+import dev.ordinal.manager.logs.LogQuery;
+import dev.ordinal.manager.logs.LogReader;
+import dev.ordinal.manager.remote.ManagerClient;
+import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.terminal.Verb;
+import dev.ordinal.terminal.Within;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster logs}: prints what tasks have written. */
+@Command(
+    name = "logs",
+    description =
+        "Prints the output of a task, or of the tasks of a service or job, also after they have"
+            + " stopped. Standard output and standard error stay apart, and the bytes unchanged.")
+final class LogsVerb extends Verb {
+  private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
+
+  @Parameters(
+      paramLabel = "TASK|SERVICE|JOB",
+      description = "A name, an ARN, or the first four or more characters of a task's ID.")
+  private String target = "";
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Go on until the task has stopped. A service or job also shows its new tasks.")
+  private boolean follow;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Only newer lines: an age such as 90s, 10m, 2h or 1d, or 2026-03-01T10:00:00Z.")
+  private @Nullable String since;
+
+  @Within(min = 0)
+  @Option(
+      names = {"-n", "--tail"},
+      paramLabel = "LINES",
+      description = "Begin with the last lines of each container. Default: all.")
+  private @Nullable Integer tail;
+
+  @Option(names = "--container", paramLabel = "NAME", description = "Only this container.")
+  private @Nullable String container;
+
+  @Option(
+      names = {"-t", "--timestamps"},
+      description = "Begin each line with its time.")
+  private boolean timestamps;
+
+  @Option(
+      names = "--no-prefix",
+      description = "Leave out the task and container, which lines have if there can be several.")
+  private boolean noPrefix;
+
+  @Mixin private ManagerOptions managers = new ManagerOptions();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    long sinceMillis = since == null ? 0 : time(since, Instant.now()).toEpochMilli();
+    try (ManagerClient client = managers.connect()) {
+      NamedTasks named = client.resolve(target);
+      boolean isOne =
+          named.kind() == TaskSelection.Kind.TASK
+              && (container != null
+                  || named.tasks().getFirst().progress().containers().size() == 1);
+      LogPrinter printer =
+          new LogPrinter(
+              new FileOutputStream(FileDescriptor.out),
+              new FileOutputStream(FileDescriptor.err),
+              !isOne && !noPrefix,
+              timestamps);
+      LogQuery query = new LogQuery(client.cluster(), target, container, sinceMillis, tail, follow);
+      try (LogReader reader = LogReader.open(client.channels(), query)) {
+        printer.printAll(reader);
+      }
+      return 0;
+    }
+  }
+
+  /** Reads the value of {@code --since}. */
+  static Instant time(String text, Instant now) {
+    Matcher age = AGE.matcher(text);
+    if (age.matches()) {
+      String amount = age.group(2).equals("d") ? "P" + text : "PT" + text;
+      return now.minus(Duration.parse(amount));
+    }
+    try {
+      Instant time = OffsetDateTime.parse(text).toInstant();
+      long _ = time.toEpochMilli();
+      return time;
+    } catch (DateTimeParseException | ArithmeticException e) {
+      throw new IllegalArgumentException(
+          "--since is an age such as 10m, or a time such as 2026-03-01T10:00:00Z, not '%s'"
+              .formatted(text));
+    }
+  }
+}
