@@ -28,6 +28,7 @@ import picocli.CommandLine.Mixin;
       TasksVerb.class,
       InstancesVerb.class,
       WhyVerb.class,
+      LogsVerb.class,
       ExplainVerb.class,
       SecretVerbs.class
     })
