@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** A manager, schedulers and agents on a local store. */
 final class Cloud implements AutoCloseable {
@@ -106,11 +108,16 @@ final class Cloud implements AutoCloseable {
     return HttpTls.scheme() + "://127.0.0.1:" + port;
   }
 
+  /**
+   * Stops the manager last: its clients would warn of its absence. Each waits on its own thread.
+   */
   @Override
   public void close() {
-    agents.forEach(Agent::close);
-    daemons.close();
-    services.close();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      agents.forEach(agent -> threads.execute(agent::close));
+      threads.execute(daemons::close);
+      threads.execute(services::close);
+    }
     manager.close();
     http.shutdownNow();
   }

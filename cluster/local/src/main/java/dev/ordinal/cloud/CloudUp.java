@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
     })
 final class CloudUp extends Verb {
   private static final int REPLICAS = 3;
+  private static final int PORT_DEFAULT = 7500;
 
   @Within(min = 1, max = 100)
   @Option(
@@ -70,7 +71,7 @@ final class CloudUp extends Verb {
       names = "--port",
       paramLabel = "PORT",
       description = "The manager's port on 127.0.0.1 (default: ${DEFAULT-VALUE}).")
-  private int port = 7500;
+  private int port = PORT_DEFAULT;
 
   @Within(min = 0, max = 65_535)
   @Option(
@@ -156,21 +157,28 @@ final class CloudUp extends Verb {
   private String firstSteps(Cloud cloud, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
+    String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();
     return """
     ready: %2$d container instances in the cluster default, at %1$s
 
     Use any AWS CLI, with any keys and region:%4$s
       export AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any AWS_DEFAULT_REGION=us-east-1
       aws ecs register-task-definition --endpoint-url %1$s --family hello \\
-        --container-definitions 'name=hello,image=any,cpu=100,memory=64,command=[sleep,60]'
-      aws ecs run-task --endpoint-url %1$s --task-definition hello --count 2
-      aws ecs list-tasks --endpoint-url %1$s
+        --container-definitions '[{"name": "hello", "image": "busybox", "cpu": 100, "memory": 64,
+          "command": ["sh", "-c", "while date; do sleep 5; done"]}]'
+      aws ecs create-service --endpoint-url %1$s --service-name hello \\
+        --task-definition hello --desired-count 2
 
-    To run a task on every instance, use Blox, at %3$s (docs/containers/blox.md):%5$s
+    See what runs, what it prints, and what is wrong:%5$s
+      ./ordinal cluster tasks%6$s
+      ./ordinal cluster logs hello%6$s
+      ./ordinal cluster why hello%6$s
+
+    To run a task on every instance, use Blox, at %3$s (docs/containers/blox.md):
       ./ordinal blox --help
 
     Stop with Ctrl-C; the data is kept.
     """
-        .formatted(cloud.endpoint(), agents, cloud.daemonsEndpoint(), trust, identity);
+        .formatted(cloud.endpoint(), agents, cloud.daemonsEndpoint(), trust, identity, manager);
   }
 }
