@@ -200,7 +200,7 @@ final class ServiceNames {
     }
     String port =
         isWhole && !labels.isEmpty() ? labels.getFirst().substring(1).toLowerCase(Locale.ROOT) : "";
-    Name whole = new Name(name, labels.size());
+    Name whole = new Name(name, labels.size()).canonicalize();
     Optional<List<Reached>> all = Optional.of(reached(whole, seen.targets(named.getFirst()), port));
     if (isWhole) {
       return all;
