@@ -9,6 +9,7 @@ import dev.ordinal.manager.secrets.SecretStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.server.testing.TestCluster;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,6 +57,34 @@ class CloudTest {
               .at("/containerInstances/0/registeredResources");
       assertThat(size.valueStream().limit(2).map(each -> each.path("integerValue").asInt()))
           .containsExactly(4_096, 8_192);
+    }
+  }
+
+  @Test
+  void twoCommandsLeadFromACrashingServiceToTheLineThatSaysWhy() throws Exception {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.empty())) {
+      cloud.add("t2.micro", LocalMachine.USUAL, folder, Optional.empty());
+      cloud.awaitReady();
+      Path script = folder.resolve("crash.sh");
+      Files.writeString(script, "printf 'old\\n\\033[2J\\377\\tno DATABASE_URL\\n'; exit 3");
+      EcsClient ecs = new EcsClient(URI.create(cloud.endpoint()).getPort());
+      ecs.call(
+          "RegisterTaskDefinition",
+          """
+          {'family': 'shop', 'containerDefinitions': [
+            {'name': 'app', 'image': 'any', 'memory': 8, 'command': ['sh', '%s']}]}
+          """
+              .formatted(script));
+      ecs.call(
+          "CreateService", "{'serviceName': 'shop', 'taskDefinition': 'shop', 'desiredCount': 1}");
+      ClusterVerbs verbs = new ClusterVerbs(cloud.endpoint());
+
+      await().atMost(Duration.ofMinutes(2)).until(() -> verbs.out("services").contains("crashed"));
+
+      assertThat(verbs.out("why", "shop", "--tail", "1"))
+          .contains("Container app exited with code 3.")
+          .endsWith(":\n  \\x1b[2J\ufffd    no DATABASE_URL\n");
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 /** Explains the state of one task. */
 public final class TaskDiagnosis {
   private static final long PENDING_MILLIS_MAX = 60_000;
+  private static final long AT_ONCE_MILLIS = 1_000;
 
   /** A shell reports a signal as this number plus that of the signal. */
   private static final int SIGNALS = 128;
@@ -119,10 +121,8 @@ public final class TaskDiagnosis {
       String text = "%s was stopped %s ago: %s".formatted(name, ago, reason());
       return withOutput(Diagnosis.of(Cause.STOPPED, text), culprit);
     }
-    String lifetime =
-        progress.startedAt() == null ? "before it was running" : "after running for " + ran();
     return withOutput(ended(culprit.get()), culprit)
-        .after("%s stopped %s ago, %s.".formatted(name, ago, lifetime));
+        .after("%s stopped %s ago, %s.".formatted(name, ago, lifetime()));
   }
 
   private Diagnosis uninitialized() {
@@ -246,6 +246,15 @@ public final class TaskDiagnosis {
 
   private String reason() {
     return sentence(Objects.requireNonNullElse(progress.stoppedReason(), "No reason is known"));
+  }
+
+  private String lifetime() {
+    Moment started = progress.startedAt();
+    if (started == null) {
+      return "before it was running";
+    }
+    boolean isAtOnce = task.stoppedMillis() - started.millis() < AT_ONCE_MILLIS;
+    return isAtOnce ? "right after its start" : "after running for " + ran();
   }
 
   private String ran() {
