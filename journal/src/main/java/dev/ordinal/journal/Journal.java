@@ -13,6 +13,7 @@ import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.state.LatestInterlude;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.state.SessionHeader;
@@ -170,6 +171,16 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /** See {@link StateMachine#interludeAfter}. Blocks while a slot is applied. */
+  public LatestInterlude interludeAfter(long slot) {
+    applyLock.lock();
+    try {
+      return machine.interludeAfter(slot);
+    } finally {
+      applyLock.unlock();
+    }
+  }
+
   /** Returns the name of a session, or null if it is not open. Never waits for a write. */
   public @Nullable String sessionName(long session) {
     SessionHeader header = store.session(session);
@@ -295,6 +306,16 @@ public final class Journal implements AutoCloseable {
   /** The floor that the policy asks for, if moving it is worth a command. */
   public OptionalLong wantedFloor() {
     return store.head().floorDecision().propose(this::mark);
+  }
+
+  /** The size of the records after {@code order}, as retention counts it; 0 if they are gone. */
+  public long bytesAfter(long order) {
+    Head.OrderTip last = store.head().order();
+    try {
+      return order >= last.order() ? 0 : last.bytes() - mark(order + 1).bytesBefore();
+    } catch (NotRetained collected) {
+      return 0;
+    }
   }
 
   private Mark mark(long order) {

@@ -9,6 +9,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
+import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Label;
@@ -25,7 +26,7 @@ public final class RecordCodec {
   private RecordCodec() {}
 
   public static byte[] encode(JournalRecord journalRecord) {
-    return toMessage(journalRecord).toByteArray();
+    return toStored(journalRecord).toByteArray();
   }
 
   /** A record whose encoded size is known, so that several can be written into one row. */
@@ -33,7 +34,7 @@ public final class RecordCodec {
     private final Record message;
 
     public Measured(JournalRecord journalRecord) {
-      message = toMessage(journalRecord);
+      message = toStored(journalRecord);
     }
 
     /** The encoded size in bytes. */
@@ -62,7 +63,19 @@ public final class RecordCodec {
     }
   }
 
+  /** The message for subscribers and backups. It has no side effects. */
   public static Record toMessage(JournalRecord journalRecord) {
+    return toBuilder(journalRecord).build();
+  }
+
+  private static Record toStored(JournalRecord journalRecord) {
+    SideEffects side = journalRecord.side();
+    Record.Builder message = toBuilder(journalRecord);
+    return (side == null ? message : message.setSideEffects(BackupCodec.encodeStored(side)))
+        .build();
+  }
+
+  private static Record.Builder toBuilder(JournalRecord journalRecord) {
     Record.Builder message =
         Record.newBuilder()
             .setOrder(journalRecord.order())
@@ -95,7 +108,7 @@ public final class RecordCodec {
       }
       message.addEffects(kept);
     }
-    return message.build();
+    return message;
   }
 
   public static Counter toMessage(KeyState.Counter counter) {
@@ -106,7 +119,8 @@ public final class RecordCodec {
         .build();
   }
 
-  private static JournalRecord fromMessage(Record message) {
+  /** Throws {@link IllegalArgumentException} if {@code message} is no valid record. */
+  public static JournalRecord fromMessage(Record message) {
     return new JournalRecord(
         message.getOrder(),
         new RecordOrigin(
@@ -120,7 +134,8 @@ public final class RecordCodec {
             .toList(),
         message.getEffectsList().stream().map(RecordCodec::fromMessage).toList(),
         Digest.wrap(message.getDigest().toByteArray()),
-        message.getBytesBefore());
+        message.getBytesBefore(),
+        message.hasSideEffects() ? BackupCodec.decodeStored(message.getSideEffects()) : null);
   }
 
   private static Effect fromMessage(dev.ordinal.proto.store.v1.Effect message) {
@@ -138,7 +153,7 @@ public final class RecordCodec {
         new KeyAge(message.getCreatedAt(), message.getWrites()));
   }
 
-  private static KeyState.Counter fromMessage(Counter counter) {
+  static KeyState.Counter fromMessage(Counter counter) {
     return new KeyState.Counter(
         counter.getValue(), new Bounds(counter.getLow(), counter.getHigh()));
   }

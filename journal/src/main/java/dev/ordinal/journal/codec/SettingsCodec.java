@@ -1,6 +1,7 @@
 package dev.ordinal.journal.codec;
 
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.CountWrites;
@@ -17,6 +18,12 @@ final class SettingsCodec {
       case SettingsChange.RaiseLevel(FeatureLevel level) ->
           message.getSettingsBuilder().setFeatureLevel(level.number());
       case SettingsChange.SetQuota(long bytes) -> message.getSettingsBuilder().setQuotaBytes(bytes);
+      case SettingsChange.NoteBackup(LastBackup(long order, long millis)) ->
+          message
+              .getSettingsBuilder()
+              .getBackupBuilder()
+              .setOrder(order)
+              .setCompleteAtMillis(millis);
     }
   }
 
@@ -26,6 +33,10 @@ final class SettingsCodec {
       case FEATURE_LEVEL ->
           new SettingsChange.RaiseLevel(FeatureLevel.of(message.getFeatureLevel()));
       case QUOTA_BYTES -> new SettingsChange.SetQuota(message.getQuotaBytes());
+      case BACKUP ->
+          new SettingsChange.NoteBackup(
+              new LastBackup(
+                  message.getBackup().getOrder(), message.getBackup().getCompleteAtMillis()));
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("a change of settings needs a kind known here");
     };

@@ -18,4 +18,7 @@ public sealed interface SettingsChange {
       }
     }
   }
+
+  /** Records a backup, unless a recorded one reaches a higher order ID. */
+  record NoteBackup(LastBackup backup) implements SettingsChange {}
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.transaction.Ownership;
 
 /**
@@ -27,5 +28,10 @@ public record LeaseHeader(long id, long ttlMillis, long deadlineMillis, long own
     return deadlineMillis == Deadlines.UNSETTLED
         ? ttlMillis
         : Math.max(0, deadlineMillis - clockMillis);
+  }
+
+  /** What a backup keeps of it. */
+  public SideEffects.Terms terms() {
+    return new SideEffects.Terms(id, ttlMillis, isOwn() ? deadlineMillis : 0, owner);
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.SideEffects.Terms;
+import dev.ordinal.journal.record.SideEffects.Tie;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
@@ -46,6 +48,12 @@ final class Leases implements LeaseView {
 
   private final NavigableMap<Long, Lease> touchedInSlot = new TreeMap<>();
   private List<LeaseChange> changes = new ArrayList<>();
+
+  /** How many of {@link #changes} {@link #takeTies} has seen. */
+  private int changesTaken;
+
+  /** The leases that began, changed or ended since {@link #takeTerms}. */
+  private final List<Terms> changedTerms = new ArrayList<>();
 
   Leases(StateView stored, Capacity.Leasing capacity, Holdings holdings) {
     this.holdings = holdings;
@@ -94,6 +102,7 @@ final class Leases implements LeaseView {
   void begin() {
     touchedInSlot.clear();
     changes = new ArrayList<>();
+    changesTaken = 0;
   }
 
   /** What the slot changed. */
@@ -104,11 +113,44 @@ final class Leases implements LeaseView {
     return changes;
   }
 
+  List<Terms> allTerms() {
+    return byId.values().stream().map(lease -> lease.header().terms()).toList();
+  }
+
+  /** The terms that changed since the last call, in order. */
+  List<Terms> takeTerms() {
+    if (changedTerms.isEmpty()) {
+      return List.of();
+    }
+    List<Terms> taken = List.copyOf(changedTerms);
+    changedTerms.clear();
+    return taken;
+  }
+
+  /** The attachments and claims that changed in this slot since the last call, in order. */
+  List<Tie> takeTies() {
+    if (changesTaken == changes.size()) {
+      return List.of();
+    }
+    List<Tie> ties = new ArrayList<>();
+    for (; changesTaken < changes.size(); changesTaken++) {
+      switch (changes.get(changesTaken)) {
+        case LeaseChange.Attached(long lease, Key key) -> ties.add(new Tie(lease, key, 0, false));
+        case LeaseChange.Claimed(long lease, Key key, long amount) ->
+            ties.add(new Tie(lease, key, amount, false));
+        case LeaseChange.Detached(long lease, Key key) -> ties.add(new Tie(lease, key, 0, true));
+        case LeaseChange.Saved _, LeaseChange.Removed _ -> {}
+      }
+    }
+    return ties;
+  }
+
   /** Idempotent, because the client chooses the ID: a repeated grant renews the lease. */
   Outcome grant(Command.GrantLease command) {
     Lease known = byId.get(command.lease());
     if (known != null) {
       known.setTtl(command.ttlMillis());
+      changedTerms.add(known.header().terms());
       touchedInSlot.put(known.id(), known);
       renew(known);
     } else if (byId.size() >= capacity.leasesMax() || LEASE_BYTES > bytesMax - bytes) {
@@ -125,6 +167,7 @@ final class Leases implements LeaseView {
     byId.put(id, lease);
     deadlines.add(id, lease.deadlineMillis());
     touchedInSlot.put(id, lease);
+    changedTerms.add(lease.header().terms());
     return lease;
   }
 
@@ -158,6 +201,9 @@ final class Leases implements LeaseView {
       lease.settle(clockMillis);
       deadlines.add(id, lease.deadlineMillis());
       touchedInSlot.put(id, lease);
+      if (lease.isOwn()) {
+        changedTerms.add(lease.header().terms());
+      }
     }
   }
 
@@ -217,6 +263,7 @@ final class Leases implements LeaseView {
     deadlines.remove(lease.id(), lease.deadlineMillis());
     touchedInSlot.remove(lease.id());
     changes.add(new LeaseChange.Removed(lease.id()));
+    changedTerms.add(Terms.ended(lease.id()));
   }
 
   /**

@@ -57,6 +57,7 @@ public final class StateMachine {
   private final Holdings holdings = new Holdings();
   private final Sessions sessions;
   private final Leases leases;
+  private final SideLog sideLog;
   private final Capacity.Bytes bounds;
   private final Digests digests = new Digests();
 
@@ -83,6 +84,7 @@ public final class StateMachine {
     this.sessions = new Sessions(stored, capacity, holdings);
     this.leases = new Leases(stored, capacity.leasing(), holdings);
     this.head = stored.head();
+    this.sideLog = new SideLog(leases, head, capacity.leasing().leasesMax());
     this.hasRules = !stored.existingIn(Reserved.RULES, 1).isEmpty();
     this.bounds = capacity.bytes();
     followLevel();
@@ -174,6 +176,11 @@ public final class StateMachine {
     return holdings.takeChanged();
   }
 
+  /** The changes since the last order ID that were made after {@code slot}; -1 gives all. */
+  public LatestInterlude interludeAfter(long slot) {
+    return new LatestInterlude(head.order().order(), head.slot().slot(), sideLog.after(slot));
+  }
+
   /** Whether a key of {@code range} may have changed after order ID {@code since}. */
   public boolean hasChanged(KeyRange range, long since) {
     return since < index.horizon() || index.lastIn(range, since) != null;
@@ -201,6 +208,7 @@ public final class StateMachine {
         stamp = Stamp.NONE;
       }
       outcomes.add(apply(command, work));
+      sideLog.commandApplied(slot);
     }
     head = headAfter(slot, entryHash, outcomes);
     return new Applied(new Changes(head, work.records(), sessions.end(), leases.end()), outcomes);
@@ -316,6 +324,7 @@ public final class StateMachine {
   /** The horizon follows the floor, or a replica could not remove the records between the two. */
   private void keep(Retention retention) {
     head = head.retaining(retention);
+    sideLog.settingsOf(head);
     if (isInForce(FeatureLevel.V0_3)) {
       index.raiseHorizon(retention.floor());
     }
@@ -397,7 +406,10 @@ public final class StateMachine {
         hasRules = !work.present().existing(Reserved.RULES, 1).isEmpty();
       }
     }
-    work.records().add(new JournalRecord(order, from, labels, effects, digest, last.bytes()));
+    work.records()
+        .add(
+            new JournalRecord(
+                order, from, labels, effects, digest, last.bytes(), sideLog.committed()));
     return order;
   }
 

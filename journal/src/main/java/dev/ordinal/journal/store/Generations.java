@@ -28,9 +28,9 @@ record Generations(long format4Through, long writtenThrough, List<Generation> al
     all = List.copyOf(all);
   }
 
-  /** The list of an empty state. */
-  static Generations initial() {
-    return new Generations(0, 0, List.of(new Generation(1, 0)));
+  /** The list of a state without history, whose first record will follow {@code order}. */
+  static Generations initial(long order) {
+    return new Generations(0, order, List.of(new Generation(order + 1, 0)));
   }
 
   /**

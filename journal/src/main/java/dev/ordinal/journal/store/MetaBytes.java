@@ -5,6 +5,7 @@ import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
@@ -111,8 +112,9 @@ final class MetaBytes {
     if (formatAt(settings.level()) == FORMAT_0_2) {
       return new byte[] {level};
     }
-    ByteBuffer bytes = ByteBuffer.allocate(2 + (3 + times.setbacks().size()) * Long.BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(2 + (5 + times.setbacks().size()) * Long.BYTES);
     bytes.put(level).putLong(settings.quotaBytes());
+    bytes.putLong(settings.lastBackup().order()).putLong(settings.lastBackup().completeAtMillis());
     bytes.putLong(times.lastMillis()).putLong(times.floorMillis());
     bytes.put((byte) times.setbacks().size());
     times.setbacks().forEach(bytes::putLong);
@@ -184,8 +186,10 @@ final class MetaBytes {
       return StoreSettings.INITIAL;
     }
     FeatureLevel level = FeatureLevel.of(buffer.get());
-    return new StoreSettings(
-        level, formatAt(level) == FORMAT_0_2 ? StoreSettings.AUTOMATIC_QUOTA : buffer.getLong());
+    return formatAt(level) == FORMAT_0_2
+        ? new StoreSettings(level, StoreSettings.AUTOMATIC_QUOTA)
+        : new StoreSettings(
+            level, buffer.getLong(), new LastBackup(buffer.getLong(), buffer.getLong()));
   }
 
   private static List<Hold> holds(ByteBuffer buffer) {

@@ -116,6 +116,12 @@ final class RocksDatabase implements StateDatabase {
     }
   }
 
+  /** Starts a bulk load of {@code family}, which must be empty. Close it before the database. */
+  TableLoader loader(StateFamily family) {
+    return new TableLoader(
+        database, handle(family), new Options(options.database(), options.family(family)));
+  }
+
   /** Lists the live table files and blob files, which are immutable. */
   List<Path> tables() {
     closeGuard.enter();

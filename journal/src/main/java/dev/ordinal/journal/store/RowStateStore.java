@@ -81,7 +81,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
     return new RowStateStore(database, StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
   }
 
-  /** Initializes {@code empty} with the state before the first slot. */
+  /** Writes the metadata of a state without history into {@code empty}, and flushes it. */
   public static void format(StateDatabase empty, long cluster, Head initial) {
     empty.write(
         new RowBatch()
@@ -90,7 +90,10 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
                 MetaBytes.OWNER_ROW,
                 MetaBytes.encode(
                     new StateOwner(cluster, initial.history()), initial.settings().level()))
-            .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, Generations.initial().encode())
+            .put(
+                StateFamily.META,
+                MetaBytes.GENERATIONS_ROW,
+                Generations.initial(initial.order().order()).encode())
             .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(initial)));
     empty.flush();
   }
@@ -230,6 +233,14 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   public List<LeaseImage> leases() {
     writer.writeBack(Trigger.LISTING);
     return LeaseBytes.images(database, LeaseBytes.headerRow(0), null);
+  }
+
+  /**
+   * Returns a head that is at least as new as the present one, with its leases. It saves the write
+   * buffer and so blocks, but slots are applied meanwhile.
+   */
+  public final SavedState saved() {
+    return writer.saved();
   }
 
   @Override

@@ -181,6 +181,17 @@ final class StateWriter {
     exclusively(() -> sealAndWrite(trigger));
   }
 
+  /** See {@link RowStateStore#saved}. The lock keeps the next save from changing the leases. */
+  SavedState saved() {
+    writeLock.lock();
+    try {
+      writeBack(Trigger.LISTING);
+      return new SavedState(saved, LeaseBytes.images(database, LeaseBytes.headerRow(0), null));
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
   private void sealAndWrite(Trigger trigger) {
     Head through;
     Action action;

@@ -8,6 +8,7 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.transaction.Alternative;
@@ -56,6 +57,8 @@ public final class ModelJournal {
 
   private FeatureLevel level = FeatureLevel.V0_1;
   private long quotaBytes;
+  private LastBackup lastBackup = LastBackup.NONE;
+  private long firstOrder;
   private long orderBeforeSlot;
 
   /** Later versions know their age. */
@@ -83,6 +86,16 @@ public final class ModelJournal {
     this.deletedKeysMax = deletedKeysMax;
     this.leases = leases;
     this.sessions = new ModelSessions(sessionsMax, outcomesMax);
+  }
+
+  /** Lets the history begin at {@code order}, without rows (I12). Call it before any slot. */
+  public void beginAt(long order) {
+    firstOrder = order;
+    while (lastOrder() < order) {
+      states.add(states.getFirst());
+      changes.add(changes.getFirst());
+    }
+    var _ = retention.apply(new RetentionChange.MoveFloor(order), order, clock);
   }
 
   public long lastOrder() {
@@ -163,19 +176,27 @@ public final class ModelJournal {
             quotaBytes = bytes;
             yield FeatureLevel.V0_3;
           }
+          case SettingsChange.NoteBackup(LastBackup backup) -> {
+            if (level == FeatureLevel.V0_3 && backup.order() >= lastBackup.order()) {
+              lastBackup = backup;
+            }
+            yield level;
+          }
         };
     level = level.isAtLeast(needed) ? level : needed;
     if (level.isAtLeast(FeatureLevel.V0_3)) {
       leases.boundBytes();
       sessions.boundBytes(SESSION_BYTES_MAX);
     }
-    countsAfter = Math.min(countsAfter, lastOrder());
+    if (level.isAtLeast(FeatureLevel.V0_2)) {
+      countsAfter = Math.min(countsAfter, lastOrder());
+    }
     retention.dropEndedHolds(clock);
     return new Outcome.Retains(retention().floor());
   }
 
   public StoreSettings settings() {
-    return new StoreSettings(level, quotaBytes);
+    return new StoreSettings(level, quotaBytes, lastBackup);
   }
 
   private boolean haveRules() {
@@ -373,7 +394,9 @@ public final class ModelJournal {
   public long horizon() {
     long order = lastOrder();
     long bytes = bytesOf(order);
-    while (order > 0 && lastOrder() - order < limits.ordersMax() && bytes <= limits.bytesMax()) {
+    while (order > firstOrder
+        && lastOrder() - order < limits.ordersMax()
+        && bytes <= limits.bytesMax()) {
       order--;
       bytes += bytesOf(order);
     }

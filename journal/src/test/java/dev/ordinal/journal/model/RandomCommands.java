@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -160,6 +161,7 @@ public final class RandomCommands {
     return switch (random.nextInt(4)) {
       case 0 -> new SettingsChange.RaiseLevel(FeatureLevel.V0_2);
       case 1 -> new SettingsChange.SetQuota(random.nextInt(3) * SettingsChange.SetQuota.BYTES_MIN);
+      case 2 -> new SettingsChange.NoteBackup(new LastBackup(submitted % 7, submitted));
       default -> new SettingsChange.RaiseLevel(FeatureLevel.V0_3);
     };
   }

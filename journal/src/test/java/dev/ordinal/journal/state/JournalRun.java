@@ -2,6 +2,7 @@ package dev.ordinal.journal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.codec.OutcomeCodec;
@@ -11,7 +12,9 @@ import dev.ordinal.journal.model.ModelLeases;
 import dev.ordinal.journal.model.RandomCommands;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.store.StateStore;
@@ -29,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -53,6 +57,9 @@ final class JournalRun {
               ModelLeases.BYTES_MAX, ModelJournal.SESSION_BYTES_MAX, ModelJournal.SLOT_BYTES_MAX));
   private static final long HISTORY = 0x0123_4567_89ab_cdefL;
   private static final int SLOTS = 40;
+
+  /** Some histories begin here, as after a restore (I12). */
+  private static final int RESTORED_ORDER = 5;
 
   /** So that there is something to collect. */
   private static final Command KEEP_LITTLE =
@@ -98,6 +105,8 @@ final class JournalRun {
   /** How often a step of collecting follows a slot; in some runs never. */
   private final double collectRate;
 
+  private final FollowingBackup backup;
+
   private StateStore store;
   private StateMachine machine;
   private long flushedSlot;
@@ -120,8 +129,11 @@ final class JournalRun {
             CAPACITY.outcomesMax(),
             CAPACITY.deletedKeysMax(),
             leases);
-    this.store = stores.create(Head.initial(HISTORY, HORIZON));
+    this.collectedBefore = Math.floorMod(seed, 4) == 3 ? RESTORED_ORDER : 0;
+    model.beginAt(collectedBefore);
+    this.store = stores.create(Beginnings.at(collectedBefore, Head.initial(HISTORY, HORIZON)));
     this.machine = open();
+    this.backup = new FollowingBackup(store.head());
   }
 
   private StateMachine open() {
@@ -203,6 +215,7 @@ final class JournalRun {
         .as("outcomes of slot %d: %s", slot, batch)
         .isEqualTo(model.apply(slot, batch));
     checkLeases();
+    backup.follow(store, machine, slot % 3 == 0);
     assertThat(store.head().retention()).isEqualTo(model.retention());
     assertThat(store.head().settings()).isEqualTo(model.settings());
     assertThat(store.head().horizon().order()).isEqualTo(model.horizon());
@@ -309,8 +322,25 @@ final class JournalRun {
       coverage.saw("replayed");
       Applied again = machine.apply(slot, hashOf(slot), log.get((int) slot - 1));
       store.write(again.changes());
-      assertThat(again).as("slot %d, replayed", slot).isEqualTo(applied.get((int) slot - 1));
+      assertThat(withoutInterludes(again))
+          .as("slot %d, replayed", slot)
+          .isEqualTo(withoutInterludes(applied.get((int) slot - 1)));
     }
+  }
+
+  /** After a restart, the first interlude lists all leases. {@link #backup} checks its meaning. */
+  private static Applied withoutInterludes(Applied applied) {
+    Changes all = applied.changes();
+    List<JournalRecord> records = all.records().stream().map(JournalRun::withoutInterlude).toList();
+    return new Applied(
+        new Changes(all.head(), records, all.sessions(), all.leases()), applied.outcomes());
+  }
+
+  private static JournalRecord withoutInterlude(JournalRecord it) {
+    SideEffects side = Objects.requireNonNull(it.side());
+    SideEffects own = new SideEffects(Interlude.NONE, side.leases(), side.ties());
+    return new JournalRecord(
+        it.order(), it.origin(), it.labels(), it.effects(), it.digest(), it.bytesBefore(), own);
   }
 
   private static Digest hashOf(long slot) {

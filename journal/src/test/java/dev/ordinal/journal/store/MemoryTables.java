@@ -31,6 +31,7 @@ final class MemoryTables {
   long removed;
 
   MemoryTables(Head initial) {
+    this.collectedThrough = initial.order().order();
     this.head = initial;
   }
 

@@ -60,7 +60,7 @@ class TableMergerTest {
 
   @Test
   void mergedRecordsAreStillDroppedByGeneration() {
-    Generations generations = Generations.initial().beginning(31).beginning(61);
+    Generations generations = Generations.initial(0).beginning(31).beginning(61);
     flush(new RowBatch().put(StateFamily.META, MetaBytes.GENERATIONS_ROW, generations.encode()));
     for (int order = 1; order <= 90; order++) {
       flush(new RowBatch().put(StateFamily.JOURNAL, JournalRows.key(order), value(order, SMALL)));
