@@ -45,6 +45,9 @@ public enum Demand {
       "`admin` on all keys",
       "ordinal.store.v1.Lease/List",
       "ordinal.store.v1.Retention/Change",
+      "ordinal.backup.v1.Backup/Base",
+      "ordinal.backup.v1.Backup/Follow",
+      "ordinal.backup.v1.Backup/Track",
       "ordinal.admin.v1.Admin/ListMembers",
       "ordinal.admin.v1.Admin/ChangeMembers",
       "ordinal.admin.v1.Admin/TransferLeadership");

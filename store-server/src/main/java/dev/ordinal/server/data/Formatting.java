@@ -32,10 +32,18 @@ public final class Formatting {
 
   /** Makes {@code dir} the directory of one of the first {@code members} of a new cluster. */
   public static void founder(Path dir, UUID cluster, int node, Members members, Profile profile) {
-    Identity identity = Identity.founder(cluster, firstHistory(cluster), node, members.nodes());
-    Configuration first = identity.firstConfiguration(of -> members.member(of).toString());
-    make(dir, identity, first, profile);
+    Identity identity = founderIdentity(cluster, node, members);
+    make(dir, identity, firstConfiguration(identity, members), profile);
     LastAddresses.remember(dir, members);
+  }
+
+  /** The identity of one of the first {@code members} of a new cluster. */
+  public static Identity founderIdentity(UUID cluster, int node, Members members) {
+    return Identity.founder(cluster, firstHistory(cluster), node, members.nodes());
+  }
+
+  static Configuration firstConfiguration(Identity founder, Members members) {
+    return founder.firstConfiguration(of -> members.member(of).toString());
   }
 
   /**
@@ -58,6 +66,7 @@ public final class Formatting {
    * missing state in a formatted one is damage.
    */
   private static void make(Path dir, Identity identity, Configuration first, Profile profile) {
+    RestoredFolder.requireFinished(dir);
     DataDirectory.requireUnformatted(dir);
     try {
       DataDirectory.create(dir);

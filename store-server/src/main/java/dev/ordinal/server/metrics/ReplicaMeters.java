@@ -6,6 +6,8 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.driver.DriverFigures;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.backup.BackupHolds;
+import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.memory.Ledger;
@@ -72,6 +74,7 @@ final class ReplicaMeters {
     outbound(outbound);
     room(log);
     quota(facts.gate());
+    backups(replica.journal(), facts.gate());
   }
 
   /** Members come and go, so their gauges are made anew each time. */
@@ -316,6 +319,32 @@ final class ReplicaMeters {
         "ordinal.feature.level",
         "The replicated feature level",
         it -> it.settings().level().number());
+  }
+
+  private void backups(Journal journal, WriteGate gate) {
+    ofHead(
+        "ordinal.backup.age.seconds",
+        "Time since the last backup was complete; NaN if none is recorded",
+        head -> {
+          long millis = head.settings().lastBackup().completeAtMillis();
+          long age = Math.max(0, System.currentTimeMillis() - millis);
+          return millis == 0 ? Double.NaN : age / MILLIS_PER_SECOND;
+        });
+    ofHead(
+        "ordinal.backup.order",
+        "The last order ID that the last backup can restore",
+        head -> head.settings().lastBackup().order());
+    ofHead(
+        "ordinal.backup.held.bytes",
+        "The records that the slowest backup's hold keeps",
+        head -> {
+          Hold lowest = BackupHolds.lowest(head);
+          return lowest == null ? 0 : journal.bytesAfter(lowest.order());
+        });
+    gauge(
+        "ordinal.backup.held.limit.bytes",
+        "The most that a backup's hold may keep before the leader releases it",
+        () -> BackupHolds.bytesMax(gate.space().quotaBytes()));
   }
 
   private static long diskBytes(Path folder) {

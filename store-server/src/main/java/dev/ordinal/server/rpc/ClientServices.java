@@ -16,6 +16,7 @@ import dev.ordinal.server.rpc.admin.AdminService;
 import dev.ordinal.server.rpc.admin.RetentionService;
 import dev.ordinal.server.rpc.admin.StatusCalls;
 import dev.ordinal.server.rpc.auth.AccessService;
+import dev.ordinal.server.rpc.backup.BackupService;
 import dev.ordinal.server.rpc.call.ReadPool;
 import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.rpc.call.RpcCall;
@@ -92,6 +93,7 @@ public final class ClientServices {
     AccessService rules = new AccessService(access);
     return List.of(
         storeService(),
+        new BackupService(backend, facts.folder(), threads.timer).bindService(),
         service(
             LeaseGrpc.getServiceDescriptor(),
             route(LeaseGrpc.getGrantMethod(), leases::grant),

@@ -5,6 +5,7 @@ import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DamageMarkers;
 import dev.ordinal.server.data.Part;
 import dev.ordinal.server.data.Repair;
+import dev.ordinal.server.data.RestoredFolder;
 import dev.ordinal.server.data.Stores;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
@@ -43,6 +44,7 @@ public final class ServerSupervisor implements AutoCloseable {
     this.config = config;
     this.stores = stores;
     this.halt = halt;
+    RestoredFolder.adopt(config.node().dir());
     this.markers = new DamageMarkers(config.node().dir());
     var supplier =
         new StateSupplier(config.node().dir(), () -> config.loops("snapshots", 1), () -> closed);

@@ -29,6 +29,7 @@ import dev.ordinal.server.disk.DiskMonitor;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.leader.AdminBootstrap;
+import dev.ordinal.server.leader.BackupHoldLimit;
 import dev.ordinal.server.leader.FeatureGate;
 import dev.ordinal.server.leader.FloorProposer;
 import dev.ordinal.server.leader.MemberReplacer;
@@ -203,6 +204,7 @@ public final class StoreServer implements AutoCloseable {
     every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
     every(Duration.ofMillis(100), loops.timer(), features::poll);
     every(second, blocking, new FloorProposer(replica, commits)::poll);
+    every(second, blocking, new BackupHoldLimit(replica, commits, facts.gate())::poll);
     every(
         second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::poll);
     every(second, blocking, access::review);

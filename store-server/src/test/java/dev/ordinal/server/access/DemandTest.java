@@ -22,7 +22,7 @@ class DemandTest {
   @Test
   void everyMethodOfAServiceForClientsHasARow() throws IOException {
     List<String> methods = new ArrayList<>();
-    for (String folder : List.of("store", "admin")) {
+    for (String folder : List.of("store", "admin", "backup")) {
       try (Stream<Path> files = Files.walk(PROTOS.resolve(folder))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           methods.addAll(methods(file));

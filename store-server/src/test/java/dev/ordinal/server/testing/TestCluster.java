@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
@@ -88,6 +89,15 @@ public final class TestCluster implements AutoCloseable {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
       cluster.start(node, stores.apply(node));
     }
+    int _ = cluster.awaitLeader();
+    return cluster;
+  }
+
+  /** Starts replicas on the directories that {@code making} fills, and waits until one leads. */
+  public static TestCluster startOn(Path folder, int replicas, Consumer<TestCluster> making) {
+    TestCluster cluster = new TestCluster(folder, loopback(replicas), UnaryOperator.identity());
+    making.accept(cluster);
+    cluster.members.nodes().forEach(cluster::start);
     int _ = cluster.awaitLeader();
     return cluster;
   }

@@ -70,6 +70,8 @@ public final class StatusCalls {
             .setFloor(head.retention().floor())
             .setDigest(ByteString.copyFrom(digest(digestAt, head).bytes()))
             .setFeatureLevel(head.settings().level().version())
+            .setLastBackupOrder(head.settings().lastBackup().order())
+            .setLastBackupMillis(head.settings().lastBackup().completeAtMillis())
             .setSpace(space(now.space(), head))
             .setFigures(figures());
     for (int node : view.configuration().nodes()) {
