@@ -43,6 +43,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,10 +79,11 @@ public final class HttpListener implements AutoCloseable {
       new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   private HttpListener(
-      InetSocketAddress address, Function<Executor, Supplier<ChannelHandler>> doors) {
+      InetSocketAddress address,
+      Consumer<Channel> tls,
+      Function<Executor, Supplier<ChannelHandler>> doors) {
     Supplier<ChannelHandler> door = doors.apply(workers);
     ConnectionLimits limits = new ConnectionLimits(bounds());
-    HttpTls tls = new HttpTls(Encryption.ofProcess());
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
@@ -98,7 +100,7 @@ public final class HttpListener implements AutoCloseable {
                   @Override
                   protected void initChannel(SocketChannel connection) {
                     boolean _ = connections.add(connection);
-                    tls.guard(connection);
+                    tls.accept(connection);
                     connection
                         .pipeline()
                         .addLast(
@@ -136,7 +138,19 @@ public final class HttpListener implements AutoCloseable {
    */
   public static HttpListener start(
       InetSocketAddress address, Function<Executor, Supplier<ChannelHandler>> doors) {
-    return new HttpListener(address, doors);
+    return start(address, new HttpTls(Encryption.ofProcess())::guard, doors);
+  }
+
+  /**
+   * The same with other TLS than that of the process.
+   *
+   * @param tls gets each new connection while its pipeline is empty
+   */
+  public static HttpListener start(
+      InetSocketAddress address,
+      Consumer<Channel> tls,
+      Function<Executor, Supplier<ChannelHandler>> doors) {
+    return new HttpListener(address, tls, doors);
   }
 
   /**
