@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ public record PayloadMessage(
    * @param networkMode null: {@code bridge}
    * @param associations the GPUs of its containers
    * @param lastStatus as the manager knows it; only Ordinal's agent reads it
+   * @param ordinalLaunch only Ordinal's agent reads it; null: the manager is of 0.2.0 or older
    */
   public record OfTask(
       String arn,
@@ -47,7 +49,8 @@ public record PayloadMessage(
       @Nullable String pidMode,
       @Nullable String ipcMode,
       List<Association> associations,
-      @Nullable TaskStatus lastStatus) {
+      @Nullable TaskStatus lastStatus,
+      @Nullable OfLaunch ordinalLaunch) {
     public OfTask {
       associations = associations == null ? List.of() : List.copyOf(associations);
     }
@@ -61,6 +64,19 @@ public record PayloadMessage(
           .toList();
     }
   }
+
+  /**
+   * Where and for whom a task was launched.
+   *
+   * @param cluster its name
+   * @param serviceName null: the task belongs to no service
+   */
+  public record OfLaunch(
+      String cluster,
+      @Nullable String serviceName,
+      String launchType,
+      @Nullable String availabilityZone,
+      boolean enableExecuteCommand) {}
 
   /** A device, by its ID, and the containers that use it. */
   public record Association(String name, String type, List<String> containers) {
@@ -113,6 +129,35 @@ public record PayloadMessage(
       @Nullable RegistryAuthentication registryAuthentication) {
     public OfContainer {
       dependsOn = dependsOn == null ? List.of() : List.copyOf(dependsOn);
+    }
+
+    /** Returns the same with one more variable, unless it has one of that name. */
+    public OfContainer withVariable(String variable, String value) {
+      SortedMap<String, String> variables = new TreeMap<>(environment);
+      variables.putIfAbsent(variable, value);
+      return new OfContainer(
+          name,
+          image,
+          cpu,
+          memory,
+          essential,
+          entryPoint,
+          command,
+          variables,
+          links,
+          portMappings,
+          mountPoints,
+          volumesFrom,
+          overrides,
+          dockerConfig,
+          containerArn,
+          dependsOn,
+          startTimeout,
+          stopTimeout,
+          restartPolicy,
+          healthCheckType,
+          firelensConfiguration,
+          registryAuthentication);
     }
 
     /** Leaves out the environment and the log options, which may hold secrets. */

@@ -8,8 +8,10 @@ import java.util.Optional;
  *
  * @param accessKey the ID of the key that signed; empty: this manager has no keys
  * @param address of the connection
+ * @param host the header {@code Host} of its request
  */
-public record Caller(Optional<String> accessKey, InetSocketAddress address, Rights rights) {
+public record Caller(
+    Optional<String> accessKey, InetSocketAddress address, String host, Rights rights) {
   /** Judges an access key. */
   public interface Rights {
     /** Throws {@code EcsException} unless its owner may read, or also change, clusters. */

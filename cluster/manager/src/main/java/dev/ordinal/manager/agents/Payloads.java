@@ -29,6 +29,9 @@ final class Payloads {
 
   private static final double UNITS_OF_A_CORE = 1_024;
 
+  /** How the group of a service's task begins. */
+  private static final String SERVICE = "service:";
+
   private Payloads() {}
 
   static String frame(String type, Object message) {
@@ -58,7 +61,17 @@ final class Payloads {
         definition.pidMode(),
         definition.ipcMode(),
         task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
-        task.progress().lastStatus());
+        task.progress().lastStatus(),
+        launch(task));
+  }
+
+  private static PayloadMessage.OfLaunch launch(Task task) {
+    return new PayloadMessage.OfLaunch(
+        task.clusterName(),
+        task.group().startsWith(SERVICE) ? task.group().substring(SERVICE.length()) : null,
+        task.setup().launchType(),
+        task.setup().availabilityZone(),
+        task.setup().enableExecuteCommand());
   }
 
   private static Stream<Association> gpus(Container container) {

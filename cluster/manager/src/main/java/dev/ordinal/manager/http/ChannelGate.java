@@ -85,7 +85,11 @@ final class ChannelGate {
     }
     InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
     Caller caller =
-        new Caller(authorizer.accessKey(request), address, authorizer.permits()::require);
+        new Caller(
+            authorizer.accessKey(request),
+            address,
+            request.header("host"),
+            authorizer.permits()::require);
     caller.requireRead();
     return once(
         digest,
