@@ -22,6 +22,11 @@ final class Identity {
     this.file = file.map(Path::toAbsolutePath);
   }
 
+  /** A further file that belongs to this instance; empty: it has no files. */
+  Optional<Path> sibling(String extension) {
+    return file.map(own -> own.resolveSibling(own.getFileName() + "." + extension));
+  }
+
   /** The ARN of the instance; empty: there is none yet. */
   Optional<String> read() {
     try {

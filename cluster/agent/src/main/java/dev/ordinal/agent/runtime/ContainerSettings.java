@@ -3,6 +3,7 @@ package dev.ordinal.agent.runtime;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,6 +22,7 @@ record ContainerSettings(PayloadMessage.OfTask task, PayloadMessage.OfContainer 
   static final String AWSVPC = "awsvpc";
   static final String HOST = "host";
   static final String BRIDGE = "bridge";
+  static final String ANY_ADDRESS = "0.0.0.0";
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -50,6 +53,20 @@ record ContainerSettings(PayloadMessage.OfTask task, PayloadMessage.OfContainer 
   /** A copy of the settings that concern the host, likewise. */
   ObjectNode hostConfig() {
     return JsonMapper.shared().readValue(container.dockerConfig().hostConfig(), ObjectNode.class);
+  }
+
+  /** The labels of the definition. */
+  DockerLabels labels() {
+    Map<String, String> labels = new TreeMap<>();
+    config().path("Labels").forEachEntry((name, value) -> labels.put(name, value.asString()));
+    return new DockerLabels(labels);
+  }
+
+  /** The labels of the definition, and those that Amazon's agent adds. */
+  Map<String, String> allLabels() {
+    Map<String, String> labels = new TreeMap<>(labels().labels());
+    labels.putAll(EcsLabels.of(task, container.name()));
+    return labels;
   }
 
   /** Managers of version 0.2.0 send the mode only among the settings for Docker. */
@@ -91,11 +108,13 @@ record ContainerSettings(PayloadMessage.OfTask task, PayloadMessage.OfContainer 
   List<NetworkBinding> ports() {
     List<NetworkBinding> ports = new ArrayList<>();
     boolean isOnHost = networkMode().equals(HOST);
+    Map<String, String> addresses = isOnHost ? Map.of() : labels().hostAddresses();
     for (PortMapping mapping : container.portMappings()) {
       String protocol = Objects.requireNonNullElse(mapping.protocol(), "tcp");
       for (int port : mapping.containerPorts().toArray()) {
+        String address = addresses.getOrDefault(port + "/" + protocol, ANY_ADDRESS);
         ports.add(
-            new NetworkBinding("0.0.0.0", port, isOnHost ? port : mapping.hostPort(), protocol));
+            new NetworkBinding(address, port, isOnHost ? port : mapping.hostPort(), protocol));
       }
     }
     return ports;

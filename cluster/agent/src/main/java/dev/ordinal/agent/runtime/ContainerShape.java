@@ -26,9 +26,6 @@ record ContainerShape(
   /** No container of a definition can have this name. */
   static final String PAUSE = "ordinal.pause";
 
-  static final String TASK_LABEL = "com.amazonaws.ecs.task-arn";
-
-  private static final String NAME_LABEL = "com.amazonaws.ecs.container-name";
   private static final String OF_TASK = "task";
 
   /** The settings that Docker accepts only from the owner of a network namespace. */
@@ -80,10 +77,7 @@ record ContainerShape(
       throws StartFailed {
     ContainerSettings settings = new ContainerSettings(task, container);
     ObjectNode request = settings.config().put("Image", container.image());
-    request
-        .withObjectProperty("Labels")
-        .put(TASK_LABEL, task.arn())
-        .put(NAME_LABEL, container.name());
+    settings.allLabels().forEach(request.putObject("Labels")::put);
     ArrayNode variables = request.putArray("Env");
     settings.environment().forEach((name, value) -> variables.add(name + "=" + value));
     // An empty list would override the image's.
@@ -109,11 +103,11 @@ record ContainerShape(
       case ContainerSettings.BRIDGE -> {
         network.ifPresent(name -> host.put("NetworkMode", name));
         publish(settings.ports(), request);
-        for (String link : settings.container().links()) {
-          List<String> parts = List.of(link.split(":", 2));
-          host.withArrayProperty("Links").add(name(task, parts.getFirst()) + ":" + parts.getLast());
-        }
+        new ContainerNames(task).link(settings.container(), network, request);
       }
+      case ContainerSettings.HOST ->
+          new ContainerNames(task)
+              .resolveToLoopback(host.put("NetworkMode", ContainerSettings.HOST));
       default -> host.put("NetworkMode", settings.networkMode());
     }
   }
@@ -126,6 +120,7 @@ record ContainerShape(
           .withObjectProperty("PortBindings")
           .withArrayProperty(key(port))
           .addObject()
+          .put("HostIp", ContainerSettings.ANY_ADDRESS.equals(port.bindIP()) ? "" : port.bindIP())
           .put("HostPort", port.hostPort() == 0 ? "" : Integer.toString(port.hostPort()));
     }
   }
@@ -161,7 +156,7 @@ record ContainerShape(
   ObjectNode ofPause() {
     ObjectNode request = JsonMapper.shared().createObjectNode().put("Image", PauseImage.NAME);
     request.putArray("Entrypoint").add(PauseImage.PROGRAM);
-    request.putObject("Labels").put(TASK_LABEL, task.arn()).put(NAME_LABEL, PAUSE);
+    EcsLabels.of(task, PAUSE).forEach(request.putObject("Labels")::put);
     ObjectNode host = request.putObject("HostConfig").put("ReadonlyRootfs", true);
     new DockerVolumes(task).bindsOfPause().forEach(host.putArray("Binds")::add);
     host.putArray("CapDrop").add("ALL");
@@ -179,6 +174,7 @@ record ContainerShape(
     if (sharesNetwork(task)) {
       network.ifPresent(name -> host.put("NetworkMode", name));
       ContainerSettings.of(task).forEach(each -> addNetworkOf(each, request));
+      new ContainerNames(task).resolveToLoopback(host);
     } else {
       host.put("NetworkMode", "none");
     }

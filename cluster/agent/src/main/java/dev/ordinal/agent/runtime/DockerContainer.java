@@ -3,15 +3,14 @@ package dev.ordinal.agent.runtime;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
-import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.Container.NetworkInterface;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,35 +57,12 @@ final class DockerContainer implements RunningContainer {
     this.start =
         new ContainerStart(
             time(first, "StartedAt").toEpochMilli(),
-            bindings(network.path("Ports")),
+            new DockerFacts(settings, described, network).bindings(),
             new Observed(
                 id,
                 runtime.images().digest(described.path("Image").asString()),
-                health(first),
+                DockerFacts.health(settings, first),
                 isShared ? addresses(network) : List.of()));
-  }
-
-  private List<NetworkBinding> bindings(JsonNode published) {
-    if (settings.networkMode().equals(ContainerSettings.HOST)) {
-      return settings.ports();
-    }
-    List<NetworkBinding> bindings = new ArrayList<>();
-    for (NetworkBinding asked : settings.ports()) {
-      // Docker lists a binding for each IP version, and one container port can have several.
-      published
-          .path(ContainerShape.key(asked))
-          .valueStream()
-          .map(each ->
-              new NetworkBinding(
-                  each.path("HostIp").asString(),
-                  asked.containerPort(),
-                  each.path("HostPort").asInt(),
-                  asked.protocol()))
-          .filter(each -> asked.hostPort() == 0 || each.hostPort() == asked.hostPort())
-          .findFirst()
-          .ifPresent(bindings::add);
-    }
-    return bindings;
   }
 
   private static List<NetworkInterface> addresses(JsonNode network) {
@@ -149,7 +125,7 @@ final class DockerContainer implements RunningContainer {
       if (!isRunning(state.get())) {
         return exit(state.get());
       }
-      health.accept(health(state.get()));
+      health.accept(DockerFacts.health(settings, state.get()));
       if (ContainerShape.needsPause(settings.task()) && !isPauseIntact()) {
         hasLostNamespaces = true;
         stop(Duration.ZERO);
@@ -183,22 +159,17 @@ final class DockerContainer implements RunningContainer {
     return new ContainerExit(code, reason, ran.toMillis());
   }
 
-  /** As in ECS, a health check that only the image has does not count. */
-  private HealthStatus health(JsonNode state) {
-    boolean counts = isRunning(state) && settings.probe().isPresent();
-    return switch (counts ? state.path("Health").path("Status").asString("") : "") {
-      case "healthy" -> HealthStatus.HEALTHY;
-      case "unhealthy" -> HealthStatus.UNHEALTHY;
-      default -> HealthStatus.UNKNOWN;
-    };
-  }
-
   private static boolean isRunning(JsonNode state) {
     return state.path("Running").asBoolean(false);
   }
 
   private static Instant time(JsonNode state, String field) {
     return Instant.parse(state.path(field).asString());
+  }
+
+  @Override
+  public RunningCommand execute(ExecRequest request) throws IOException, InterruptedException {
+    return DockerCommand.start(engine, id, request);
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(DockerRuntime.class);
 
   private final Engine engine = new Engine();
-  private final Optional<String> network;
+  private final DockerNetworks networks;
   private final Duration patience;
   private final DockerImages images;
   private final OutputStore output;
@@ -53,7 +53,7 @@ public final class DockerRuntime implements ContainerRuntime {
       Path folder,
       OutputStore output) {
     this.output = output;
-    this.network = network;
+    this.networks = new DockerNetworks(engine, network);
     this.patience = patience;
     this.images =
         new DockerImages(engine, pull, folder.resolve("images"), DockerImages.SILENCE_MAX);
@@ -88,7 +88,7 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Also removes the anonymous volumes of the task's images. */
   @Override
   public void forget(String task) throws InterruptedException {
-    for (JsonNode container : containers(ContainerShape.TASK_LABEL + "=" + task)) {
+    for (JsonNode container : containers(EcsLabels.TASK + "=" + task)) {
       engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
     }
     String filters = Engine.filters(Map.of("name", List.of(ContainerSettings.id(task))));
@@ -121,8 +121,8 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public Set<String> keptTasks() throws InterruptedException {
     Set<String> tasks = new TreeSet<>();
-    for (JsonNode container : containers(ContainerShape.TASK_LABEL)) {
-      tasks.add(container.path("Labels").path(ContainerShape.TASK_LABEL).asString());
+    for (JsonNode container : containers(EcsLabels.TASK)) {
+      tasks.add(container.path("Labels").path(EcsLabels.TASK).asString());
     }
     return tasks;
   }
@@ -150,8 +150,8 @@ public final class DockerRuntime implements ContainerRuntime {
     return images;
   }
 
-  Optional<String> network() {
-    return network;
+  DockerNetworks networks() {
+    return networks;
   }
 
   Duration patience() {
@@ -164,11 +164,15 @@ public final class DockerRuntime implements ContainerRuntime {
 
   /** Empty: the agent cannot limit a task as a whole. */
   Optional<TaskCgroups> cgroups() throws InterruptedException {
-    boolean isHere =
-        engine.isLocal()
-            && info().path("KernelVersion").asString("").equals(System.getProperty("os.version"));
+    boolean isHere = isHere();
     return TaskCgroups.of(info().path("CgroupDriver").asString(""), Path.of("/sys/fs/cgroup"))
         .filter(_ -> isHere);
+  }
+
+  /** Whether the engine runs on the agent's machine, and not in a virtual or remote one. */
+  boolean isHere() throws InterruptedException {
+    return engine.isLocal()
+        && info().path("KernelVersion").asString("").equals(System.getProperty("os.version"));
   }
 
   JsonNode info() throws InterruptedException {

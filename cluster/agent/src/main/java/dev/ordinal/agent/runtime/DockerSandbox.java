@@ -4,8 +4,10 @@ import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One task in Docker. All its state is in the engine, so any later agent can continue it. */
@@ -29,6 +31,22 @@ final class DockerSandbox implements TaskSandbox {
 
   @Override
   public Optional<RunningContainer> find(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    if (task.ordinalLaunch() != null && task.ordinalLaunch().enableExecuteCommand()) {
+      killCommands(container);
+    }
+    return started(container);
+  }
+
+  /** Kills the commands that have lost their callers with an earlier agent. */
+  private void killCommands(PayloadMessage.OfContainer container) throws InterruptedException {
+    Optional<JsonNode> found = engine.inspect(path(task, container.name()) + "/json");
+    if (found.isPresent() && !found.get().path("ExecIDs").isEmpty()) {
+      DockerCommandKiller.killAll(engine, found.get().path("Id").asString());
+    }
+  }
+
+  private Optional<RunningContainer> started(PayloadMessage.OfContainer container)
       throws InterruptedException {
     Optional<JsonNode> found =
         engine
@@ -55,7 +73,8 @@ final class DockerSandbox implements TaskSandbox {
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
-    return find(container).orElseThrow(() -> StartFailed.because("it was removed as it started"));
+    return started(container)
+        .orElseThrow(() -> StartFailed.because("it was removed as it started"));
   }
 
   /** Makes what the containers share, unless it is there. */
@@ -71,7 +90,8 @@ final class DockerSandbox implements TaskSandbox {
       throw StartFailed.because("the cpu and memory of the task cannot be limited: " + e);
     }
     ContainerShape shape =
-        new ContainerShape(task, runtime.network(), cgroups.map(each -> each.parent(id)));
+        new ContainerShape(
+            task, runtime.networks().provide(task), cgroups.map(each -> each.parent(id)));
     if (ContainerShape.needsPause(task)) {
       runtime.images().providePause(runtime.architecture());
       run(ContainerShape.PAUSE, shape.ofPause());
@@ -97,6 +117,40 @@ final class DockerSandbox implements TaskSandbox {
     } catch (Engine.Refused refused) {
       throw StartFailed.because(LogErrors.ofStart(refused, request));
     }
+  }
+
+  @Override
+  public Optional<InetAddress> hostAddress() throws StartFailed, InterruptedException {
+    if (!runtime.isHere()) {
+      return Optional.empty();
+    }
+    return switch (ContainerSettings.of(task).getFirst().networkMode()) {
+      case ContainerSettings.HOST -> Optional.of(InetAddress.getLoopbackAddress());
+      case ContainerSettings.BRIDGE, ContainerSettings.AWSVPC -> runtime.networks().gateway(task);
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  public Optional<ContainerFacts> describe(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    Optional<JsonNode> own = engine.inspect(path(task, container.name()) + "/json");
+    Optional<JsonNode> owner =
+        ContainerShape.sharesNetwork(task)
+            ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
+            : own;
+    JsonNode network = owner.orElse(MissingNode.getInstance()).path("NetworkSettings");
+    return own.map(
+        each -> new DockerFacts(new ContainerSettings(task, container), each, network).facts());
+  }
+
+  /** Takes a second or two, as the engine measures twice. */
+  @Override
+  public Optional<JsonNode> stats(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    return engine
+        .inspect(path(task, container.name()) + "/stats?stream=false")
+        .filter(stats -> !stats.path("memory_stats").isEmpty());
   }
 
   @Override

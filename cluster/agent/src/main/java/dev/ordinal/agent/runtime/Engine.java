@@ -133,6 +133,11 @@ final class Engine implements AutoCloseable {
     return send(request.bodyBytes(bytes).build(), Engine::json);
   }
 
+  /** Sends a request once, and takes over its connection. */
+  EngineStream upgrade(String path, JsonNode body) throws IOException {
+    return EngineStream.open(config.getDockerHost(), config.getSSLConfig(), path, body);
+  }
+
   /** Deletes an object, if it exists and is not in use. */
   void delete(String path) throws InterruptedException {
     try {

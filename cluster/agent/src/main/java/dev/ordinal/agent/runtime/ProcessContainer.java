@@ -8,15 +8,20 @@ import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** One run of a container as a process, with its health checks. */
 final class ProcessContainer implements RunningContainer {
@@ -28,6 +33,12 @@ final class ProcessContainer implements RunningContainer {
   private final Optional<Probe> probe;
   private final Duration patience;
   private final ContainerStart start;
+  private final CompletableFuture<Instant> finished;
+
+  /** The commands of {@link #execute} that run. They end with the container. */
+  private final Set<ProcessFamily> commands = ConcurrentHashMap.newKeySet();
+
+  private volatile HealthStatus checked = HealthStatus.UNKNOWN;
 
   ProcessContainer(
       ProcessLauncher launcher,
@@ -40,6 +51,7 @@ final class ProcessContainer implements RunningContainer {
     this.main = main;
     this.output = output;
     this.exit = main.process().onExit();
+    this.finished = exit.thenApply(_ -> Instant.now());
     this.probe = probe;
     this.patience = patience;
     String id = Long.toString(main.process().pid());
@@ -58,6 +70,39 @@ final class ProcessContainer implements RunningContainer {
     return !main.process().isAlive();
   }
 
+  @Override
+  public RunningCommand execute(ExecRequest request) throws IOException, InterruptedException {
+    ProcessCommand command = ProcessCommand.start(launcher, request);
+    ProcessFamily family = command.family();
+    commands.add(family);
+    var _ = family.parent().onExit().thenRun(() -> commands.remove(family));
+    if (hasExited()) { // Checked last, as the exit kills only the commands that it finds.
+      command.kill();
+      throw new IOException("The container has ended.");
+    }
+    return command;
+  }
+
+  ContainerFacts facts(ContainerSettings settings) {
+    Instant started = Instant.ofEpochMilli(start.atMillis());
+    return new ContainerFacts(
+        Long.toString(main.process().pid()),
+        ContainerShape.name(settings.task(), settings.container().name()),
+        "",
+        settings.allLabels(),
+        hasExited()
+            ? new ContainerFacts.Run(started, started, finished.join(), main.process().exitValue())
+            : new ContainerFacts.Run(started, started, null, null),
+        probe.isPresent() ? new ContainerFacts.Health(checked, null, null) : null,
+        start.bindings(),
+        new ContainerFacts.Network(ContainerSettings.HOST, null),
+        List.of());
+  }
+
+  Optional<JsonNode> stats() {
+    return hasExited() ? Optional.empty() : Optional.of(ProcessStats.of(main.family()));
+  }
+
   /** Kills whatever the process leaves behind, as the end of a container does. */
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
@@ -67,6 +112,7 @@ final class ProcessContainer implements RunningContainer {
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
     main.family().kill();
+    commands.forEach(ProcessFamily::kill);
     output.awaitEnd();
     return new ContainerExit(code, null, ranMillis);
   }
@@ -78,7 +124,8 @@ final class ProcessContainer implements RunningContainer {
       long begunMillis = ranMillis();
       boolean hasPassed = passes(check);
       if (!hasExited()) {
-        health.accept(tally.count(hasPassed, begunMillis));
+        checked = tally.count(hasPassed, begunMillis);
+        health.accept(checked);
       }
     }
   }

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Starts the processes of one container: its command and its health checks. They get the
- * container's user, limits, directory and variables, and a session of their own.
+ * Starts the processes of one container: its command, its health checks and those of exec. They get
+ * the container's user, limits, directory and variables, and a session of their own.
  *
  * <p>The programs {@code setsid}, {@code prlimit} and {@code setpriv} each set one thing and then
  * execute the next. So no shell reads a value, and the process keeps its ID and exit code.
@@ -91,29 +91,72 @@ final class ProcessLauncher {
   /** A process that was started, with the means to find its descendants. */
   record Launched(Process process, ProcessFamily family) {}
 
+  /** Starts a process with an empty input. */
   Launched launch(List<String> command, ProcessBuilder.Redirect output)
       throws IOException, InterruptedException {
-    String path = environment.getOrDefault("PATH", "");
+    Optional<String> mark = marks.next();
+    ProcessBuilder builder = builder(command, mark, environment, List.of());
+    return start(builder.redirectOutput(output).redirectError(output), mark);
+  }
+
+  /** Starts a process with pipes for its input, output and errors. */
+  Launched launchWithInput(List<String> command) throws IOException, InterruptedException {
+    Optional<String> mark = marks.next();
+    ProcessBuilder builder = builder(command, mark, environment, List.of());
+    return start(builder.redirectInput(ProcessBuilder.Redirect.PIPE), mark);
+  }
+
+  /**
+   * Starts a process on the terminal at {@code device}. The process opens it, as the leader of its
+   * new session, and so gets it as its controlling terminal.
+   */
+  Launched launchOnTerminal(List<String> command, String device, String type)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = new TreeMap<>(environment);
+    variables.put("TERM", type);
+    List<String> opener = List.of("/bin/sh", "-c", "exec \"$@\" <>\"$0\" >&0 2>&0", device);
+    Optional<String> mark = marks.next();
+    return start(builder(command, mark, variables, opener), mark);
+  }
+
+  private static Launched start(ProcessBuilder builder, Optional<String> mark) throws IOException {
+    Process process = builder.start();
+    return new Launched(process, new ProcessFamily(process.toHandle(), mark));
+  }
+
+  /**
+   * @param opener a command that runs first in the new session, and executes its arguments
+   */
+  private ProcessBuilder builder(
+      List<String> command,
+      Optional<String> mark,
+      Map<String, String> variables,
+      List<String> opener)
+      throws IOException {
+    String path = variables.getOrDefault("PATH", "");
     String missing =
         "'%s' is not an executable file in PATH=%s".formatted(command.getFirst(), path);
     String program =
         HostPrograms.find(command.getFirst(), path, directory)
             .orElseThrow(() -> new IOException(missing));
-    Optional<String> mark = marks.next();
     List<String> words = new ArrayList<>(HostPrograms.find("setsid").stream().toList());
+    words.addAll(opener);
     if (mark.isPresent() || !limits.isEmpty()) {
       words.add(HostPrograms.find("prlimit").orElseThrow());
       mark.map(ProcessMarks::option).ifPresent(words::add);
       words.addAll(limits);
       words.add("--");
     }
-    user.ifPresent(other -> words.addAll(other.command(environment.size(), program)));
+    user.ifPresent(other -> words.addAll(other.prefix()));
+    // A shell would drop the variables whose names it does not accept.
+    boolean isWrapped = user.isPresent() || !opener.isEmpty();
+    if (isWrapped) {
+      words.addAll(ProcessUser.unwrap(variables.size(), program));
+    }
     words.add(program);
     words.addAll(command.subList(1, command.size()));
     ProcessBuilder builder = HostPrograms.builder(words);
-    builder.environment().putAll(user.isPresent() ? ProcessUser.wrap(environment) : environment);
-    builder.redirectErrorStream(false).redirectError(output);
-    Process process = builder.directory(directory.toFile()).redirectOutput(output).start();
-    return new Launched(process, new ProcessFamily(process.toHandle(), mark));
+    builder.environment().putAll(isWrapped ? ProcessUser.wrap(variables) : variables);
+    return builder.redirectErrorStream(false).directory(directory.toFile());
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** The processes of one task. Each container has a folder, and keeps its ports over restarts. */
 final class ProcessSandbox implements TaskSandbox {
@@ -28,6 +30,9 @@ final class ProcessSandbox implements TaskSandbox {
 
   /** By the container's name. */
   private final Map<String, List<NetworkBinding>> bindings = new HashMap<>();
+
+  /** The latest start of each container, by name. */
+  private final Map<String, ProcessContainer> started = new HashMap<>();
 
   ProcessSandbox(PayloadMessage.OfTask task, Path folder, ProcessRuntime runtime) {
     this.task = task;
@@ -50,8 +55,35 @@ final class ProcessSandbox implements TaskSandbox {
     return Optional.of(new VanishedContainer());
   }
 
+  /** Holds the lock, as a new process may ask for its own description at once. */
   @Override
-  public RunningContainer start(PayloadMessage.OfContainer container)
+  public synchronized RunningContainer start(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    ProcessContainer running = launch(container);
+    started.put(container.name(), running);
+    return running;
+  }
+
+  @Override
+  public Optional<InetAddress> hostAddress() {
+    return Optional.of(InetAddress.getLoopbackAddress());
+  }
+
+  @Override
+  public Optional<ContainerFacts> describe(PayloadMessage.OfContainer container) {
+    return latest(container).map(each -> each.facts(new ContainerSettings(task, container)));
+  }
+
+  @Override
+  public Optional<JsonNode> stats(PayloadMessage.OfContainer container) {
+    return latest(container).flatMap(ProcessContainer::stats);
+  }
+
+  private synchronized Optional<ProcessContainer> latest(PayloadMessage.OfContainer container) {
+    return Optional.ofNullable(started.get(container.name()));
+  }
+
+  private ProcessContainer launch(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
     ContainerSettings settings = new ContainerSettings(task, container);
     List<String> command =

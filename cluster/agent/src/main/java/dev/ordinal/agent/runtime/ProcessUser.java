@@ -21,17 +21,16 @@ import java.util.stream.Stream;
 record ProcessUser(List<String> prefix, int groupId) {
   private static final String WRAPPER = "ORDINAL_VARIABLE_";
 
-  /** The variables to start {@link #command} with. */
+  /** The variables that {@link #unwrap(int, String)} restores. */
   static Map<String, String> wrap(Map<String, String> variables) {
     Map<String, String> wrapped = new HashMap<>();
     variables.forEach((name, value) -> wrapped.put(WRAPPER + wrapped.size(), name + "=" + value));
     return wrapped;
   }
 
-  /** The words before {@code program} that switch to the user and unwrap that many variables. */
-  List<String> command(int variables, String program) {
-    List<String> words = new ArrayList<>(prefix);
-    words.addAll(unwrap(variables));
+  /** The words before {@code program} that unwrap that many variables. */
+  static List<String> unwrap(int variables, String program) {
+    List<String> words = new ArrayList<>(unwrap(variables));
     if (program.contains("=")) { // env would take it for a variable.
       words.addAll(List.of(HostPrograms.find("nice").orElse("nice"), "-n", "0"));
     }

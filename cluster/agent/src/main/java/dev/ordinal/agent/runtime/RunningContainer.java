@@ -3,6 +3,8 @@ package dev.ordinal.agent.runtime;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -18,6 +20,17 @@ public interface RunningContainer {
    * @param health gets the results of the health check meanwhile, on the calling thread
    */
   ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException;
+
+  /**
+   * Starts a further command with the container's user, directory and variables.
+   *
+   * @throws IOException with a message for the user
+   */
+  default RunningCommand execute(ExecRequest request) throws IOException, InterruptedException {
+    throw new IOException(
+        "This instance only simulates containers, so it cannot run a command. Use an instance"
+            + " that runs processes or Docker.");
+  }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */
   void stop() throws InterruptedException;

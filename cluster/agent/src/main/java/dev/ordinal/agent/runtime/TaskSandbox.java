@@ -2,7 +2,9 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.net.InetAddress;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The containers of one task, and what they share: ports, namespaces, volumes and limits. Calls for
@@ -19,6 +21,23 @@ public interface TaskSandbox {
   /** Starts the container, or restarts it after an exit, and returns when it runs. */
   RunningContainer start(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException;
+
+  /** The address of this machine at which the containers reach it; empty: they cannot. */
+  default Optional<InetAddress> hostAddress() throws StartFailed, InterruptedException {
+    return Optional.empty();
+  }
+
+  /** The container as it is now; empty: it has not been created. */
+  default Optional<ContainerFacts> describe(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /** What the container uses, in the form of Docker's statistics; empty: it does not run. */
+  default Optional<JsonNode> stats(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    return Optional.empty();
+  }
 
   /** Frees the task's ports, namespaces and limits, once all containers have ended. */
   default void release() throws InterruptedException {}

@@ -4,6 +4,8 @@ import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -22,6 +24,11 @@ record VanishedContainer() implements RunningContainer {
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) {
     return ContainerExit.because("ContainerVanishedError: it ended with an earlier agent");
+  }
+
+  @Override
+  public RunningCommand execute(ExecRequest request) throws IOException {
+    throw new IOException("The container has ended.");
   }
 
   @Override

@@ -37,6 +37,9 @@ public final class Capabilities {
   /** {@code repositoryCredentials} in the payload. Amazon's agent would ask Amazon for them. */
   public static final String REGISTRY_CREDENTIALS = NEW + "ordinal.registry-credentials";
 
+  /** The {@link DockerLabels} that give a container names, and its ports addresses. */
+  public static final String NETWORK_LABELS = NEW + "ordinal.network-labels";
+
   /** Marks the instances of {@code cloud up}. */
   public static final String CLOUD_UP = "ecs.ordinal.cloud-up";
 
@@ -92,7 +95,7 @@ public final class Capabilities {
 
   /** Those of Ordinal's agent when it runs containers. */
   public static List<Attribute> ofDocker() {
-    return attributes(Stream.concat(common(), Stream.of(PRIVILEGED, TASK_LIMITS)));
+    return attributes(Stream.concat(common(), Stream.of(PRIVILEGED, TASK_LIMITS, NETWORK_LABELS)));
   }
 
   private static Stream<String> common() {

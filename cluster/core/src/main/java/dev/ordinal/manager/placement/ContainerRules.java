@@ -5,8 +5,10 @@ import static dev.ordinal.manager.placement.DefinitionRules.requireOneOf;
 import static dev.ordinal.manager.placement.DefinitionRules.requireWithin;
 
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.LinuxParameters;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -47,6 +49,19 @@ final class ContainerRules {
     Optional.ofNullable(container.linuxParameters()).ifPresent(this::check);
     each(container.ulimits()).forEach(this::check);
     checkSecrets();
+    checkLabels();
+  }
+
+  private void checkLabels() {
+    DockerLabels labels = DockerLabels.of(container);
+    List<String> _ = labels.aliases();
+    for (String port : labels.hostAddresses().keySet()) {
+      require(
+          container.portMappings().stream().anyMatch(mapping -> maps(mapping, port)),
+          "%s names %s, which is not in its portMappings.",
+          field("The label " + DockerLabels.HOST_ADDRESSES),
+          port);
+    }
   }
 
   private void check(ContainerDefinition.HealthCheck check) {
@@ -133,6 +148,12 @@ final class ContainerRules {
           rules.field("resourceRequirements.value"),
           wanted.value());
     }
+  }
+
+  /** Whether {@code mapping} has the container's {@code port}, such as {@code 80/tcp}. */
+  private static boolean maps(ContainerDefinition.PortMapping mapping, String port) {
+    String protocol = Objects.requireNonNullElse(mapping.protocol(), "tcp");
+    return mapping.containerPorts().anyMatch(each -> port.equals(each + "/" + protocol));
   }
 
   private String field(String name) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.placement;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -88,6 +89,7 @@ public final class NoEffect {
       lookAsProcess(container, isOld);
     } else {
       lookAtSwap(container, definition);
+      lookAtLabels(DockerLabels.of(container), definition);
     }
     if (isOld) {
       add("interactive", container.interactive());
@@ -118,6 +120,18 @@ public final class NoEffect {
           "restartPolicy",
           container.restartPolicy() != null && container.restartPolicy().enabled());
     }
+  }
+
+  private void lookAtLabels(DockerLabels labels, TaskDefinition definition) {
+    boolean isIgnored = !instance.has(Capabilities.NETWORK_LABELS);
+    String aliases = DockerLabels.NETWORK_ALIASES;
+    String addresses = DockerLabels.HOST_ADDRESSES;
+    add(
+        "dockerLabels." + aliases,
+        labels.has(aliases) && (isIgnored || "none".equals(definition.networkMode())));
+    add(
+        "dockerLabels." + addresses,
+        labels.has(addresses) && (isIgnored || "host".equals(definition.networkMode())));
   }
 
   /** Docker limits swap only together with memory, and swappiness goes only with that limit. */

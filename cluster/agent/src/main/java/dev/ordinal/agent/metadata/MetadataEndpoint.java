@@ -1,0 +1,142 @@
+package dev.ordinal.agent.metadata;
+
+import com.google.common.net.InetAddresses;
+import dev.ordinal.agent.runtime.TaskSandbox;
+import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the metadata of an agent's tasks. It listens only where tasks reach this machine: on
+ * loopback, and on the gateways of Docker's networks. It starts to when a task needs that.
+ */
+public final class MetadataEndpoint implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MetadataEndpoint.class);
+
+  /** Above the ports that Linux gives to connections, so that it is free after a restart. */
+  private static final int PORT_MIN = 61_679;
+
+  private static final int PORTS = 100;
+
+  private final Optional<Path> file;
+  private final ResourceTags tags;
+  private final Map<InetAddress, HttpListener> listeners = new HashMap<>();
+  private final Set<InetAddress> warned = new HashSet<>();
+
+  /** By token. */
+  private final Map<String, Caller> callers = new ConcurrentHashMap<>();
+
+  private @Nullable EndpointState state;
+  private boolean isClosed;
+
+  /** The container that has a token. */
+  record Caller(TaskMetadata task, PayloadMessage.OfContainer container) {}
+
+  /**
+   * @param file keeps the URIs valid across restarts; empty: they end with this agent
+   */
+  public MetadataEndpoint(Optional<Path> file, ResourceTags tags) {
+    this.file = file;
+    this.tags = tags;
+  }
+
+  /** Returns the metadata of a task. Nothing is served until it is opened. */
+  public TaskMetadata of(PayloadMessage.OfTask task, TaskSandbox sandbox) {
+    return new TaskMetadata(task, sandbox, this);
+  }
+
+  ResourceTags tags() {
+    return tags;
+  }
+
+  /** Serves {@code caller} at {@code address}, and returns its URI; empty: that is impossible. */
+  synchronized Optional<String> serve(Caller caller, InetAddress address) {
+    if (isClosed) {
+      return Optional.empty();
+    }
+    try {
+      if (state == null) {
+        state = new EndpointState(file);
+      }
+      int port = listener(address, state).port();
+      String token = state.token(caller.task().arn(), caller.container().name());
+      callers.put(token, caller);
+      return Optional.of(
+          "http://%s:%d%s%s"
+              .formatted(InetAddresses.toUriString(address), port, MetadataHandler.PREFIX, token));
+    } catch (IOException e) {
+      if (warned.add(address)) {
+        LOG.atWarn()
+            .addKeyValue("address", address.getHostAddress())
+            .addKeyValue("cause", e.getMessage())
+            .log("tasks start without the metadata endpoint");
+      }
+      return Optional.empty();
+    }
+  }
+
+  void forget(TaskMetadata task) {
+    callers.values().removeIf(caller -> caller.task().equals(task));
+  }
+
+  private HttpListener listener(InetAddress address, EndpointState known) throws IOException {
+    HttpListener listener = listeners.get(address);
+    if (listener == null) {
+      OptionalInt before = known.port(address);
+      listener = listen(address, before);
+      listeners.put(address, listener);
+      if (before.isPresent() && before.getAsInt() != listener.port()) {
+        LOG.atWarn()
+            .addKeyValue("port", before.getAsInt())
+            .log("the port of the metadata endpoint is taken; running containers cannot reach it");
+      }
+      known.save(address, listener.port());
+    }
+    return listener;
+  }
+
+  private HttpListener listen(InetAddress address, OptionalInt preferred) throws IOException {
+    if (address.isLinkLocalAddress()) {
+      throw new IOException("link-local addresses are left to the metadata services of clouds");
+    }
+    if (NetworkInterface.getByInetAddress(address) == null) {
+      throw new IOException("the gateway of the tasks' network is not an address of the agent");
+    }
+    IntStream ports = IntStream.range(PORT_MIN, PORT_MIN + PORTS);
+    for (int port : IntStream.concat(preferred.stream(), ports).toArray()) {
+      try {
+        return HttpListener.start(
+            new InetSocketAddress(address, port),
+            _ -> {}, // Tasks have no certificates.
+            workers -> () -> new MetadataHandler(callers, workers));
+      } catch (EcsException taken) {
+        LOG.atDebug().setCause(taken).log("trying the next port");
+      }
+    }
+    throw new IOException("the ports %d to %d are taken".formatted(PORT_MIN, PORT_MIN + PORTS - 1));
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    callers.values().forEach(caller -> caller.task().close());
+    listeners.values().forEach(HttpListener::close);
+    listeners.clear();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.ordinal.agent.runtime;
+
+import com.google.common.net.InetAddresses;
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Chooses the Docker network of a task in the modes bridge and awsvpc. */
+final class DockerNetworks {
+  /** Replaces Docker's default network, which has no DNS server, for tasks that need one. */
+  static final String WITH_DNS = "ordinal-tasks";
+
+  private static final String DEFAULT = "bridge";
+
+  private final Engine engine;
+  private final Optional<String> chosen;
+
+  /**
+   * @param chosen by the operator; empty: Docker's default
+   */
+  DockerNetworks(Engine engine, Optional<String> chosen) {
+    this.engine = engine;
+    this.chosen = chosen.filter(name -> !name.equals(DEFAULT));
+  }
+
+  /** Returns the task's network, and creates it if it is the agent's own; empty: the default. */
+  Optional<String> provide(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
+    if (chosen.isPresent() || !new ContainerNames(task).needsDns()) {
+      return chosen;
+    }
+    createWithDns();
+    return Optional.of(WITH_DNS);
+  }
+
+  private synchronized void createWithDns() throws StartFailed, InterruptedException {
+    try {
+      if (engine.inspect("/networks/" + WITH_DNS).isEmpty()) {
+        JsonNode request =
+            JsonMapper.shared()
+                .createObjectNode()
+                .put("Name", WITH_DNS)
+                .put("CheckDuplicate", true);
+        JsonNode _ = engine.post("/networks/create", request);
+      }
+    } catch (Engine.Refused refused) {
+      if (!refused.is(Engine.CONFLICT)) { // Else another agent was faster.
+        throw StartFailed.because(
+            "the network %s cannot be created: %s".formatted(WITH_DNS, refused.getMessage()));
+      }
+    }
+  }
+
+  /** The IPv4 address of the gateway of the task's network; empty: it has none. */
+  Optional<InetAddress> gateway(PayloadMessage.OfTask task)
+      throws StartFailed, InterruptedException {
+    return engine.inspect("/networks/" + Engine.escape(provide(task).orElse(DEFAULT))).stream()
+        .flatMap(network -> network.path("IPAM").path("Config").valueStream())
+        .flatMap(subnet -> gateway(subnet).stream())
+        .filter(Inet4Address.class::isInstance)
+        .findFirst();
+  }
+
+  /** Docker may leave out a gateway that is the first address of its subnet. */
+  private static Optional<InetAddress> gateway(JsonNode subnet) {
+    return address(subnet.path("Gateway"))
+        .or(() -> address(subnet.path("Subnet")).map(InetAddresses::increment));
+  }
+
+  private static Optional<InetAddress> address(JsonNode text) {
+    return Optional.of(text.asString("").split("/", 2)[0])
+        .filter(InetAddresses::isInetAddress)
+        .map(InetAddresses::forString);
+  }
+}

@@ -1,0 +1,104 @@
+package dev.ordinal.manager.exec;
+
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import dev.ordinal.client.Printable;
+import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.agents.Caller;
+import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.protocol.ExecRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Decides whether a caller may run a command, writes the audit lines, and connects the agent. */
+public record ExecService(ClusterStore store, AgentChannels agents) implements CallerService {
+  private static final Logger LOG = LoggerFactory.getLogger(ExecService.class);
+
+  @Override
+  public void serve(Caller caller, JsonNode body, MessageChannel channel)
+      throws IOException, InterruptedException {
+    ExecRequest asked = ChannelRequest.read(body, ExecRequest.class);
+    ExecTarget target;
+    try {
+      admit(caller);
+      TaskSelection named = TaskSelection.of(store.latest(), asked.cluster(), asked.task());
+      target = ExecTarget.of(named, asked.container());
+    } catch (EcsException refusal) {
+      audit(caller, asked)
+          .addKeyValue("reason", Printable.of(String.valueOf(refusal.getMessage())))
+          .log("exec refused");
+      throw refusal;
+    }
+    Task task = target.task();
+    ExecRequest request =
+        new ExecRequest(
+            task.clusterName(),
+            task.taskArn(),
+            target.container(),
+            asked.command(),
+            asked.terminal());
+    UUID session = UUID.randomUUID();
+    long begun = System.nanoTime();
+    audit(caller, request).addKeyValue("session", session).log("exec started");
+    try (MessageChannel agent =
+        agents.open(task.clusterName(), task.instanceId(), ExecRequest.KIND, request)) {
+      channel.relay(agent);
+    } finally {
+      LOG.atInfo()
+          .addKeyValue("session", session)
+          .addKeyValue("seconds", Duration.ofNanos(System.nanoTime() - begun).toSeconds())
+          .log("exec ended");
+    }
+  }
+
+  /**
+   * Without access keys, only programs on this machine are admitted. The check of {@code Host}
+   * refuses names that were pointed at loopback, and proxies that pass the header on.
+   */
+  static void admit(Caller caller) {
+    caller.requireWrite();
+    boolean isLocal =
+        caller.address().getAddress().isLoopbackAddress() && isLoopback(caller.host());
+    if (caller.accessKey().isEmpty() && !isLocal) {
+      throw new EcsException(
+          EcsException.Kind.ACCESS_DENIED,
+          "A manager without access keys runs commands only for callers on its own machine, at"
+              + " 127.0.0.1 or localhost. Call it there, or start it with --access-key.");
+    }
+  }
+
+  private static boolean isLoopback(String hostHeader) {
+    try {
+      String host = HostAndPort.fromString(hostHeader).getHost();
+      return host.equalsIgnoreCase("localhost")
+          || InetAddresses.forString(host).isLoopbackAddress();
+    } catch (IllegalArgumentException anotherName) {
+      return false;
+    }
+  }
+
+  private static LoggingEventBuilder audit(Caller caller, ExecRequest request) {
+    return LOG.atInfo()
+        .addKeyValue("accessKey", Printable.of(caller.accessKey().orElse("none")))
+        .addKeyValue("from", InetAddresses.toAddrString(caller.address().getAddress()))
+        .addKeyValue("cluster", Printable.of(request.cluster()))
+        .addKeyValue("task", Printable.of(request.task()))
+        .addKeyValue("container", Printable.of(Objects.requireNonNullElse(request.container(), "")))
+        .addKeyValue(
+            "command", Printable.of(JsonMapper.shared().writeValueAsString(request.command())))
+        .addKeyValue("terminal", request.terminal() != null);
+  }
+}
