@@ -74,14 +74,17 @@ class DockerLogsTest {
   @Test
   void aTerminalKeepsItsUnfinishedLastLine() throws Exception {
     try (DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder)) {
-      var _ = start(runtime, task("{'config': {'Tty': true}}", "echo one; sleep 1; printf two")).awaitExit(_ -> {});
+      var _ =
+          start(runtime, task("{'config': {'Tty': true}}", "echo one; sleep 1; printf two"))
+              .awaitExit(_ -> {});
       assertThat(lines(runtime)).containsExactly("STDOUT one\r\n", "STDOUT two");
     }
   }
 
   @Test
   void theNextAgentContinuesAfterTheLastStoredLine() throws Exception {
-    PayloadMessage.OfTask task = task("{}", "echo before; until [ -e /go ]; do sleep 0.1; done; echo after");
+    PayloadMessage.OfTask task =
+        task("{}", "echo before; until [ -e /go ]; do sleep 0.1; done; echo after");
     try (DockerRuntime first = engine.runtime(ImagePull.NEVER, folder)) {
       RunningContainer running = start(first, task);
       FutureTask<ContainerExit> waiting = new FutureTask<>(() -> running.awaitExit(_ -> {}));
@@ -91,7 +94,8 @@ class DockerLogsTest {
     }
     TestEngine.docker("exec", "--detach", engine.containers().getFirst(), "touch", "/go");
     try (DockerRuntime next = engine.runtime(ImagePull.NEVER, folder)) {
-      var _ = next.sandbox(task).find(task.containers().getFirst()).orElseThrow().awaitExit(_ -> {});
+      var _ =
+          next.sandbox(task).find(task.containers().getFirst()).orElseThrow().awaitExit(_ -> {});
       assertThat(lines(next)).containsExactly("STDOUT before\n", "STDOUT after\n");
     }
   }

@@ -21,6 +21,7 @@ final class DockerOutput {
   private static final Duration END_PATIENCE = Duration.ofSeconds(5);
 
   private static final int ATTEMPTS_MAX = 3;
+  private static final long PAUSE_MILLIS = 200;
 
   private final Engine engine;
   private final String id;
@@ -52,15 +53,16 @@ final class DockerOutput {
 
   private void copy(ContainerLog log) {
     try {
-      // The stream also ends if the engine restarts. What an exited container wrote is read again
-      // only after a break.
+      // The stream also ends if the engine restarts, and Docker may end it before the last line of
+      // an exiting container. So the last request must begin after the exit.
       for (int breaks = 0; breaks < ATTEMPTS_MAX; ) {
+        boolean hasExited = !isRunning();
         Optional<Instant> last = log.lastTime();
         boolean isWhole = engine.send(request(last), answer -> read(answer.getBody(), last, log));
-        if (!isRunning()) {
+        if (hasExited) {
           breaks = isWhole ? ATTEMPTS_MAX : breaks + 1;
-        } else {
-          TimeUnit.MILLISECONDS.sleep(200);
+        } else if (isRunning()) {
+          TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
       }
     } catch (Engine.Refused refused) {
@@ -98,7 +100,7 @@ final class DockerOutput {
       if (last.isPresent() && next.filter(line -> line.time().isAfter(last.get())).isPresent()) {
         batch.addNotice(
             last.get(),
-            "Output may be missing here: Docker has rotated its log while no agent read it.");
+            "Output may be missing here: Docker has rotated its log before the agent read it.");
       }
       while (last.isPresent()
           && next.filter(line -> !line.time().isAfter(last.get())).isPresent()) {
