@@ -1,0 +1,89 @@
+package dev.ordinal.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * A finite part of the journal: the records after {@code after}, through {@code through}.
+ *
+ * @param prefixes selects records and changes as in {@link OrdinalClient#subscribe}; empty: all
+ */
+public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
+  public JournalRange {
+    prefixes = List.copyOf(prefixes);
+  }
+
+  /**
+   * Passes each record to {@code reader}, in order, and returns after the last one. The reader runs
+   * on another thread, and never after this method has returned or thrown.
+   *
+   * @throws OrdinalException if the records are not retained, the caller lacks the right {@code
+   *     subscribe}, or {@code timeout} passes
+   */
+  public void forEach(
+      OrdinalClient client, Duration timeout, BiConsumer<JournalRecord, RecordStamp> reader) {
+    if (!after.isBefore(through)) {
+      return;
+    }
+    Reading reading = new Reading(through, reader);
+    Subscription subscription = client.subscribe(after, prefixes, reading);
+    try {
+      reading.done.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException failure) {
+      if (failure.getCause() instanceof RuntimeException known) {
+        throw known;
+      }
+      throw new OrdinalException(
+          OrdinalException.Kind.TIMED_OUT,
+          "the records after order ID %s through %s did not arrive within %d s"
+              .formatted(after, through, timeout.toSeconds()));
+    } finally {
+      subscription.close();
+      reading.awaitReader();
+    }
+  }
+
+  private static final class Reading implements Subscription.StampedHandler {
+    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+    private final OrderId through;
+    private final BiConsumer<JournalRecord, RecordStamp> reader;
+
+    Reading(OrderId through, BiConsumer<JournalRecord, RecordStamp> reader) {
+      this.through = through;
+      this.reader = reader;
+    }
+
+    @Override
+    public synchronized void onRecord(JournalRecord record, RecordStamp stamp) {
+      try {
+        if (!done.isDone() && !through.isBefore(record.order())) {
+          reader.accept(record, stamp);
+        }
+        onProgress(record.order());
+      } catch (RuntimeException failure) {
+        done.completeExceptionally(failure);
+      }
+    }
+
+    @Override
+    public void onProgress(OrderId order) {
+      if (!order.isBefore(through)) {
+        done.complete(true);
+      }
+    }
+
+    @Override
+    public void onEnd(OrdinalException cause) {
+      done.completeExceptionally(cause);
+    }
+
+    /** Returns once no call of the reader is in progress. */
+    synchronized void awaitReader() {
+      done.complete(false);
+    }
+  }
+}
