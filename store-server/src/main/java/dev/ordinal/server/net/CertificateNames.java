@@ -1,16 +1,10 @@
 package dev.ordinal.server.net;
 
 import com.google.common.hash.Hashing;
+import dev.ordinal.client.tls.CertificateIdentity;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -25,22 +19,21 @@ public final class CertificateNames {
 
   // Types of subject alternative names (RFC 5280, 4.2.1.6).
   private static final int DNS = 2;
-  private static final int URI = 6;
   private static final int IP = 7;
 
   private CertificateNames() {}
 
   /** The common name, or else the first URI. */
   public static Optional<String> ofClient(X509Certificate certificate) {
-    return commonName(certificate).or(() -> alternative(certificate, URI));
+    return CertificateIdentity.of(certificate);
   }
 
   /** As {@link #ofClient}, or else the first DNS name, IP address, or the whole subject. */
   public static String ofNode(X509Certificate certificate) {
     String name =
         ofClient(certificate)
-            .or(() -> alternative(certificate, DNS))
-            .or(() -> alternative(certificate, IP))
+            .or(() -> CertificateIdentity.alternativeName(certificate, DNS))
+            .or(() -> CertificateIdentity.alternativeName(certificate, IP))
             .orElseGet(() -> "subject " + certificate.getSubjectX500Principal().getName());
     if (name.length() <= NODE_CHARACTERS_MAX) {
       return name;
@@ -54,35 +47,6 @@ public final class CertificateNames {
       return session == null ? NONE : ofNode((X509Certificate) session.getPeerCertificates()[0]);
     } catch (SSLPeerUnverifiedException e) {
       return NONE;
-    }
-  }
-
-  private static Optional<String> commonName(X509Certificate certificate) {
-    try {
-      LdapName subject = new LdapName(certificate.getSubjectX500Principal().getName());
-      for (Rdn part : subject.getRdns().reversed()) {
-        Attribute common = part.toAttributes().get("CN");
-        if (common != null && common.get() instanceof String name && !name.isEmpty()) {
-          return Optional.of(name);
-        }
-      }
-      return Optional.empty();
-    } catch (NamingException unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  private static Optional<String> alternative(X509Certificate certificate, int type) {
-    try {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      return names == null
-          ? Optional.empty()
-          : names.stream()
-              .filter(name -> name.getFirst().equals(type))
-              .map(name -> String.valueOf(name.get(1)))
-              .findFirst();
-    } catch (CertificateParsingException unreadable) {
-      return Optional.empty();
     }
   }
 }
