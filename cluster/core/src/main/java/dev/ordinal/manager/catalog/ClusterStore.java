@@ -48,6 +48,9 @@ public final class ClusterStore implements AutoCloseable {
   /** The lock of the manager that posts events to webhooks. */
   public static final Key DELIVERY = Keys.POSTER.key();
 
+  /** The label of a transaction that starts tasks: the name of the scheduler. */
+  public static final String SCHEDULER_LABEL = "scheduler";
+
   /** Longer than a mirror needs to leave a silent replica: 15 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -63,18 +66,19 @@ public final class ClusterStore implements AutoCloseable {
   private final InstanceIndex instances;
   private final LaunchTally tally = new LaunchTally();
 
-  private final boolean closesClient;
+  /** The name of the client if this object has made it, and so closes it; otherwise null. */
+  private final @Nullable String name;
 
   /**
    * @param client is not closed by this class
    */
   public ClusterStore(OrdinalClient client) {
-    this(client, false);
+    this(client, null);
   }
 
-  private ClusterStore(OrdinalClient client, boolean closesClient) {
+  private ClusterStore(OrdinalClient client, @Nullable String name) {
     this.client = client;
-    this.closesClient = closesClient;
+    this.name = name;
     this.mirror = client.mirror(List.of(Keys.ROOT));
     this.instances = new InstanceIndex(documents, mirror.view());
     mirror.listen(instances);
@@ -94,7 +98,7 @@ public final class ClusterStore implements AutoCloseable {
   private static ClusterStore connect(
       List<String> addresses, String name, Function<ClusterStore, Catalog> read) {
     ClusterStore store =
-        new ClusterStore(OrdinalClient.builder(addresses).name(name).build(), true);
+        new ClusterStore(OrdinalClient.builder(addresses).name(name).build(), name);
     try {
       Catalog _ = read.apply(store);
       return store;
@@ -182,6 +186,17 @@ public final class ClusterStore implements AutoCloseable {
           "There is no order ID %d yet, the last is %d.", order, seen.order());
     }
     return seen;
+  }
+
+  /**
+   * The state as it was at {@code order}.
+   *
+   * @throws EcsException if there is no such order ID yet
+   * @throws OrdinalException if the store no longer retains it
+   */
+  public Catalog at(long order) {
+    Catalog _ = atLeast(order);
+    return instances.catalogAt(client, OrderId.of(order));
   }
 
   /** Whether the store still has all changes after {@code order}. */
@@ -397,9 +412,12 @@ public final class ClusterStore implements AutoCloseable {
     return isDone(outcome);
   }
 
-  private static Transaction transaction(
+  private Transaction transaction(
       Catalog seen, List<Group> before, List<Launch> launches, List<Group> after, Policy policy) {
     Transaction.Builder transaction = Transaction.reading(seen.view()).policy(policy);
+    if (name != null) {
+      transaction.label(SCHEDULER_LABEL, name);
+    }
     before.forEach(transaction::group);
     Gpus.assigned(seen, launches).forEach(launch -> transaction.group(launch.group(seen)));
     after.forEach(transaction::group);
@@ -450,7 +468,7 @@ public final class ClusterStore implements AutoCloseable {
   @Override
   public void close() {
     mirror.close();
-    if (closesClient) {
+    if (name != null) {
       client.close();
     }
   }

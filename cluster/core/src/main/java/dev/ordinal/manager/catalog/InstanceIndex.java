@@ -4,6 +4,8 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Keys.InstanceName;
 import java.util.List;
@@ -44,6 +46,16 @@ final class InstanceIndex implements Consumer<MirrorEvent> {
     Known now = known;
     boolean isNewer = now.view().order().isBefore(heard.order());
     return new Indexed(isNewer ? heard : now.view(), documents, now.states());
+  }
+
+  /** The state at {@code order}, or the latest one if that is not later. */
+  Catalog catalogAt(OrdinalClient client, OrderId order) {
+    Known now = known;
+    if (!order.isBefore(now.view().order())) {
+      return new Indexed(now.view(), documents, now.states());
+    }
+    PastView past = PastView.read(client, now.view(), order);
+    return new Indexed(past, documents, updated(now.states(), past.changedKeys(), past).states());
   }
 
   @Override

@@ -3,12 +3,17 @@ package dev.ordinal.manager.catalog;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.GroupOutcome;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Refusal;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,6 +31,10 @@ final class LaunchTally {
   /** How many instances are counted; those with few conflicts are dropped first. */
   private static final int COUNTED_MAX = 10_000;
 
+  /** How many of the last refusals are reported. */
+  private static final int LOSSES_MAX = 32;
+
+  private final Deque<SchedulerFigures.Loss> losses = new ArrayDeque<>();
   private final Moment since = new Moment(InstantSource.system().millis());
   private final SortedMap<Conflict, Long> conflicts = new TreeMap<>();
   private final Cache<String, Long> instances =
@@ -59,11 +68,11 @@ final class LaunchTally {
                 .limit(launches.size())
                 .filter(GroupOutcome::isAccepted)
                 .count();
-        refused(launches, before, committed.groups());
+        refused(launches, before, committed.groups(), committed.order().value() - 1);
       }
       case Outcome.Refused(List<GroupOutcome> groups, var current) -> {
         judged(current.value() - seen);
-        refused(launches, before, groups);
+        refused(launches, before, groups, current.value());
       }
       case Outcome.TooOld(_, var current) -> {
         judged(current.value() - seen);
@@ -82,11 +91,23 @@ final class LaunchTally {
     ageMax = Math.max(ageMax, age);
   }
 
-  private void refused(List<Launch> launches, int before, List<GroupOutcome> groups) {
+  private void refused(
+      List<Launch> launches, int before, List<GroupOutcome> groups, long validatedAt) {
     for (int i = 0; i < Math.min(groups.size() - before, launches.size()); i++) {
       if (groups.get(before + i) instanceof GroupOutcome.Refused(var refusal)) {
         refused(launches.get(i), Launch.conflict(refusal));
+        lost(refusal, validatedAt);
       }
+    }
+  }
+
+  private void lost(Refusal refusal, long validatedAt) {
+    Key key = refusal.key();
+    long order = refusal.order().equals(OrderId.NONE) ? validatedAt : refusal.order().value();
+    losses.addLast(
+        new SchedulerFigures.Loss(key == null ? "" : key.text(), Launch.conflict(refusal), order));
+    if (losses.size() > LOSSES_MAX) {
+      losses.removeFirst();
     }
   }
 
@@ -109,6 +130,7 @@ final class LaunchTally {
         new SchedulerFigures.Views(decisions, ageSum, ageMax),
         conflicts,
         worst,
-        cluster);
+        cluster,
+        List.copyOf(losses));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param conflicts the number of refused tasks, by cause
  * @param instances the number of refused tasks, by instance ID, for the instances with the most
  * @param cluster the only cluster that it works in; null: all
+ * @param losses its last refused tasks, the oldest first
  */
 public record SchedulerFigures(
     String scheduler,
@@ -22,11 +24,34 @@ public record SchedulerFigures(
     Views views,
     SortedMap<Conflict, Long> conflicts,
     SortedMap<String, Long> instances,
-    @Nullable String cluster) {
+    @Nullable String cluster,
+    List<Loss> losses) {
   public SchedulerFigures {
     conflicts = Collections.unmodifiableSortedMap(new TreeMap<>(conflicts));
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
+    // Schedulers of release 0.2.0 publish none.
+    losses = losses == null ? List.of() : List.copyOf(losses);
   }
+
+  /** Without losses. */
+  @Released
+  public SchedulerFigures(
+      String scheduler,
+      Moment since,
+      Tasks tasks,
+      Views views,
+      SortedMap<Conflict, Long> conflicts,
+      SortedMap<String, Long> instances,
+      @Nullable String cluster) {
+    this(scheduler, since, tasks, views, conflicts, instances, cluster, List.of());
+  }
+
+  /**
+   * A refused task. The last transaction that changed {@code key} through {@code order} has won.
+   *
+   * @param key empty if the conflict was not about one key
+   */
+  public record Loss(String key, Conflict conflict, long order) {}
 
   /** Whether both do the same work. */
   public boolean isCopyOf(SchedulerFigures other) {
