@@ -3,6 +3,8 @@ package dev.ordinal.agent;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.link.ManagerSocket;
+import dev.ordinal.agent.metadata.MetadataEndpoint;
+import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.manager.channel.ChannelService;
@@ -12,6 +14,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +51,7 @@ public final class Agent implements AutoCloseable {
   private final Machine machine;
   private final ContainerRuntime runtime;
   private final Identity identity;
+  private final MetadataEndpoint metadata;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
@@ -57,6 +61,8 @@ public final class Agent implements AutoCloseable {
 
   /** By ARN. Ended tasks stay for a while; see {@link #run}. */
   private final ConcurrentMap<String, TaskRun> tasks = new ConcurrentHashMap<>();
+
+  private final ExecSessions commands = new ExecSessions(tasks);
 
   /** The current connection to the manager; null: none yet. */
   private volatile @Nullable ManagerSocket connection;
@@ -78,6 +84,10 @@ public final class Agent implements AutoCloseable {
     this.runtime = runtime;
     this.identity = identity;
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
+    services.put(ExecRequest.KIND, commands);
+    this.metadata =
+        new MetadataEndpoint(
+            identity.sibling("metadata"), new ResourceTags(manager, identity::read));
   }
 
   /**
@@ -281,7 +291,7 @@ public final class Agent implements AutoCloseable {
                     + " checks, dependencies and lasting volumes; upgrade all managers");
       }
       Outbox outbox = new Outbox(report -> report(task.arn(), report));
-      TaskRun fresh = new TaskRun(task, runtime.sandbox(task), outbox);
+      TaskRun fresh = new TaskRun(task, runtime.sandbox(task), outbox, metadata);
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
       if (known == null) {
         threads.execute(() -> run(task.arn(), fresh));
@@ -317,8 +327,10 @@ public final class Agent implements AutoCloseable {
   /** Stops the agent, and the tasks that cannot run without it. */
   @Override
   public void close() {
+    commands.close();
     tasks.values().forEach(TaskRun::abandon);
     threads.shutdownNow();
+    metadata.close();
     runtime.close();
   }
 }

@@ -4,11 +4,16 @@ import dev.ordinal.agent.life.LifeAction;
 import dev.ordinal.agent.life.LifeEvent;
 import dev.ordinal.agent.life.TaskLife;
 import dev.ordinal.agent.life.TaskPlans;
+import dev.ordinal.agent.metadata.MetadataEndpoint;
+import dev.ordinal.agent.metadata.TaskMetadata;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.agent.runtime.RunningCommand;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +40,7 @@ final class TaskRun {
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
   private final Outbox outbox;
+  private final TaskMetadata metadata;
   private final TaskLife life;
   private final BlockingQueue<LifeEvent> events = new LinkedBlockingQueue<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -42,20 +48,42 @@ final class TaskRun {
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
-  TaskRun(PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
+  TaskRun(
+      PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox, MetadataEndpoint endpoint) {
     this.task = task;
     this.sandbox = sandbox;
     this.outbox = outbox;
+    this.metadata = endpoint.of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
   }
 
   void stop() {
+    metadata.noteStop();
     events.add(new LifeEvent.StopRequested());
+  }
+
+  /**
+   * Starts a further command in one of the task's containers.
+   *
+   * @throws IOException with a message for the user
+   */
+  RunningCommand execute(ExecRequest request) throws IOException, InterruptedException {
+    if (task.ordinalLaunch() == null || !task.ordinalLaunch().enableExecuteCommand()) {
+      throw new IOException(
+          "The agent got the task without enableExecuteCommand. If a manager of version 0.2.0 sent"
+              + " it, replace the task.");
+    }
+    RunningContainer running = started.get(String.valueOf(request.container()));
+    if (running == null) {
+      throw new IOException("The container has not started yet. Try again.");
+    }
+    return running.execute(request);
   }
 
   /** Ends all actions and reports, so that the agent's own end is not reported as the task's. */
   void abandon() {
     threads.shutdownNow();
+    metadata.close();
   }
 
   /** Returns when the task has ended, and a manager has acknowledged that. */
@@ -94,6 +122,7 @@ final class TaskRun {
       if (found.isEmpty()) {
         continue;
       }
+      metadata.resume(container);
       begin(container.name(), found.get(), life::observe);
       if (found.get().hasExited()) {
         follow(container.name(), found.get(), life::observe);
@@ -117,7 +146,10 @@ final class TaskRun {
       case LifeAction.Pull(var name) -> spawn(() -> pull(name));
       case LifeAction.Start(var name) -> spawn(() -> start(name));
       case LifeAction.Stop(var name) -> spawn(Objects.requireNonNull(started.get(name))::stop);
-      case LifeAction.Report(var report) -> outbox.add(report);
+      case LifeAction.Report(var report) -> {
+        metadata.note(report);
+        outbox.add(report);
+      }
     }
   }
 
@@ -135,7 +167,7 @@ final class TaskRun {
   private void start(String name) throws InterruptedException {
     RunningContainer running;
     try {
-      running = sandbox.start(container(name));
+      running = sandbox.start(metadata.serve(container(name)));
     } catch (StartFailed failure) {
       events.add(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
       return;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.agent.link.ManagerCalls;
+import dev.ordinal.agent.metadata.MetadataEndpoint;
+import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.SamplePayloads;
@@ -18,10 +21,12 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -48,6 +53,15 @@ class DockerRunTest {
   @TempDir private static Path folder;
 
   @AutoClose private final TestEngine engine = new TestEngine();
+
+  /** Nothing here asks for tags, so there is no manager. */
+  @AutoClose
+  private final MetadataEndpoint metadata =
+      new MetadataEndpoint(
+          Optional.empty(),
+          new ResourceTags(
+              new ManagerCalls(HttpClient.newHttpClient(), List.of()), Optional::empty));
+
   @AutoClose private final DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder);
 
   @AutoClose("shutdownNow")
@@ -71,7 +85,7 @@ class DockerRunTest {
     private final Future<?> end;
 
     Run(PayloadMessage.OfTask task, DockerRuntime where) {
-      run = new TaskRun(task, where.sandbox(task), new Outbox(reports::add));
+      run = new TaskRun(task, where.sandbox(task), new Outbox(reports::add), metadata);
       end =
           threads.submit(() -> {
             run.run();

@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.client.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.exec.ExecVerb;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.secrets.SecretVerbs;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Mixin;
       InstancesVerb.class,
       WhyVerb.class,
       LogsVerb.class,
+      ExecVerb.class,
       ExplainVerb.class,
       SecretVerbs.class
     })

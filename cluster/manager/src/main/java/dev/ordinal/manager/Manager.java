@@ -11,6 +11,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.HttpHandler;
 import dev.ordinal.manager.listener.HttpListener;
@@ -20,6 +21,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.output.LogsService;
+import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetAddress;
@@ -70,6 +72,7 @@ public final class Manager implements AutoCloseable {
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(LogQuery.KIND, new LogsService(store, agents));
+    channels.put(ExecRequest.KIND, new ExecService(store, agents));
     AgentServices services = new AgentServices(agents, channels);
     this.server =
         HttpHandler.listen(settings.address(), site, services, client.access(), settings.secrets());
