@@ -153,7 +153,7 @@ record ProjectService(Project project, Duration patience) {
       tell(service, told);
       int now = service.path("runningCount").asInt();
       if (isSteady(service)) {
-        project.tellNoEffect(tasks("RUNNING"));
+
         project
             .out()
             .printf(
@@ -177,12 +177,8 @@ record ProjectService(Project project, Duration patience) {
     }
   }
 
-  private List<JsonNode> tasks(String desiredStatus) throws InterruptedException {
-    return project.api().tasks(desiredStatus, Map.of("serviceName", project.name()));
-  }
-
   private String lastEnd() throws InterruptedException {
-    return tasks("STOPPED").stream()
+    return project.api().tasks("STOPPED", Map.of("serviceName", project.name())).stream()
         .filter(task -> task.has("stoppedAt"))
         .max(Comparator.comparingDouble(task -> task.path("stoppedAt").asDouble()))
         .map(task -> "; " + new TaskEnd(task).explanation())

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses {@code .env} and the files of {@code env_file}. Errors name the line but never a value,
- * which may be a password.
+ * Parses {@code .env} and the files of {@code env_file}. Errors name the line but do not quote it,
+ * as it may hold a password.
  */
 final class EnvFile {
   private static final Pattern SKIPPED = Pattern.compile("(?:[\\s\\h]++|#[^\\n]*+)*+");
