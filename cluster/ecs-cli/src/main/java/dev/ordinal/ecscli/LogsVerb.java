@@ -17,15 +17,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code logs}: prints the output of a task's containers, byte for byte. */
 @Command(name = "logs", description = "Prints the output of a task.")
 final class LogsVerb implements Callable<Integer> {
-  @SuppressWarnings("NullAway.Init") // picocli sets it before the verb runs
-  @ParentCommand
-  private EcsCliMain main;
-
   @Mixin private Target target = new Target();
 
   @Option(
@@ -74,7 +69,7 @@ final class LogsVerb implements Callable<Integer> {
     }
     try (ClusterApi api = target.connect();
         LogReader reader = api.logs(query(api.cluster()))) {
-      print(reader, main.bytes());
+      print(reader, target.bytes());
     }
     return 0;
   }

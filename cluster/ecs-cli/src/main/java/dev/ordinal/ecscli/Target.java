@@ -1,6 +1,7 @@
 package dev.ordinal.ecscli;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
@@ -62,7 +63,7 @@ final class Target {
 
   /** The saved settings, overridden by the options. */
   Configuration configuration() throws IOException {
-    Configuration usual = Configuration.read(((EcsCliMain) command.root().userObject()).home());
+    Configuration usual = Configuration.read(program().home());
     return new Configuration(
         cluster == null ? usual.cluster() : cluster,
         endpoint == null ? usual.endpoint() : endpoint.toString());
@@ -70,6 +71,15 @@ final class Target {
 
   ClusterApi connect() throws IOException {
     return configuration().connect();
+  }
+
+  private EcsCliMain program() {
+    return (EcsCliMain) command.root().userObject();
+  }
+
+  /** Standard output, for what need not be text. */
+  PrintStream bytes() {
+    return program().bytes();
   }
 
   PrintWriter out() {
