@@ -1,8 +1,11 @@
 package dev.ordinal.backup;
 
 import dev.ordinal.terminal.CommandLines;
-import dev.ordinal.terminal.Failures;
+import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.Verb;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code ordinal backup}: finds the verb, runs it, and exits with its code. */
@@ -11,11 +14,27 @@ import picocli.CommandLine.Command;
     description = "Saves a running store, and restores it to any moment.",
     mixinStandardHelpOptions = true,
     version = Verb.VERSION,
-    synopsisSubcommandLabel = "VERB")
+    synopsisSubcommandLabel = "VERB",
+    subcommands = {
+      SaveVerb.class,
+      RestoreVerb.class,
+      ListVerb.class,
+      VerifyVerb.class,
+      PruneVerb.class
+    })
 public final class BackupMain {
+  /** A strong reference keeps the level set. Verbs report errors better than gRPC's log does. */
+  private static final Logger GRPC = Logger.getLogger("io.grpc");
+
   private BackupMain() {}
 
   public static void main(String[] args) {
-    System.exit(CommandLines.of(new BackupMain(), Failures.NONE_EXPECTED).execute(args));
+    GRPC.setLevel(Level.OFF);
+    FatalErrors.endTheProcess();
+    System.exit(commandLine().execute(args));
+  }
+
+  public static CommandLine commandLine() {
+    return CommandLines.of(new BackupMain(), new BackupFailures());
   }
 }

@@ -1,0 +1,34 @@
+package dev.ordinal.backup.catalog;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What no moment from some time on needs.
+ *
+ * @param oldestKept the base that restores that time; empty if the backup begins later
+ */
+public record Expired(
+    Optional<BaseName> oldestKept, List<BaseName> bases, List<SegmentName> segments) {
+
+  /** Keeps every moment from {@code keptMillis} on, and so always the newest base. */
+  public static Expired before(long keptMillis, Catalog catalog) {
+    List<BaseName> all = catalog.chains().stream().map(Chain::base).toList();
+    // A later base with an earlier time comes from a clock that was wrong, and proves nothing.
+    int oldest = (int) all.stream().takeWhile(base -> base.timeMillis() <= keptMillis).count() - 1;
+    if (oldest < 0) {
+      return new Expired(Optional.empty(), List.of(), List.of());
+    }
+    BaseName kept = all.get(oldest);
+    long firstSegment =
+        Stream.concat(all.subList(oldest, all.size()).stream(), catalog.unfinished().stream())
+            .map(BaseName::firstSegment)
+            .reduce(kept.firstSegment(), Math::min);
+    List<SegmentName> segments =
+        Stream.concat(catalog.segments().replaced().stream(), catalog.segments().current().stream())
+            .filter(segment -> segment.last() < firstSegment)
+            .toList();
+    return new Expired(Optional.of(kept), all.subList(0, oldest), segments);
+  }
+}

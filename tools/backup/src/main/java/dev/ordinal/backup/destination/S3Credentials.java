@@ -1,0 +1,86 @@
+package dev.ordinal.backup.destination;
+
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.error.BackupException.Kind;
+import dev.ordinal.terminal.Complaint;
+import dev.ordinal.terminal.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
+
+/** The one source of credentials that the operator chose. There is no fallback to another. */
+final class S3Credentials {
+  private S3Credentials() {}
+
+  /**
+   * @param file is reread for each request, so that another program can renew it
+   * @param role whether to ask the metadata address
+   */
+  static AwsCredentialsProvider of(@Nullable Path file, boolean role) {
+    if (role && file != null) {
+      throw Kind.INVALID.of("--s3-role and --s3-credentials exclude each other");
+    }
+    if (role) {
+      return AwsCredentialsProviderChain.of(
+          ContainerCredentialsProvider.create(), InstanceProfileCredentialsProvider.create());
+    }
+    return file == null ? ofEnvironment() : () -> read(file);
+  }
+
+  private static AwsCredentialsProvider ofEnvironment() {
+    try {
+      AwsCredentials found = EnvironmentVariableCredentialsProvider.create().resolveCredentials();
+      return () -> found;
+    } catch (SdkException e) {
+      throw new BackupException(
+          Kind.INVALID,
+          "no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give"
+              + " --s3-credentials FILE or --s3-role",
+          e);
+    }
+  }
+
+  /** Reads only keys. The SDK's provider would also run programs and ask the metadata address. */
+  private static AwsCredentials read(Path file) {
+    Map<String, String> profile = defaultProfile(file);
+    String id = profile.get("aws_access_key_id");
+    String secret = profile.get("aws_secret_access_key");
+    String token = profile.get("aws_session_token");
+    if (id == null || id.isBlank() || secret == null || secret.isBlank()) {
+      throw Kind.INVALID.of(
+          "%s needs a section [default] with aws_access_key_id and aws_secret_access_key", file);
+    }
+    return token == null
+        ? AwsBasicCredentials.create(id, secret)
+        : AwsSessionCredentials.create(id, secret, token);
+  }
+
+  private static Map<String, String> defaultProfile(Path file) {
+    try {
+      return ProfileFile.builder()
+          .type(ProfileFile.Type.CREDENTIALS)
+          .content(TextFile.read(file))
+          .build()
+          .profile("default")
+          .map(Profile::properties)
+          .orElse(Map.of());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new BackupException(
+          Kind.INVALID,
+          "cannot read the credentials in %s: %s".formatted(file, Complaint.words(e)),
+          e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package dev.ordinal.backup.error;
+
+import org.jspecify.annotations.Nullable;
+
+/** An expected failure. Its message names what failed, and says what to do. */
+public final class BackupException extends RuntimeException {
+  /** What went wrong. The exit codes are those of all verbs. */
+  public enum Kind {
+    /** The destination belongs to another store or process, or denies access. */
+    REFUSED(1),
+    /** An argument is wrong, such as the key or the destination. */
+    INVALID(2),
+    /** The destination cannot be read or written now. A retry may succeed. */
+    UNAVAILABLE(3),
+    /** A piece is damaged or missing. */
+    DAMAGED(6),
+    /** The backup does not contain the moment. */
+    OUT_OF_RANGE(7);
+
+    private final int exitCode;
+
+    Kind(int exitCode) {
+      this.exitCode = exitCode;
+    }
+
+    public int exitCode() {
+      return exitCode;
+    }
+
+    /** A failure of this kind, with a message as for {@link String#format}. */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+    public BackupException of(String format, @Nullable Object... arguments) {
+      return new BackupException(this, format.formatted(arguments), null);
+    }
+  }
+
+  private final Kind kind;
+
+  public BackupException(Kind kind, String message, @Nullable Throwable cause) {
+    super(message, cause);
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.ordinal.backup.metrics;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.ordinal.backup.catalog.JournalHead;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of a following backup, in Prometheus' text format. */
+public final class FollowMetrics implements AutoCloseable {
+  private static final String PREFIX = "ordinal.archive.";
+
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+  private final Counter bases = counter("bases", "Bases that this process has saved");
+  private final Counter failures = counter("failures", "Attempts that failed and are retried");
+  private final Counter gaps = counter("gaps", "Times that the journal could not be continued");
+
+  private volatile JournalHead head = JournalHead.NONE;
+  private volatile long objects;
+  private volatile long bytes;
+  private @Nullable HttpServer server;
+
+  public FollowMetrics() {
+    gauge("order", "The last order ID in the backup", () -> head.order());
+    gauge(
+        "complete.timestamp.seconds",
+        "The backup has every commit that was acknowledged before this time",
+        () -> head.timeMillis() / 1000.0);
+    gauge("objects", "Objects at the destination, counted hourly", () -> objects);
+    gauge("size.bytes", "Their size", () -> bytes);
+  }
+
+  private Counter counter(String name, String description) {
+    return Counter.builder(PREFIX + name).description(description).register(registry);
+  }
+
+  private void gauge(String name, String description, Supplier<Number> value) {
+    Gauge.builder(PREFIX + name, value).description(description).register(registry);
+  }
+
+  /** Serves {@code /metrics} until this is closed. */
+  public void serve(InetSocketAddress address) throws IOException {
+    HttpServer started = HttpServer.create(address, 0, "/metrics", this::answer);
+    // A client that sends half a request must not block the others.
+    started.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    started.start();
+    server = started;
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] body = registry.scrape().getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  public void reached(JournalHead durable) {
+    head = durable;
+  }
+
+  public void measured(long objects, long bytes) {
+    this.objects = objects;
+    this.bytes = bytes;
+  }
+
+  public void saved() {
+    bases.increment();
+  }
+
+  public void failed() {
+    failures.increment();
+  }
+
+  public void gap() {
+    gaps.increment();
+  }
+
+  @Override
+  public void close() {
+    if (server != null) {
+      server.stop(0);
+    }
+    registry.close();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.ordinal.backup.restore;
+
+import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.archive.ArchiveOptions;
+import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyInfo;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.Value;
+import dev.ordinal.terminal.MomentArgument;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The rows of a backup at one moment. They are loaded into a folder in {@code java.io.tmpdir}. */
+public final class BackupSnapshot implements AutoCloseable {
+  private final Scratch scratch;
+  private final StoreMoment moment;
+  private final HistoryId history;
+
+  private BackupSnapshot(Scratch scratch, StoreMoment moment, HistoryId history) {
+    this.scratch = scratch;
+    this.moment = moment;
+    this.history = history;
+  }
+
+  /**
+   * Loads the backup at {@code address}.
+   *
+   * @param progress gets a line now and then
+   * @throws BackupException if the backup cannot be read, or does not have the moment
+   */
+  public static BackupSnapshot open(
+      ArchiveOptions options, String address, MomentArgument moment, Consumer<String> progress) {
+    try (Archive archive = options.open(address)) {
+      return open(archive, moment, progress);
+    }
+  }
+
+  /** The same for a backup that is open. */
+  public static BackupSnapshot open(
+      Archive archive, MomentArgument moment, Consumer<String> progress) {
+    MomentFinder finder = new MomentFinder(archive, archive.catalog());
+    RestorePoint point = finder.find(moment, Long.MAX_VALUE);
+    Optional<Instant> time =
+        finder
+            .record(point.order())
+            .filter(record -> record.getTimeMillis() > 0)
+            .map(record -> Instant.ofEpochMilli(record.getTimeMillis()));
+    Scratch scratch = new Scratch(Path.of(System.getProperty("java.io.tmpdir")), point.order());
+    try {
+      // The digest ends the loading, and so finds an incomplete backup now.
+      var _ =
+          point.load(new ChainReader(archive, progress), scratch.state(), scratch.state()::digest);
+    } catch (InterruptedException e) {
+      scratch.close();
+      Thread.currentThread().interrupt();
+      throw new BackupException(BackupException.Kind.UNAVAILABLE, "interrupted", e);
+    } catch (RuntimeException e) {
+      scratch.close();
+      throw e;
+    }
+    return new BackupSnapshot(
+        scratch,
+        new StoreMoment(OrderId.of(point.order()), time),
+        new HistoryId(archive.history()));
+  }
+
+  public StoreMoment moment() {
+    return moment;
+  }
+
+  public HistoryId history() {
+    return history;
+  }
+
+  /** Passes the rows with this prefix to {@code each}, ascending by key. */
+  public void scan(Key prefix, Consumer<KeyInfo> each) {
+    scratch.state().scan(prefix.toBytes(), row -> each.accept(info(row)));
+  }
+
+  private static KeyInfo info(dev.ordinal.proto.store.v1.Row message) {
+    var counter = message.getCounter();
+    Content content =
+        message.hasCounter()
+            ? new Counter(counter.getValue(), counter.getLow(), counter.getHigh())
+            : Value.of(message.getValue().toByteArray());
+    Row row =
+        new Row(
+            Key.of(message.getKey().toByteArray()), content, OrderId.of(message.getModifiedAt()));
+    return message.getWrites() == 0
+        ? new KeyInfo(row, row.modifiedAt(), 1)
+        : new KeyInfo(row, OrderId.of(message.getCreatedAt()), message.getWrites());
+  }
+
+  @Override
+  public void close() {
+    scratch.close();
+  }
+}

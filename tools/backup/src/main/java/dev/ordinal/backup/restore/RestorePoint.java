@@ -1,0 +1,32 @@
+package dev.ordinal.backup.restore;
+
+import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.catalog.Chain;
+import dev.ordinal.backup.catalog.SegmentName;
+import dev.ordinal.backup.error.BackupException.Kind;
+import dev.ordinal.proto.backup.v1.BasePart;
+import dev.ordinal.server.backup.BackupRefused;
+import dev.ordinal.server.backup.BackupSink;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** An order ID, and the base and the segments that restore it. */
+public record RestorePoint(Chain chain, long order) {
+  /** Gives the base and the changes to {@code sink}, and returns what {@code end} makes of them. */
+  public <T> T load(ChainReader reader, BackupSink sink, Supplier<T> end)
+      throws InterruptedException {
+    try {
+      reader.readBase(chain.base(), (BasePart part) -> sink.add(part));
+      reader.readChanges(
+          segments(), batch -> batch.getLastOrder() < chain.base().order() || sink.add(batch));
+      return end.get();
+    } catch (BackupRefused e) {
+      throw Kind.DAMAGED.of(
+          "cannot restore order ID %,d from %s: %s", order, chain.base(), e.getMessage());
+    }
+  }
+
+  List<SegmentName> segments() {
+    return chain.segmentsFor(order);
+  }
+}

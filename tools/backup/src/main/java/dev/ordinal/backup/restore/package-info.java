@@ -1,0 +1,5 @@
+/** Makes a store of a backup. */
+@NullMarked
+package dev.ordinal.backup.restore;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package dev.ordinal.backup.save;
+
+import dev.ordinal.backup.archive.BaseManifest;
+import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.backup.catalog.JournalHead;
+
+/** What a following backup tells its operator. Several threads call it. */
+public interface FollowReport {
+  /** The journal is followed after {@code order}: at the start, and after each problem. */
+  void following(long order);
+
+  /** How far the journal is durable; called every few seconds. */
+  void reached(JournalHead head);
+
+  void saved(BaseManifest base);
+
+  void pruned(Pruning pruning);
+
+  /** What the destination holds. */
+  void measured(long objects, long bytes);
+
+  /** Something failed, and will be tried again. */
+  void retrying(String message);
+
+  /** Some order IDs cannot be restored. */
+  void gap(String message);
+
+  void progress(String text);
+}

@@ -1,0 +1,39 @@
+package dev.ordinal.backup.save;
+
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.client.OrdinalException;
+import java.time.Duration;
+
+/** Which failures are worth another attempt, and when. */
+final class Retries {
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+
+  /** The longest pause is 1.6 s. */
+  private static final int DOUBLINGS_MAX = 5;
+
+  private Retries() {}
+
+  /** Whether the failure can end without an operator. */
+  static boolean mayPass(RuntimeException failure) {
+    return switch (failure) {
+      case OrdinalException store ->
+          store.kind() != OrdinalException.Kind.REFUSED
+              && store.kind() != OrdinalException.Kind.INVALID;
+      case BackupException backup -> backup.kind() == BackupException.Kind.UNAVAILABLE;
+      default -> false;
+    };
+  }
+
+  static void pause(int failures) throws InterruptedException {
+    Thread.sleep(FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_MAX)));
+  }
+
+  /** Runs a step that a backup can do without: a hold expires, and leftovers are pruned. */
+  static void ifPossible(Runnable step) {
+    try {
+      step.run();
+    } catch (OrdinalException | BackupException _) {
+      // The caller's result or failure matters more.
+    }
+  }
+}

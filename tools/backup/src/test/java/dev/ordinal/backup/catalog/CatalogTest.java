@@ -1,0 +1,158 @@
+package dev.ordinal.backup.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class CatalogTest {
+  private final Map<String, Long> objects = new HashMap<>();
+  private JournalHead head = JournalHead.NONE;
+
+  private BaseName base(long order, long time) {
+    BaseName base = new BaseName(order, time, head.segment() + 1, 7);
+    objects.put(base.piece(0), 10L);
+    objects.put(base.manifest(), 10L);
+    return base;
+  }
+
+  private SegmentName segment(long after, long last, long time) {
+    long number = head.segment() + 1;
+    SegmentName segment = new SegmentName(number, number, after, last, time);
+    objects.put(segment.toString(), 10L);
+    head = new JournalHead(number, last, time);
+    return segment;
+  }
+
+  private Catalog catalog() {
+    return new Catalog(objects, head);
+  }
+
+  private List<String> ranges() {
+    return catalog().restorable().stream().map(r -> r.firstOrder() + "-" + r.lastOrder()).toList();
+  }
+
+  @Test
+  void aFollowerThatLostItsPlaceLeavesTwoRangesAndNoDamage() {
+    base(10, 100);
+    segment(10, 20, 200);
+    BaseName second = base(50, 500);
+    segment(50, 60, 600);
+    assertThat(ranges()).containsExactly("10-20", "50-60");
+    assertThat(catalog().problems()).isEmpty();
+
+    objects.keySet().removeIf(name -> name.startsWith(second.toString()));
+    assertThat(catalog().problems()).singleElement().asString().contains("50-* is missing");
+  }
+
+  @Test
+  void everyMissingSegmentIsNamedEvenWithoutATransaction() {
+    base(10, 100);
+    List<SegmentName> all =
+        List.of(segment(10, 10, 0), segment(10, 20, 200), segment(20, 20, 0), segment(20, 20, 0));
+    for (SegmentName lost : all) {
+      objects.remove(lost.toString());
+      assertThat(catalog().problems())
+          .singleElement()
+          .asString()
+          .startsWith("journal/%010d-* is missing".formatted(lost.first()));
+      objects.put(lost.toString(), 10L);
+    }
+  }
+
+  @Test
+  void anUnfinishedBaseIsNoDamageButALostManifestIs() {
+    BaseName base = base(10, 100);
+    objects.remove(base.manifest());
+    assertThat(catalog().problems()).containsExactly(base.manifest() + " is missing");
+    objects.put(base.marker(), 1L);
+    assertThat(catalog().problems()).isEmpty();
+    assertThat(catalog().unfinished()).containsExactly(base);
+  }
+
+  @Test
+  void theSegmentsOfTwoWritersMakeOneRange() {
+    base(10, 100);
+    segment(10, 20, 200);
+    segment(20, 30, 300);
+    objects.put(new SegmentName(1, 1, 10, 25, 250).toString(), 10L);
+    objects.put(new SegmentName(2, 2, 25, 27, 270).toString(), 10L);
+    objects.put(new SegmentName(3, 3, 27, 40, 400).toString(), 10L);
+    assertThat(ranges()).containsExactly("10-40");
+    assertThat(catalog().problems()).isEmpty();
+  }
+
+  @Test
+  void onlySmallConsecutiveSegmentsAreMergedAndOnlyOnce() {
+    List<SegmentName> first = List.of(segment(0, 1, 1), segment(1, 2, 2));
+    objects.put(segment(2, 3, 3).toString(), 4L << 20);
+    segment(3, 4, 4);
+    List<SegmentName> afterGap = List.of(segment(9, 10, 5), segment(10, 10, 0));
+    assertThat(new Segments(objects).mergeable()).containsExactly(first, afterGap);
+
+    objects.put(SegmentName.merging(first).toString(), 20L);
+    assertThat(new Segments(objects).mergeable()).containsExactly(afterGap);
+    assertThat(new Segments(objects).replaced()).isEqualTo(first);
+  }
+
+  /** Times equal order IDs here. */
+  @Test
+  void pruningKeepsEveryMomentFromItsTimeOn() {
+    for (int seed = 0; seed < 200; seed++) {
+      Random random = new Random(seed);
+      long end = randomBackup(random);
+      long kept = random.nextLong(end + 5);
+      List<Long> before = momentsFrom(kept, end);
+
+      Expired expired = Expired.before(kept, catalog());
+      expired.bases().forEach(base -> catalog().piecesOf(base).forEach(objects::remove));
+      expired.segments().forEach(segment -> objects.remove(segment.toString()));
+
+      assertThat(momentsFrom(kept, end)).as("seed %d", seed).isEqualTo(before);
+      assertThat(catalog().problems()).as("seed %d", seed).isEmpty();
+      assertThat(catalog().chains())
+          .filteredOn(chain -> chain.base().timeMillis() <= kept)
+          .hasSizeLessThanOrEqualTo(1);
+    }
+  }
+
+  private long randomBackup(Random random) {
+    objects.clear();
+    head = JournalHead.NONE;
+    long order = base(3, 3).order();
+    for (int step = 0; step < 20; step++) {
+      switch (random.nextInt(8)) {
+        case 0 -> order = base(order + 9, order + 9).order();
+        case 1 -> base(order, order);
+        case 2 -> merge();
+        default -> {
+          long last = order + random.nextInt(3);
+          order = segment(order, last, last).lastOrder();
+        }
+      }
+    }
+    return order;
+  }
+
+  private void merge() {
+    for (List<SegmentName> run : new Segments(objects).mergeable()) {
+      objects.put(SegmentName.merging(run).toString(), 10L);
+      run.forEach(segment -> objects.remove(segment.toString()));
+    }
+  }
+
+  /** For each time, the last order ID at or before it that can be restored; -1 for none. */
+  private List<Long> momentsFrom(long first, long last) {
+    Catalog catalog = catalog();
+    List<Long> moments = new ArrayList<>();
+    for (long time = first; time <= Math.max(first, last); time++) {
+      long wanted = time;
+      moments.add(catalog.chainAt(time).map(c -> Math.min(wanted, c.lastOrder())).orElse(-1L));
+    }
+    return moments;
+  }
+}
