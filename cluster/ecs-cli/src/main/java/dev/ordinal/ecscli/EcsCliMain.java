@@ -32,9 +32,9 @@ import picocli.CommandLine.ScopeType;
 public final class EcsCliMain {
   private final Path home;
   private final Supplier<List<String>> program;
-  private final PrintStream bytes;
+  private final Supplier<PrintStream> bytes;
 
-  private EcsCliMain(Path home, Supplier<List<String>> program, PrintStream bytes) {
+  private EcsCliMain(Path home, Supplier<List<String>> program, Supplier<PrintStream> bytes) {
     this.bytes = bytes;
     this.home = home;
     this.program = program;
@@ -54,19 +54,20 @@ public final class EcsCliMain {
    * @param program the command that starts this verb
    */
   static CommandLine commandLine(Path home, Supplier<List<String>> program) {
-    return commandLine(home, program, System.out);
+    return commandLine(home, program, () -> System.out);
   }
 
   /**
    * @param bytes gets the output of containers, which need not be text
    */
-  static CommandLine commandLine(Path home, Supplier<List<String>> program, PrintStream bytes) {
+  static CommandLine commandLine(
+      Path home, Supplier<List<String>> program, Supplier<PrintStream> bytes) {
     return CommandLines.of(
         new EcsCliMain(home.toAbsolutePath(), program, bytes), new PlainErrors());
   }
 
   PrintStream bytes() {
-    return bytes;
+    return bytes.get();
   }
 
   Path home() {

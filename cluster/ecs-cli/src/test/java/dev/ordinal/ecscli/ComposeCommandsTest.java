@@ -78,7 +78,7 @@ class ComposeCommandsTest {
     PrintWriter out = new PrintWriter(output, true);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     int code =
-        EcsCliMain.commandLine(folder.resolve("home"), List::of, new PrintStream(bytes))
+        EcsCliMain.commandLine(folder.resolve("home"), List::of, () -> new PrintStream(bytes))
             .setOut(out)
             .setErr(out)
             .execute(arguments);

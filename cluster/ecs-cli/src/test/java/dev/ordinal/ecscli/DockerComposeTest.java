@@ -2,7 +2,6 @@ package dev.ordinal.ecscli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Splitter;
 import dev.ordinal.ecscli.compose.ComposeOptions;
 import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.Definition;
@@ -10,6 +9,7 @@ import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.Dependency;
 import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -172,11 +172,7 @@ class DockerComposeTest {
 
   private static String port(PortMapping port, ContainerDefinition container) {
     String key = port.containerPort() + "/" + port.protocol();
-    String address =
-        Optional.ofNullable(container.dockerLabels())
-            .map(labels -> labels.get("ordinal.host-addresses"))
-            .map(all -> Splitter.on(',').withKeyValueSeparator('=').split(all).get(key))
-            .orElse("0.0.0.0");
+    String address = DockerLabels.of(container).hostAddresses().getOrDefault(key, "0.0.0.0");
     return "port %s %d %s".formatted(address, port.hostPort(), key);
   }
 

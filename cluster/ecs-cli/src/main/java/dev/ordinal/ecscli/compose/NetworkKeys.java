@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.manager.model.ContainerDefinition.HostEntry;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import dev.ordinal.manager.model.DockerLabels;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +24,6 @@ import tools.jackson.databind.node.StringNode;
  * @param mode the network mode of the task
  */
 record NetworkKeys(Section service, String mode, Fields container) {
-  private static final String ALIASES = "ordinal.network-aliases";
-  private static final String ADDRESSES = "ordinal.host-addresses";
   private static final String ANY_ADDRESS = "0.0.0.0";
 
   /**
@@ -61,7 +60,7 @@ record NetworkKeys(Section service, String mode, Fields container) {
       service.text("hostname").ifPresent(aliases::add);
       Section networks = service.section("networks");
       networks.keys().forEach(key -> aliases.addAll(networks.section(key).list("aliases")));
-      labels.put(ALIASES, String.join(",", aliases));
+      labels.put(DockerLabels.NETWORK_ALIASES, String.join(",", aliases));
     }
   }
 
@@ -100,7 +99,8 @@ record NetworkKeys(Section service, String mode, Fields container) {
     container.set("portMappings", List.copyOf(mappings));
     addresses.values().removeIf(ANY_ADDRESS::equals);
     if (!addresses.isEmpty()) {
-      labels.put(ADDRESSES, Joiner.on(',').withKeyValueSeparator('=').join(addresses));
+      labels.put(
+          DockerLabels.HOST_ADDRESSES, Joiner.on(',').withKeyValueSeparator('=').join(addresses));
     }
   }
 
