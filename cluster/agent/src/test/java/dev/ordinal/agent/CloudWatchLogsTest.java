@@ -73,6 +73,14 @@ class CloudWatchLogsTest {
   }
 
   @Test
+  void aLogGroupIsNotAmongTheFieldsWithoutEffect() {
+    String task = "{'tasks': ['%s']}".formatted(first.replace("p/main/", ""));
+    assertThat(cluster.ecs().call("DescribeTasks", task).at("/tasks/0/attributes").toString())
+        .contains("ordinal.no-effect")
+        .doesNotContain("logConfiguration");
+  }
+
+  @Test
   void groupsAndStreamsAreListedInPages() throws Exception {
     assertThat(paged("DescribeLogGroups", "'limit': 1", "nextToken", "logGroupName"))
         .containsExactly("app", "unused");

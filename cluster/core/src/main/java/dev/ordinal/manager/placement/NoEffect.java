@@ -101,9 +101,19 @@ public final class NoEffect {
     // Ordinal's agent keeps the output on the instance.
     if (isOld || instance.has(Capabilities.TASK_NETWORK)) {
       ContainerDefinition.LogConfiguration log = container.logConfiguration();
-      add("logConfiguration", log != null && log.logDriver().startsWith("aws"));
+      boolean isAmazons = log != null && log.logDriver().startsWith("aws");
+      add("logConfiguration", isAmazons && (isOld || !hasLogGroup(container)));
       add("firelensConfiguration", container.firelensConfiguration());
     }
+  }
+
+  /** Whether managers serve its output as a group of CloudWatch Logs. */
+  private static boolean hasLogGroup(ContainerDefinition container) {
+    ContainerDefinition.LogConfiguration log = container.logConfiguration();
+    return log != null
+        && log.logDriver().equals("awslogs")
+        && log.options() != null
+        && log.options().containsKey("awslogs-group");
   }
 
   private void lookAtLifecycle(ContainerDefinition container) {
@@ -155,7 +165,9 @@ public final class NoEffect {
     add("interactive", container.interactive());
     add("links", container.links());
     add("linuxParameters", container.linuxParameters());
-    add("logConfiguration", container.logConfiguration());
+    add(
+        "logConfiguration",
+        container.logConfiguration() != null && (isOld || !hasLogGroup(container)));
     add("memory", container.memory());
     add("mountPoints", container.mountPoints());
     add("pseudoTerminal", container.pseudoTerminal());
