@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.proto.store.v1.Retained;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
@@ -125,7 +126,7 @@ final class Feed {
     ClientCall<SubscribeRequest, SubscribeReply> call =
         channel.newCall(
             StoreGrpc.getSubscribeMethod(), CallOptions.DEFAULT.withExecutor(this::runOrDrop));
-    Delivery started = new Delivery(address, call);
+    Delivery started = new Delivery(address, call, new HistoryId(request.getHistory()));
     delivery = started;
     call.start(started, new Metadata());
     call.request(started.asked);
@@ -156,7 +157,7 @@ final class Feed {
   }
 
   private void gap(String address, OrdinalException cause) {
-    LOG.atInfo()
+    (cause.newHistory().isPresent() ? LOG.atWarn() : LOG.atInfo())
         .addKeyValue("replica", address)
         .addKeyValue("reason", cause.getMessage())
         .log("subscription cannot resume");
@@ -214,12 +215,17 @@ final class Feed {
 
     private final String address;
     private final ClientCall<SubscribeRequest, SubscribeReply> call;
+
+    /** The history that the request named. */
+    private final HistoryId history;
+
     private boolean ended;
 
     /** Messages requested from gRPC that have not arrived. */
     private int asked = AHEAD;
 
-    Delivery(String address, ClientCall<SubscribeRequest, SubscribeReply> call) {
+    Delivery(String address, ClientCall<SubscribeRequest, SubscribeReply> call, HistoryId history) {
+      this.history = history;
       this.address = address;
       this.call = call;
     }
@@ -241,7 +247,7 @@ final class Feed {
         ask(reply.getSerializedSize() <= SMALL_BYTES ? SMALL_AHEAD : AHEAD);
       } catch (StreamGapException e) {
         cancel();
-        gap(address, new OrdinalException(String.valueOf(e.getMessage()), e.retained()));
+        gap(address, e.reason());
       } catch (RuntimeException e) {
         LOG.atWarn()
             .setCause(e)
@@ -275,10 +281,19 @@ final class Feed {
       if (failure.isRefusal()) {
         refused(address, failure.cause());
       } else if (failure.remedy() == Failure.Remedy.NONE) {
-        gap(address, failure.cause());
+        gap(address, explained(failure.cause(), end.retained()));
       } else {
         reconnectLater(address);
       }
+    }
+
+    private OrdinalException explained(OrdinalException cause, @Nullable Retained retained) {
+      HistoryId present = retained == null ? HistoryId.ANY : new HistoryId(retained.getHistory());
+      return present.equals(history)
+              || present.equals(HistoryId.ANY)
+              || history.equals(HistoryId.ANY)
+          ? cause
+          : OrdinalException.historyChanged(history, present, cause.retained().orElse(null));
     }
   }
 }

@@ -8,7 +8,10 @@ public sealed interface MirrorEvent {
   /** The mirror right after the event. */
   Mirror.View view();
 
-  /** All rows were loaded: at the start, or because the store no longer had the missed records. */
+  /**
+   * All rows were loaded: at the start, because the store no longer had the missed records, or
+   * because it was restored. After a restore, {@code view.history()} differs from the previous one.
+   */
   record Loaded(Mirror.View view) implements MirrorEvent {}
 
   /**

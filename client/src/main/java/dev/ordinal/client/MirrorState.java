@@ -65,8 +65,7 @@ final class MirrorState {
   List<MirrorEvent> accept(SubscribeReply reply) throws StreamGapException {
     HistoryId history = reply.hasHistory() ? new HistoryId(reply.getHistory()) : view.history();
     if (loaded && !history.equals(view.history())) {
-      throw new StreamGapException(
-          "the history is %s and was %s".formatted(history, view.history()));
+      throw StreamGapException.historyChanged(view.history(), history);
     }
     return switch (reply.getKindCase()) {
       case STATE -> load(history, reply.getState());

@@ -133,8 +133,8 @@ public interface OrdinalClient extends AutoCloseable {
   /**
    * As {@link #subscribe(OrderId, List, Subscription.Handler)}, for a program that saved {@code
    * after} and its {@link Snapshot#history} in an earlier run. The subscription ends at once if the
-   * store has since been recovered into another history, in which that order ID means something
-   * else.
+   * store has since been restored or recovered into another history, in which that order ID means
+   * something else.
    */
   default Subscription subscribe(
       HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
@@ -142,10 +142,7 @@ public interface OrdinalClient extends AutoCloseable {
     if (history.equals(HistoryId.ANY) || history.equals(present)) {
       return subscribe(after, prefixes, handler);
     }
-    handler.onEnd(
-        new OrdinalException(
-            OrdinalException.Kind.OUT_OF_RANGE,
-            "the history is %s and was %s".formatted(present, history)));
+    handler.onEnd(OrdinalException.historyChanged(history, present, null));
     return () -> {};
   }
 

@@ -14,6 +14,7 @@ public final class OrdinalException extends StoreException {
 
   private final Kind kind;
   private final transient @Nullable RetainedRange retained;
+  private transient @Nullable HistoryId newHistory;
 
   OrdinalException(Kind kind, String message) {
     super(message);
@@ -32,6 +33,19 @@ public final class OrdinalException extends StoreException {
     super(message);
     this.kind = Kind.OUT_OF_RANGE;
     this.retained = retained;
+  }
+
+  /** The store has the history {@code present}, and the caller's order IDs are of {@code known}. */
+  static OrdinalException historyChanged(
+      HistoryId known, HistoryId present, @Nullable RetainedRange retained) {
+    OrdinalException changed =
+        new OrdinalException(
+            ("the store has a new history: the history is %s and was %s. It was restored from a"
+                    + " backup, recovered or replaced, so transactions may have been lost")
+                .formatted(present, known),
+            retained);
+    changed.newHistory = present;
+    return changed;
   }
 
   /** Unwraps the failure of one of this client's futures. */
@@ -55,6 +69,14 @@ public final class OrdinalException extends StoreException {
   /** With {@link Kind#OUT_OF_RANGE}: which order IDs are retained, if the store said it. */
   public Optional<RetainedRange> retained() {
     return Optional.ofNullable(retained);
+  }
+
+  /**
+   * The store's present history, if a subscription ended because that has changed. Whatever the
+   * program derived from earlier records may be wrong: read the state again.
+   */
+  public Optional<HistoryId> newHistory() {
+    return Optional.ofNullable(newHistory);
   }
 
   /** The kind of failure, which determines the remedy. */

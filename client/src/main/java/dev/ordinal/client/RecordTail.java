@@ -51,7 +51,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   public void accept(SubscribeReply reply) throws StreamGapException {
     HistoryId here = reply.hasHistory() ? new HistoryId(reply.getHistory()) : history;
     if (!history.equals(HistoryId.ANY) && !history.equals(here)) {
-      throw new StreamGapException("the history is %s and was %s".formatted(here, history));
+      throw StreamGapException.historyChanged(history, here);
     }
     history = here;
     switch (reply.getKindCase()) {

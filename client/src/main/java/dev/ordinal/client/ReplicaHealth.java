@@ -1,8 +1,12 @@
 package dev.ordinal.client;
 
+import java.util.Optional;
+
 /**
- * What a replica says about the store's feature level and disks.
+ * What a replica says about the store's feature level, disks and backups.
  *
  * @param featureLevel the oldest version of Ordinal that can serve this store, such as {@code 0.3}
+ * @param lastBackup empty if none was made
  */
-public record ReplicaHealth(String featureLevel, StoreSpace space) {}
+public record ReplicaHealth(
+    String featureLevel, StoreSpace space, Optional<BackupStatus> lastBackup) {}

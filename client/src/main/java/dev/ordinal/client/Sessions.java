@@ -11,6 +11,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the session for new transactions, and opens it on first use. Confined to the event loop.
@@ -19,12 +21,15 @@ final class Sessions {
   /** How long closing the client waits for the session to close. */
   static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
+  private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+
   private static final Duration TTL = Duration.ofMinutes(5);
 
   private final Calls calls;
   private final String name;
   private @Nullable Session session;
   private boolean opening;
+  private HistoryId history = HistoryId.ANY;
 
   Sessions(Calls calls, String name) {
     this.calls = calls;
@@ -56,12 +61,21 @@ final class Sessions {
             .whenComplete((reply, failure) -> {
               opening = false;
               if (reply != null) {
+                notice(new HistoryId(reply.getHistory()));
                 session = new Session(reply.getSession());
                 onOpened.run();
               } else {
                 onFailed.accept(OrdinalException.of(failure));
               }
             });
+  }
+
+  /** A restored store has lost the session, so a client that only commits learns of it here. */
+  private void notice(HistoryId present) {
+    if (!history.equals(HistoryId.ANY) && !history.equals(present)) {
+      LOG.atWarn().log(OrdinalException.historyChanged(history, present, null).getMessage());
+    }
+    history = present;
   }
 
   /** Closes the session if all its outcomes are known. The future completes even if that fails. */

@@ -34,8 +34,14 @@ final class StatusCodec {
 
   static Optional<ReplicaHealth> health(StatusReply reply) {
     return reply.hasSpace()
-        ? Optional.of(new ReplicaHealth(reply.getFeatureLevel(), space(reply.getSpace())))
+        ? Optional.of(
+            new ReplicaHealth(reply.getFeatureLevel(), space(reply.getSpace()), lastBackup(reply)))
         : Optional.empty();
+  }
+
+  private static Optional<BackupStatus> lastBackup(StatusReply reply) {
+    return RowCodec.time(reply.getLastBackupMillis())
+        .map(time -> new BackupStatus(OrderId.of(reply.getLastBackupOrder()), time));
   }
 
   private static StoreSpace space(Space space) {

@@ -1,22 +1,20 @@
 package dev.ordinal.client;
 
 import dev.ordinal.proto.store.v1.SnapshotRequired;
-import org.jspecify.annotations.Nullable;
 
 /** A subscription cannot continue: it has a gap, or a message contradicts earlier ones. */
 final class StreamGapException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  private final transient @Nullable RetainedRange retained;
+  private final OrdinalException reason;
 
   StreamGapException(String message) {
-    super(message);
-    this.retained = null;
+    this(new OrdinalException(message, null));
   }
 
-  private StreamGapException(String message, RetainedRange retained) {
-    super(message);
-    this.retained = retained;
+  private StreamGapException(OrdinalException reason) {
+    super(reason.getMessage());
+    this.reason = reason;
   }
 
   /** The store no longer retains the records after {@code after}. */
@@ -24,13 +22,18 @@ final class StreamGapException extends Exception {
     RetainedRange retained =
         new RetainedRange(OrderId.of(message.getFloor()), OrderId.of(message.getCurrentOrder()));
     return new StreamGapException(
-        "the records after order ID %s are no longer retained: those after %s to %s are"
-            .formatted(after, retained.floor(), retained.current()),
-        retained);
+        new OrdinalException(
+            "the records after order ID %s are no longer retained: those after %s to %s are"
+                .formatted(after, retained.floor(), retained.current()),
+            retained));
   }
 
-  /** What is retained, if that is the reason. */
-  @Nullable RetainedRange retained() {
-    return retained;
+  static StreamGapException historyChanged(HistoryId known, HistoryId present) {
+    return new StreamGapException(OrdinalException.historyChanged(known, present, null));
+  }
+
+  /** The failure for the program. */
+  OrdinalException reason() {
+    return reason;
   }
 }

@@ -89,7 +89,8 @@ public final class ReadCoordinator {
   private void requireHistory(long wanted) {
     if (wanted != 0 && wanted != history) {
       throw Errors.notRetained(
-          "the request is for history %016x, but this store has history %016x"
+          ("the request is for history %016x, but this store has history %016x: it was restored"
+                  + " from a backup, recovered or replaced; read the state again")
               .formatted(wanted, history),
           Errors.retained(0, progress.order(), history));
     }

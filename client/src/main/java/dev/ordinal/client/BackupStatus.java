@@ -1,0 +1,11 @@
+package dev.ordinal.client;
+
+import java.time.Instant;
+
+/**
+ * The last backup that a store was told of.
+ *
+ * @param order the order ID through which it is complete
+ * @param time when it was complete, by the wall clock
+ */
+public record BackupStatus(OrderId order, Instant time) {}
