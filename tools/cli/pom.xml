@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
     </dependency>
     <dependency>
@@ -52,7 +56,7 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-store-server</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

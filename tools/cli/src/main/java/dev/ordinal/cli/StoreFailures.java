@@ -1,5 +1,6 @@
 package dev.ordinal.cli;
 
+import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.local.ReplicaEnded;
@@ -11,6 +12,9 @@ import java.util.OptionalInt;
 final class StoreFailures implements Failures {
   @Override
   public OptionalInt exitCode(Exception failure) {
+    if (failure instanceof BackupException backup) {
+      return OptionalInt.of(backup.kind().exitCode());
+    }
     ExitCode code =
         switch (failure) {
           case OrdinalException store -> of(store.kind());

@@ -2,6 +2,7 @@ package dev.ordinal.terminal;
 
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
 import dev.ordinal.client.StoreMoment;
 import java.time.Clock;
@@ -11,6 +12,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -92,16 +94,28 @@ public sealed interface MomentArgument {
   }
 
   /**
-   * Finds this moment in the retained history of a store.
+   * Finds this moment in the retained history of a store. A store of version 0.2 or older has no
+   * times, and finds only order IDs.
    *
-   * @throws dev.ordinal.client.OrdinalException if it is not there; the message says why
+   * @throws OrdinalException if it is not there; the message says why
    */
   default StoreMoment findIn(OrdinalClient client) {
     return switch (this) {
-      case Latest() -> client.timeline().retained().latest();
-      case AtOrder(OrderId order) -> client.timeline().at(order);
+      case Latest() -> withTime(client.snapshot().order(), client);
+      case AtOrder(OrderId order) -> withTime(order, client);
       case AtTime(Instant time) -> client.timeline().at(time);
     };
+  }
+
+  private static StoreMoment withTime(OrderId order, OrdinalClient client) {
+    try {
+      return client.timeline().at(order);
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.INVALID) {
+        throw failure;
+      }
+      return new StoreMoment(order, Optional.empty());
+    }
   }
 
   /** The {@code converter} of an option or a parameter of this type. */

@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * Text as editors and spreadsheets save it: in UTF-8 or UTF-16, with or without a byte order mark.
  */
 public final class TextFile {
-  private static final char MARK = '\uFEFF';
+  static final char MARK = '\uFEFF';
 
   private TextFile() {}
 
@@ -49,7 +49,7 @@ public final class TextFile {
   }
 
   /** No text has a zero character, so one in the first two bytes is half of a UTF-16 unit. */
-  private static Charset charset(byte[] bytes) {
+  static Charset charset(byte[] bytes) {
     if (bytes.length < 2) {
       return StandardCharsets.UTF_8;
     }

@@ -32,6 +32,11 @@ public final class Printer {
     }
   }
 
+  /** The reader has closed the pipe. It ends a verb without an error. */
+  public static final class Unread extends RuntimeException {
+    private Unread() {}
+  }
+
   public Printer(PrintWriter out, boolean json) {
     this.out = out;
     this.json = json;
@@ -64,6 +69,22 @@ public final class Printer {
     if (unseen > UNSEEN_MAX) {
       look();
     }
+  }
+
+  /**
+   * Writes one of many lines; {@link #flush} has to follow the last.
+   *
+   * @throws Unread once the reader has closed the pipe
+   */
+  public void writeLine(String line) {
+    write(line + System.lineSeparator());
+    if (!read) {
+      throw new Unread();
+    }
+  }
+
+  public void flush() {
+    look();
   }
 
   /** Writes {@code bytes} to standard output as they are, now. */

@@ -6,8 +6,10 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
+import dev.ordinal.terminal.MomentArgument;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +61,8 @@ public final class Shown {
     }
   }
 
-  /** A record of the journal. */
+  /** A record of the journal. It may have no time and no caller. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Logged(
       long order,
       long slot,
@@ -67,9 +70,11 @@ public final class Shown {
       long sequence,
       Map<String, String> labels,
       List<Entry> changes,
-      String digest) {}
+      String digest,
+      @Nullable String time,
+      @Nullable String caller) {}
 
-  public static Logged of(JournalRecord shown) {
+  public static Logged of(JournalRecord shown, RecordStamp stamp) {
     return new Logged(
         shown.order().value(),
         shown.author().slot(),
@@ -77,7 +82,9 @@ public final class Shown {
         shown.author().sequence(),
         shown.labels(),
         shown.changes().stream().map(change -> of(change, shown.order().value())).toList(),
-        hex(shown.digest()));
+        hex(shown.digest()),
+        stamp.time().map(MomentArgument::text).orElse(null),
+        stamp.caller().orElse(null));
   }
 
   private static Entry of(Change change, long order) {

@@ -37,6 +37,10 @@ final class Committing {
 
   static ExitCode print(Outcome outcome, Printer out) {
     out.print(shown(outcome), () -> Printable.line(text(outcome)));
+    return exitCode(outcome);
+  }
+
+  static ExitCode exitCode(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed _ -> ExitCode.OK;
       case Outcome.Refused _ -> ExitCode.REFUSED;
@@ -84,7 +88,7 @@ final class Committing {
         .toList();
   }
 
-  private static String text(Outcome outcome) {
+  static String text(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed(var order, var groups) ->
           "committed at order ID " + order + picks(groups);

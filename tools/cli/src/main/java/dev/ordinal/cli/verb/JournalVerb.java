@@ -7,6 +7,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.RetentionPolicy;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
@@ -54,22 +55,26 @@ public final class JournalVerb extends StoreVerb {
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws InterruptedException {
-    OrderId head = client.snapshot().order();
+    Snapshot now = client.snapshot();
+    OrderId head = now.order();
     if (after != null) {
-      lines(out, head).follow(client, OrderId.of(after), prefixes);
+      lines(out, head).follow(client, now.history(), OrderId.of(after), prefixes);
     } else {
-      last(client, head, out);
+      last(client, now, out);
     }
     return ExitCode.OK;
   }
 
   /** The last {@code count} ones, or as many of them as are retained. */
-  private void last(OrdinalClient client, OrderId head, Printer out) throws InterruptedException {
+  private void last(OrdinalClient client, Snapshot now, Printer out) throws InterruptedException {
+    OrderId head = now.order();
     try {
-      lines(out, head).follow(client, OrderId.of(Math.max(0, head.value() - count)), prefixes);
+      lines(out, head)
+          .follow(client, now.history(), OrderId.of(Math.max(0, head.value() - count)), prefixes);
     } catch (OrdinalException trimmed) {
-      RetainedRange retained = trimmed.retained().orElseThrow(() -> trimmed);
-      lines(out, head).follow(client, retained.floor(), prefixes);
+      RetainedRange retained =
+          trimmed.retained().filter(_ -> trimmed.newHistory().isEmpty()).orElseThrow(() -> trimmed);
+      lines(out, head).follow(client, now.history(), retained.floor(), prefixes);
     }
   }
 

@@ -4,24 +4,27 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
+import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
+import dev.ordinal.terminal.MomentArgument;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records as they come, until there were enough or the subscription ends. */
-final class RecordLines implements Subscription.Handler {
+final class RecordLines implements Subscription.StampedHandler {
   private final Printer out;
-  private final Function<JournalRecord, String> text;
+  private final BiFunction<JournalRecord, RecordStamp, String> text;
   private final long countMax;
   private final OrderId until;
   private CountDownLatch finished = new CountDownLatch(1);
@@ -29,7 +32,11 @@ final class RecordLines implements Subscription.Handler {
   private volatile @Nullable RuntimeException ended;
 
   /** Ends after {@code countMax} records, or when everything through {@code until} was printed. */
-  RecordLines(Printer out, Function<JournalRecord, String> text, long countMax, OrderId until) {
+  RecordLines(
+      Printer out,
+      BiFunction<JournalRecord, RecordStamp, String> text,
+      long countMax,
+      OrderId until) {
     this.out = out;
     this.text = text;
     this.countMax = countMax;
@@ -39,7 +46,7 @@ final class RecordLines implements Subscription.Handler {
   /** An order ID that is never reached, for following without an end. */
   static final OrderId FOR_EVER = OrderId.of(Long.MAX_VALUE);
 
-  void follow(OrdinalClient client, OrderId after, List<String> prefixes)
+  void follow(OrdinalClient client, HistoryId history, OrderId after, List<String> prefixes)
       throws InterruptedException {
     if (count == countMax || !after.isBefore(until)) {
       return;
@@ -48,7 +55,7 @@ final class RecordLines implements Subscription.Handler {
     ended = null;
     // An empty prefix matches every key.
     List<Key> under = prefixes.contains("") ? List.of() : prefixes.stream().map(Key::of).toList();
-    try (Subscription _ = client.subscribe(after, under, this)) {
+    try (Subscription _ = client.subscribe(history, after, under, this)) {
       finished.await();
     }
     RuntimeException cause = ended;
@@ -58,14 +65,14 @@ final class RecordLines implements Subscription.Handler {
   }
 
   @Override
-  public void accept(JournalRecord record) {
+  public void onRecord(JournalRecord record, RecordStamp stamp) {
     if (count == countMax || until.isBefore(record.order()) || ended != null) {
       finished.countDown();
       return;
     }
     count++;
     try {
-      out.print(Shown.of(record), () -> text.apply(record));
+      out.print(Shown.of(record, stamp), () -> text.apply(record, stamp));
     } catch (Printer.OutputLost failure) {
       ended = failure;
     }
@@ -109,7 +116,7 @@ final class RecordLines implements Subscription.Handler {
   }
 
   /** The whole record, with who wrote it and which order ID each key had before. */
-  static String description(JournalRecord record) {
+  static String description(JournalRecord record, RecordStamp stamp) {
     JournalRecord.Author author = record.author();
     StringBuilder lines =
         new StringBuilder(
@@ -120,6 +127,11 @@ final class RecordLines implements Subscription.Handler {
                     author.session(),
                     author.sequence(),
                     Shown.hex(record.digest()).substring(0, 12)));
+    stamp.time().ifPresent(time -> lines.append("  ").append(MomentArgument.text(time)));
+    stamp
+        .caller()
+        .ifPresent(
+            caller -> lines.append("  by ").append(Printable.of(caller).replace("=", "\\x3d")));
     record
         .labels()
         .forEach((name, value) ->

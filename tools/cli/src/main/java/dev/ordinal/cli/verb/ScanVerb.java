@@ -3,6 +3,7 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -96,17 +97,12 @@ public final class ScanVerb extends StoreVerb {
     return out.isRead() && rows.hasNext();
   }
 
-  /** The keys that start with {@code prefix}; everything if it is empty. */
-  static KeyRange under(String prefix) {
-    return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
-  }
-
   private KeyRange range() {
     if (prefix != null) {
       if (start != null) {
         throw usage("give --prefix or START, not both");
       }
-      return under(prefix);
+      return RowComparison.under(prefix);
     }
     if (start == null) {
       return KeyRange.all();

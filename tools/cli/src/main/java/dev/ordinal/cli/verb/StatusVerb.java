@@ -11,11 +11,13 @@ import dev.ordinal.client.StoreSpace;
 import dev.ordinal.terminal.Screen;
 import dev.ordinal.terminal.Table;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,8 @@ public final class StatusVerb extends StoreVerb {
       String digest,
       ReplicaStatus.Figures figures,
       @Nullable String featureLevel,
-      SpaceView.@Nullable Json space) {
+      SpaceView.@Nullable Json space,
+      @Nullable BackupView lastBackup) {
     static Standing of(Answer answer) {
       ReplicaStatus status = answer.status();
       ReplicaHealth health = answer.health();
@@ -82,7 +85,8 @@ public final class StatusVerb extends StoreVerb {
           Shown.hex(status.digest()),
           status.figures(),
           health == null ? null : health.featureLevel(),
-          health == null ? null : SpaceView.Json.of(health.space()));
+          health == null ? null : SpaceView.Json.of(health.space()),
+          health == null ? null : backupOf(health).orElse(null));
     }
   }
 
@@ -116,6 +120,22 @@ public final class StatusVerb extends StoreVerb {
 
   private static String roleName(ReplicaStatus status) {
     return status.role().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static Optional<BackupView> backupOf(ReplicaHealth health) {
+    return health.lastBackup().map(backup -> BackupView.of(backup, Instant.now()));
+  }
+
+  private void addHealth(ReplicaHealth health, List<String> lines) {
+    if (verbose || health.space().level() != StoreSpace.Level.OK) {
+      lines.add(SpaceView.text(health.space()));
+    }
+    if (verbose || health.lastBackup().isPresent()) {
+      lines.add(
+          backupOf(health)
+              .map(BackupView::text)
+              .orElse("last backup: none; './ordinal backup save' makes one"));
+    }
   }
 
   private String text(List<Reply<Answer>> replies) {
@@ -165,10 +185,8 @@ public final class StatusVerb extends StoreVerb {
     answers(replies).stream()
         .sorted(Comparator.comparing(answer -> !leads(answer)))
         .flatMap(answer -> Stream.ofNullable(answer.health()))
-        .map(ReplicaHealth::space)
         .findFirst()
-        .filter(space -> verbose || space.level() != StoreSpace.Level.OK)
-        .ifPresent(space -> lines.add(SpaceView.text(space)));
+        .ifPresent(health -> addHealth(health, lines));
     lines.addFirst(table.text());
     if (verbose) {
       lines.add(1, System.lineSeparator() + logs.text());

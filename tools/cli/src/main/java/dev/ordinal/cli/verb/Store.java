@@ -51,6 +51,8 @@ class Store extends StoreOptions {
         say(advice());
       }
       return code.code();
+    } catch (Printer.Unread _) {
+      return ExitCode.OK.code();
     } catch (OrdinalException failure) {
       if (failure.kind() == OrdinalException.Kind.UNAVAILABLE
           || failure.kind() == OrdinalException.Kind.TIMED_OUT) {

@@ -3,6 +3,7 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
@@ -43,10 +44,13 @@ public final class WatchVerb extends StoreVerb {
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws InterruptedException {
-    OrderId start =
-        after == null ? client.snapshot(Consistency.linearizable()).order() : OrderId.of(after);
+    Snapshot start =
+        client.snapshot(
+            after == null ? Consistency.linearizable() : Consistency.at(OrderId.of(after)));
     long countMax = count == null ? Long.MAX_VALUE : count;
-    RecordLines lines = new RecordLines(out, RecordLines::changes, countMax, RecordLines.FOR_EVER);
+    RecordLines lines =
+        new RecordLines(
+            out, (record, _) -> RecordLines.changes(record), countMax, RecordLines.FOR_EVER);
     boolean first = true;
     while (!follow(lines, client, start, first)) {
       start = showState(client, out);
@@ -55,11 +59,14 @@ public final class WatchVerb extends StoreVerb {
     return ExitCode.OK;
   }
 
-  /** Returns false if the next records are no longer retained. Throws if --after named them. */
-  private boolean follow(RecordLines lines, OrdinalClient client, OrderId start, boolean first)
+  /**
+   * Returns false if the next records are no longer retained, or the store has a new history.
+   * Throws if --after named them.
+   */
+  private boolean follow(RecordLines lines, OrdinalClient client, Snapshot start, boolean first)
       throws InterruptedException {
     try {
-      lines.follow(client, start, prefixes);
+      lines.follow(client, start.history(), start.order(), prefixes);
       return true;
     } catch (OrdinalException trimmed) {
       if (trimmed.retained().isEmpty() || (first && lines.isUntouched() && after != null)) {
@@ -70,19 +77,19 @@ public final class WatchVerb extends StoreVerb {
     }
   }
 
-  /** Prints all rows under the prefixes, and returns their order ID. */
-  private OrderId showState(OrdinalClient client, Printer out) {
+  /** Prints all rows under the prefixes, and returns their snapshot. */
+  private Snapshot showState(OrdinalClient client, Printer out) {
     Snapshot snapshot = client.snapshot(Consistency.linearizable());
     List<KeyRange> ranges =
         prefixes.isEmpty()
             ? List.of(KeyRange.all())
-            : prefixes.stream().map(ScanVerb::under).toList();
+            : prefixes.stream().map(RowComparison::under).toList();
     for (KeyRange range : ranges) {
       try (Stream<Row> rows = snapshot.scan(range)) {
         rows.takeWhile(_ -> out.isRead())
             .forEach(row -> out.print(Shown.Entry.of(row), () -> RecordLines.line(row)));
       }
     }
-    return snapshot.order();
+    return snapshot;
   }
 }

@@ -1,0 +1,129 @@
+package dev.ordinal.cli.undo;
+
+import dev.ordinal.client.Change;
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.Content;
+import dev.ordinal.client.JournalRange;
+import dev.ordinal.client.JournalRecord;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Value;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys that a revert must leave alone, because it would turn them into permanent ones: locks,
+ * and keys that have ended with their lease or time to live. A row does not say that it expires, so
+ * they are found by their traces.
+ */
+public final class ExpiringKeys {
+  /** The client keeps a row for each won election: this prefix, 16 digits, a slash and the key. */
+  static final String ELECTIONS = "ordinal/campaign/";
+
+  private static final int ELECTION_HEADER_BYTES = ELECTIONS.length() + 17;
+
+  /** What the client puts under the key of a lock. */
+  private static final Pattern LOCK = Pattern.compile("lease \\d+, lock \\p{XDigit}{16}");
+
+  private static final int LOCK_BYTES_MAX = 64;
+
+  private static final int ORDERS_A_READ = 50_000;
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
+  private static final int LOOKUPS_MAX = 256;
+  private static final int NAMED_MAX = 10;
+
+  private final Consumer<String> say;
+  private final Set<Key> keys = new HashSet<>();
+  private final List<Key> named = new ArrayList<>();
+  private long skipped;
+
+  public ExpiringKeys(Consumer<String> say) {
+    this.say = say;
+  }
+
+  /** Adds the keys of the elections that had a winner at the moment of {@code rows}. */
+  public void addElections(PastRows rows) {
+    rows.scan(
+        ELECTIONS,
+        row -> {
+          byte[] key = row.key().toBytes();
+          if (key.length > ELECTION_HEADER_BYTES) {
+            keys.add(Key.of(Arrays.copyOfRange(key, ELECTION_HEADER_BYTES, key.length)));
+          }
+        });
+  }
+
+  /** Adds the keys that existed at {@code then}, and have expired through {@code now}. */
+  public void addExpired(OrdinalClient client, String prefix, OrderId then, OrderId now) {
+    Snapshot past = client.snapshot(Consistency.at(then));
+    List<Key> prefixes = prefix.isEmpty() ? List.of() : List.of(Key.of(prefix));
+    RowProgress progress = new RowProgress("transactions searched for expired keys", say);
+    Set<Key> expired = new HashSet<>();
+    for (long after = then.value(); after < now.value(); after += ORDERS_A_READ) {
+      OrderId through = OrderId.of(Math.min(now.value(), after + ORDERS_A_READ));
+      new JournalRange(OrderId.of(after), through, prefixes)
+          .forEach(
+              client,
+              READ_TIMEOUT,
+              (record, _) -> {
+                progress.run();
+                expiredBy(record).forEach(key -> collect(key, expired, past));
+              });
+    }
+    keys.addAll(past.getAll(expired).keySet());
+  }
+
+  private void collect(Key key, Set<Key> expired, Snapshot past) {
+    expired.add(key);
+    if (expired.size() == LOOKUPS_MAX) {
+      keys.addAll(past.getAll(expired).keySet());
+      expired.clear();
+    }
+  }
+
+  private static Stream<Key> expiredBy(JournalRecord record) {
+    return record.author().session() == 0 && "lease-ended".equals(record.labels().get("cause"))
+        ? record.changes().stream().filter(Change::isDeletion).map(Change::key)
+        : Stream.empty();
+  }
+
+  /** Whether the key is one of them. If so, it counts for {@link #report}. */
+  public boolean skips(KeyDifference difference) {
+    Key key = difference.key();
+    if (!keys.contains(key) && !isLock(difference.before()) && !isLock(difference.after())) {
+      return false;
+    }
+    if (skipped++ < NAMED_MAX) {
+      named.add(key);
+    }
+    return true;
+  }
+
+  private static boolean isLock(@Nullable Content content) {
+    return content instanceof Value value
+        && value.size() <= LOCK_BYTES_MAX
+        && LOCK.matcher(new String(value.toBytes(), StandardCharsets.ISO_8859_1)).matches();
+  }
+
+  /** Names the keys that were skipped. */
+  public void report() {
+    if (skipped > 0) {
+      say.accept(
+          "left alone, because they are locks or have expired: %s%s; --expiring reverts them too"
+              .formatted(
+                  String.join(", ", named.stream().map(Key::toString).toList()),
+                  skipped > NAMED_MAX ? " and %,d more".formatted(skipped - NAMED_MAX) : ""));
+    }
+  }
+}

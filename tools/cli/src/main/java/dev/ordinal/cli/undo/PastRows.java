@@ -1,0 +1,38 @@
+package dev.ordinal.cli.undo;
+
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.StoreMoment;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The rows of one moment, from a store's retained history or from a backup. */
+public interface PastRows extends AutoCloseable {
+  StoreMoment moment();
+
+  /** Passes the rows under {@code prefix} to {@code each}, ascending. The prefix may be empty. */
+  void scan(String prefix, Consumer<Row> each);
+
+  @Override
+  default void close() {}
+
+  /** The rows that the store of {@code client} retains for {@code moment}. */
+  static PastRows retained(OrdinalClient client, StoreMoment moment) {
+    Snapshot snapshot = client.snapshot(Consistency.at(moment.order()));
+    return new PastRows() {
+      @Override
+      public StoreMoment moment() {
+        return moment;
+      }
+
+      @Override
+      public void scan(String prefix, Consumer<Row> each) {
+        try (Stream<Row> rows = snapshot.scan(RowComparison.under(prefix))) {
+          rows.forEach(each);
+        }
+      }
+    };
+  }
+}

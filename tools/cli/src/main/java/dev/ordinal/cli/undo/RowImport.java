@@ -1,0 +1,59 @@
+package dev.ordinal.cli.undo;
+
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Compares imported rows with the store, some at a time. Of two equal keys, the later counts. */
+public final class RowImport {
+  /** The present values of these keys are held in memory, and each may have 1 MiB. */
+  private static final int KEYS_MAX = 256;
+
+  private static final int BYTES_MAX = 4 << 20;
+
+  private final OrdinalClient client;
+  private final GuardedWriter writer;
+  private final Consumer<KeyDifference> each;
+  private final Map<Key, Content> wanted = new LinkedHashMap<>();
+  private long bytes;
+
+  /**
+   * Passes the differences to {@code each}.
+   *
+   * @param writer is flushed before one of its keys is read again
+   */
+  public RowImport(OrdinalClient client, GuardedWriter writer, Consumer<KeyDifference> each) {
+    this.client = client;
+    this.writer = writer;
+    this.each = each;
+  }
+
+  public void add(RowLines.Line line) {
+    wanted.put(line.key(), line.content());
+    bytes += GuardedWriter.size(line.content());
+    if (wanted.size() == KEYS_MAX || bytes >= BYTES_MAX) {
+      flush();
+    }
+  }
+
+  /** Compares the rows that were added since the last call. */
+  public void flush() {
+    if (wanted.keySet().stream().anyMatch(writer::isPending)) {
+      writer.flush();
+    }
+    Map<Key, Row> present = client.snapshot().getAll(wanted.keySet());
+    wanted.forEach((key, content) -> {
+      Row row = present.get(key);
+      Content before = row == null ? null : row.content();
+      if (!content.equals(before)) {
+        each.accept(new KeyDifference(key, before, content));
+      }
+    });
+    wanted.clear();
+    bytes = 0;
+  }
+}

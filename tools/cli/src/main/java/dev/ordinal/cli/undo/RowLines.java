@@ -1,0 +1,160 @@
+package dev.ordinal.cli.undo;
+
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Printable;
+import dev.ordinal.client.Value;
+import dev.ordinal.terminal.TextLines;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads the JSON lines that {@code export} writes. */
+public final class RowLines {
+  /** The largest value, with every byte escaped as six characters of UTF-16, and its key. */
+  private static final int LINE_BYTES_MAX = 13 << 20;
+
+  private static final String EXAMPLE = "{\"key\": \"a\", \"value\": \"1\"}";
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
+
+  private RowLines() {}
+
+  /** What one line says. */
+  public record Line(Key key, Content content) {}
+
+  /**
+   * Passes each line of {@code in} that is not empty to {@code each}.
+   *
+   * @param name what to call the input in messages
+   * @param rename maps the bytes of each key, or throws {@link IllegalArgumentException}
+   * @throws IOException also for an invalid line, with its number
+   */
+  public static void read(
+      String name, InputStream in, UnaryOperator<byte[]> rename, Consumer<Line> each)
+      throws IOException {
+    TextLines lines = new TextLines(in, LINE_BYTES_MAX);
+    while (true) {
+      Line line;
+      try {
+        line = next(lines, rename);
+      } catch (IllegalArgumentException e) {
+        throw new IOException(
+            "%s line %d: %s".formatted(Printable.of(name), lines.number(), e.getMessage()), e);
+      }
+      if (line == null) {
+        return;
+      }
+      each.accept(line);
+    }
+  }
+
+  private static @Nullable Line next(TextLines lines, UnaryOperator<byte[]> rename)
+      throws IOException {
+    for (String text = lines.next(); text != null; text = lines.next()) {
+      if (!text.isBlank()) {
+        return line(parse(text), rename);
+      }
+    }
+    return null;
+  }
+
+  private static JsonNode parse(String text) {
+    try {
+      return JSON.readTree(text);
+    } catch (JacksonException e) {
+      String where = e.getLocation() == null ? "" : " at column " + e.getLocation().getColumnNr();
+      throw new IllegalArgumentException(
+          "invalid JSON%s (%s); each line is one object, such as %s"
+              .formatted(where, e.getOriginalMessage().split(" \\(|:", 2)[0], EXAMPLE),
+          e);
+    }
+  }
+
+  private static Line line(JsonNode line, UnaryOperator<byte[]> rename) {
+    requireOnly(line, "a line", List.of("key", "value", "counter", "modifiedAt"));
+    if (!line.has("key") || line.has("value") == line.has("counter")) {
+      throw new IllegalArgumentException(
+          "a line needs a key, and either a value or a counter, as in " + EXAMPLE);
+    }
+    Key key = Key.of(rename.apply(bytes(line.get("key"), "the key")));
+    if (GuardedWriter.isInternal(key)) {
+      throw new IllegalArgumentException(
+          "%s is a row of the access rules or of an election, and cannot be imported"
+              .formatted(key));
+    }
+    return new Line(
+        key,
+        line.has("value")
+            ? Value.of(bytes(line.get("value"), "the value"))
+            : counter(line.get("counter")));
+  }
+
+  private static byte[] bytes(JsonNode node, String what) {
+    JsonNode text = node.isObject() && node.size() == 1 ? node.path("text") : node;
+    try {
+      if (text.isString()) {
+        ByteBuffer bytes =
+            StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text.stringValue()));
+        byte[] encoded = new byte[bytes.remaining()];
+        bytes.get(encoded);
+        return encoded;
+      }
+      if (node.size() == 1 && node.path("base64").isString()) {
+        return Base64.getDecoder().decode(node.get("base64").stringValue());
+      }
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(what + " has half of a surrogate pair; use base64", e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(what + " is not valid Base64: " + e.getMessage(), e);
+    }
+    throw new IllegalArgumentException(
+        what + " must be a string, {\"text\": \"...\"} or {\"base64\": \"...\"}");
+  }
+
+  private static Counter counter(JsonNode counter) {
+    requireOnly(counter, "a counter", List.of("value", "low", "high"));
+    return new Counter(number(counter, "value"), number(counter, "low"), number(counter, "high"));
+  }
+
+  private static long number(JsonNode counter, String field) {
+    JsonNode number = counter.path(field);
+    if (!number.isIntegralNumber() || !number.canConvertToLong()) {
+      throw new IllegalArgumentException(
+          "a counter needs '%s' as a whole number of 64 bits".formatted(field));
+    }
+    return number.longValue();
+  }
+
+  private static void requireOnly(JsonNode node, String what, List<String> fields) {
+    String known = String.join(", ", fields);
+    if (!node.isObject()) {
+      throw new IllegalArgumentException(
+          "%s must be a JSON object; its fields are %s".formatted(what, known));
+    }
+    for (String field : node.propertyNames()) {
+      if (!fields.contains(field)) {
+        throw new IllegalArgumentException(
+            "%s has no field '%.40s'; its fields are %s".formatted(what, field, known));
+      }
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.undo.DifferenceCounts;
+import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Outcome;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Applies the differences of {@code revert} or {@code import}, and prints the result. */
+final class Applying {
+  private final Store store;
+  private final Printer out;
+  private final GuardedWriter writer;
+
+  /** Finds differences, and passes them to {@code each}. */
+  interface Differences {
+    void find(Consumer<KeyDifference> each) throws IOException;
+  }
+
+  /** The JSON form of the result. {@code order} is that of the last transaction; 0 for none. */
+  private record Result(
+      boolean complete, long added, long changed, long deleted, long transactions, long order) {}
+
+  Applying(Store store, Printer out, GuardedWriter writer) {
+    this.store = store;
+    this.out = out;
+    this.writer = writer;
+  }
+
+  /** Prints the differences, and changes nothing. */
+  ExitCode dryRun(Differences differences) throws IOException {
+    DifferenceLines lines = new DifferenceLines(out);
+    differences.find(lines);
+    store.say("dry run, nothing was written: " + lines.finish());
+    return ExitCode.OK;
+  }
+
+  /** {@code again} says how to continue after a failure. */
+  ExitCode apply(Differences differences, String again) throws IOException {
+    try {
+      differences.find(writer::add);
+      writer.flush();
+    } catch (GuardedWriter.Stopped stopped) {
+      store.say(why(stopped.outcome()));
+      print(false);
+      store.say(again);
+      return Committing.exitCode(stopped.outcome());
+    } catch (IOException | RuntimeException failure) {
+      if (writer.transactions() > 0) {
+        print(false);
+        store.say(again);
+      }
+      throw failure;
+    }
+    print(true);
+    return ExitCode.OK;
+  }
+
+  private static String why(Outcome outcome) {
+    Key key =
+        outcome instanceof Outcome.Refused refused && !refused.refusals().isEmpty()
+            ? refused.refusals().getFirst().key()
+            : null;
+    return key == null
+        ? Committing.text(outcome)
+        : "another client changed %s meanwhile, and its write was kept".formatted(key);
+  }
+
+  private void print(boolean complete) {
+    DifferenceCounts counts = writer.written();
+    long transactions = writer.transactions();
+    long order = writer.last().value();
+    out.print(
+        new Result(
+            complete, counts.added(), counts.changed(), counts.deleted(), transactions, order),
+        () -> {
+          if (transactions == 0) {
+            return complete ? "nothing to change" : "stopped before the first commit";
+          }
+          String where =
+              transactions == 1
+                  ? "committed at order ID %,d".formatted(order)
+                  : "committed in %,d transactions through order ID %,d"
+                      .formatted(transactions, order);
+          return (complete ? "" : "stopped, a part is ") + where + ": " + counts;
+        });
+  }
+}

@@ -1,0 +1,63 @@
+package dev.ordinal.cli.verb;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.undo.DifferenceCounts;
+import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Value;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Prints and counts differences: those of {@code diff}, and those of a dry run. */
+final class DifferenceLines implements Consumer<KeyDifference> {
+  private final Printer out;
+  private final DifferenceCounts counts = new DifferenceCounts();
+
+  DifferenceLines(Printer out) {
+    this.out = out;
+  }
+
+  /** The JSON form of a difference. A side is absent if the key does not exist there. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Json(Shown.Bytes key, @Nullable Side before, @Nullable Side after) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Side(Shown.@Nullable Bytes value, @Nullable Counter counter) {
+    static @Nullable Side of(@Nullable Content content) {
+      return switch (content) {
+        case null -> null;
+        case Value value -> new Side(Shown.Bytes.of(value.toBytes()), null);
+        case Counter counter -> new Side(null, counter);
+      };
+    }
+  }
+
+  /** Throws as {@link Printer#writeLine} does. */
+  @Override
+  public void accept(KeyDifference difference) {
+    counts.count(difference);
+    Key key = difference.key();
+    if (out.isJson()) {
+      Shown.Bytes shown = Shown.Bytes.of(key.toBytes());
+      out.writeLine(
+          Printer.json(new Json(shown, Side.of(difference.before()), Side.of(difference.after()))));
+      return;
+    }
+    if (difference.before() != null) {
+      out.writeLine("- " + Shown.text(key) + " = " + Shown.text(difference.before()));
+    }
+    if (difference.after() != null) {
+      out.writeLine("+ " + Shown.text(key) + " = " + Shown.text(difference.after()));
+    }
+  }
+
+  /** Flushes the output, and returns what was printed. */
+  DifferenceCounts finish() {
+    out.flush();
+    return counts;
+  }
+}

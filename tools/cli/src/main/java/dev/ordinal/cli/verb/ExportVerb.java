@@ -1,0 +1,62 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.terminal.MomentArgument;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal export}: the keys under a prefix, as JSON lines. */
+@Command(
+    name = "export",
+    description =
+        "Prints the keys under a prefix as JSON lines, all at one order ID. 'import' reads them.")
+public final class ExportVerb extends StoreVerb {
+  @Mixin private PastOptions past = new PastOptions();
+
+  @Option(
+      names = "--at",
+      paramLabel = "MOMENT",
+      converter = MomentArgument.Converter.class,
+      description = "The moment to export: " + MomentArgument.FORMS + ". Default: latest.")
+  private MomentArgument moment = new MomentArgument.Latest();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "Only keys that start with this. Default: all keys but the access rules.")
+  private String prefix = "";
+
+  @Override
+  ExitCode run(OrdinalClient client, Printer out) {
+    RowProgress exported = new RowProgress("keys exported", store::say);
+    try (PastRows rows = past.open(moment, client, store);
+        HistoryHold _ =
+            past.isBackup() ? null : new HistoryHold(client, "export", rows.moment().order())) {
+      rows.scan(
+          prefix,
+          row -> {
+            if (!GuardedWriter.isInternal(row.key())) {
+              out.writeLine(Printer.json(Shown.Entry.of(row)));
+              exported.run();
+            }
+          });
+      out.flush();
+      store.say(
+          "exported %,d %s at %s"
+              .formatted(
+                  exported.count(),
+                  exported.count() == 1 ? "key" : "keys",
+                  MomentArgument.text(rows.moment())));
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.RowImport;
+import dev.ordinal.cli.undo.RowLines;
+import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Printable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal import}: writes the keys of a file of JSON lines. */
+@Command(
+    name = "import",
+    description = {
+      "Writes the keys of a file of JSON lines, as 'export' prints them. Other keys stay.",
+      "It checks the whole file before it writes. An interrupted import can be repeated."
+    })
+public final class ImportVerb extends StoreVerb {
+  @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--strip-prefix",
+      paramLabel = "PREFIX",
+      description = "Remove this from the start of each key. Every key must have it.")
+  private String stripped = "";
+
+  @Option(
+      names = "--add-prefix",
+      paramLabel = "PREFIX",
+      description = "Put this before each key, after --strip-prefix.")
+  private String added = "";
+
+  @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
+  private String file = "";
+
+  @Override
+  ExitCode run(OrdinalClient client, Printer out) throws IOException {
+    try (RereadInput input = RereadInput.open(file)) {
+      RowProgress checked = new RowProgress("keys checked", store::say);
+      RowLines.read(input.name(), input.first(), this::renamed, _ -> checked.run());
+      GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"));
+      RowProgress compared = new RowProgress("of %,d keys".formatted(checked.count()), store::say);
+      Applying.Differences differences =
+          each -> {
+            RowImport rows = new RowImport(client, writer, each);
+            Consumer<RowLines.Line> add = rows::add;
+            RowLines.read(
+                input.name(), input.second(), this::renamed, add.andThen(_ -> compared.run()));
+            rows.flush();
+          };
+      Applying applying = new Applying(store, out, writer);
+      return dryRun
+          ? applying.dryRun(differences)
+          : applying.apply(differences, "run the same command again to import the rest");
+    }
+  }
+
+  private byte[] renamed(byte[] key) {
+    byte[] old = stripped.getBytes(StandardCharsets.UTF_8);
+    if (key.length < old.length || !Arrays.equals(key, 0, old.length, old, 0, old.length)) {
+      throw new IllegalArgumentException(
+          "%s does not start with '%s'".formatted(Key.of(key), Printable.of(stripped)));
+    }
+    byte[] prefix = added.getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(prefix.length + key.length - old.length)
+        .put(prefix)
+        .put(key, old.length, key.length - old.length)
+        .array();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.backup.archive.ArchiveOptions;
+import dev.ordinal.backup.restore.BackupSnapshot;
+import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.StoreMoment;
+import dev.ordinal.terminal.MomentArgument;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Where a verb reads a past moment: in the store, or in a backup. A picocli mixin. */
+final class PastOptions {
+  @Option(
+      names = "--from",
+      paramLabel = "DEST",
+      description = "Read the moment from this backup: a folder, or s3://BUCKET/PATH.")
+  private @Nullable String backup;
+
+  @Mixin private ArchiveOptions archive = new ArchiveOptions();
+
+  boolean isBackup() {
+    return backup != null;
+  }
+
+  PastRows open(MomentArgument moment, OrdinalClient client, Store store) {
+    if (backup != null) {
+      return new BackupRows(BackupSnapshot.open(archive, backup, moment, store::say));
+    }
+    if (archive.isGiven()) {
+      throw store.usage("--key-file and the --s3 options need a backup; name it with --from");
+    }
+    return PastRows.retained(client, moment.findIn(client));
+  }
+
+  private record BackupRows(BackupSnapshot snapshot) implements PastRows {
+    @Override
+    public StoreMoment moment() {
+      return snapshot.moment();
+    }
+
+    @Override
+    public void scan(String prefix, Consumer<Row> each) {
+      if (!prefix.isEmpty()) {
+        snapshot.scan(Key.of(prefix), info -> each.accept(info.row()));
+        return;
+      }
+      // No key is empty, so all keys are those with any first byte.
+      for (int first = 0; first <= 0xff; first++) {
+        snapshot.scan(Key.of(new byte[] {(byte) first}), info -> each.accept(info.row()));
+      }
+    }
+
+    @Override
+    public void close() {
+      snapshot.close();
+    }
+  }
+}

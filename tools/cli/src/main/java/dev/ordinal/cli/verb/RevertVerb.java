@@ -1,0 +1,172 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.undo.ExpiringKeys;
+import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.RowComparison;
+import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Printable;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.StoreMoment;
+import dev.ordinal.terminal.MomentArgument;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal revert}: puts the keys under a prefix back as they were at a moment. */
+@Command(
+    name = "revert",
+    description = {
+      "Puts the keys under a prefix back as they were at a moment, and deletes newer ones.",
+      "It stops if another client changes one of those keys meanwhile. An interrupted revert can"
+          + " be repeated."
+    })
+public final class RevertVerb extends StoreVerb {
+  @Mixin private PastOptions past = new PastOptions();
+
+  @Option(
+      names = "--to",
+      required = true,
+      paramLabel = "MOMENT",
+      converter = MomentArgument.Converter.class,
+      description = "The moment to go back to: " + MomentArgument.FORMS + ".")
+  private MomentArgument moment = new MomentArgument.Latest();
+
+  @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--expiring",
+      description = "Also revert locks and keys that have expired. They become permanent.")
+  private boolean withExpiring;
+
+  @Option(names = "--all", description = "Revert all keys but the access rules.")
+  private boolean all;
+
+  @Option(
+      names = "--exclude",
+      paramLabel = "PREFIX",
+      description = "Leave the keys under this prefix as they are; can be repeated.")
+  private List<String> excluded = List.of();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "Revert the keys that start with this.")
+  private String prefix = "";
+
+  @Override
+  ExitCode run(OrdinalClient client, Printer out) throws IOException {
+    checkArguments();
+    try (PastRows target = past.open(moment, client, store)) {
+      OrderId to = target.moment().order();
+      if (moment instanceof MomentArgument.AtTime(Instant time) && to.equals(OrderId.NONE)) {
+        throw usage(
+            "%s is before the first transaction; to delete the keys, write --to 0"
+                .formatted(MomentArgument.text(time)));
+      }
+      Snapshot present = client.snapshot();
+      OrderId from = present.order();
+      store.say(
+          "from order ID %,d back to %s"
+              .formatted(from.value(), MomentArgument.text(target.moment())));
+      try (HistoryHold _ = new HistoryHold(client, "revert", past.isBackup() ? from : to)) {
+        return revert(client, out, target, present);
+      }
+    }
+  }
+
+  private void findExpiring(ExpiringKeys keys, OrdinalClient client, PastRows target, OrderId now) {
+    ifAllowed(
+        "elections are reverted like other keys: finding them needs 'read' on ordinal/campaign/",
+        () -> {
+          keys.addElections(target);
+          keys.addElections(PastRows.retained(client, new StoreMoment(now, Optional.empty())));
+        });
+    if (past.isBackup()) {
+      store.say("keys that had a lease or a time to live return as permanent keys, except locks");
+      return;
+    }
+    ifAllowed(
+        "expired keys return as permanent keys: finding them needs 'subscribe' on the prefix",
+        () -> keys.addExpired(client, prefix, target.moment().order(), now));
+  }
+
+  private void ifAllowed(String otherwise, Runnable search) {
+    try {
+      search.run();
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.REFUSED) {
+        throw failure;
+      }
+      store.say(otherwise);
+    }
+  }
+
+  private void checkArguments() {
+    if (all != prefix.isEmpty()) {
+      throw usage(
+          all ? "give PREFIX or --all, not both" : "give a PREFIX that is not empty, or --all");
+    }
+    if (!all && GuardedWriter.isInternal(Key.of(prefix))) {
+      throw usage(
+          "access rules and elections cannot be reverted; 'ordinal access' changes the rules");
+    }
+    for (String each : excluded) {
+      if (!each.startsWith(prefix) || each.equals(prefix)) {
+        throw usage(
+            "--exclude needs a longer prefix that starts with '%s', was '%s'"
+                .formatted(Printable.of(prefix), Printable.of(each)));
+      }
+    }
+  }
+
+  private ExitCode revert(OrdinalClient client, Printer out, PastRows target, Snapshot present)
+      throws IOException {
+    OrderId to = target.moment().order();
+    List<Key> left = excluded.stream().map(Key::of).toList();
+    ExpiringKeys expiring = new ExpiringKeys(store::say);
+    if (!withExpiring) {
+      findExpiring(expiring, client, target, present.order());
+    }
+    Applying.Differences differences =
+        each -> {
+          RowComparison.compare(
+              target,
+              present,
+              prefix,
+              new RowProgress("keys compared", store::say),
+              change -> {
+                Key key = change.key();
+                if (!GuardedWriter.isInternal(key)
+                    && left.stream().noneMatch(key::startsWith)
+                    && (withExpiring || !expiring.skips(change))) {
+                  each.accept(change.reversed());
+                }
+              });
+          expiring.report();
+        };
+    GuardedWriter writer =
+        new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
+    Applying applying = new Applying(store, out, writer);
+    return dryRun
+        ? applying.dryRun(differences)
+        : applying.apply(
+            differences,
+            "run it again with --to %s to revert the rest; --exclude leaves keys out"
+                .formatted(to));
+  }
+}

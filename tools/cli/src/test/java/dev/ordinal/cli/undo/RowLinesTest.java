@@ -1,0 +1,92 @@
+package dev.ordinal.cli.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Value;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RowLinesTest {
+  /** In UTF-16, U+010A and U+0A01 have the byte of a line feed. */
+  private static final String TEXT =
+      "\r\n{\"key\": \"\u010a\u0a01\", \"value\": {\"base64\": \"/wA=\"}}\r\n \n"
+          + "{\"key\": {\"text\": \"c\"}, \"counter\": {\"value\": 1, \"low\": 0, \"high\": 2}}";
+
+  private static List<RowLines.Line> read(byte[] file) throws IOException {
+    List<RowLines.Line> lines = new ArrayList<>();
+    RowLines.read("f", new ByteArrayInputStream(file), key -> key, lines::add);
+    return lines;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void filesAreReadAsEditorsSaveThem(Charset charset) throws IOException {
+    for (String mark : List.of("", "\ufeff")) {
+      assertThat(read((mark + TEXT).getBytes(charset)))
+          .containsExactly(
+              new RowLines.Line(Key.of("\u010a\u0a01"), Value.of(new byte[] {-1, 0})),
+              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2)));
+      assertThat(read(mark.getBytes(charset))).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "a=1|invalid JSON at column",
+        "{'key':'a','value':'1'} {}|invalid JSON",
+        "{'key':'a','key':'b','value':'1'}|invalid JSON",
+        "[]|must be a JSON object",
+        "{'key':'a'}|either a value or a counter",
+        "{'key':'a','value':'1','ttl':5}|no field 'ttl'",
+        "{'key':'a','value':1}|the value must be a string",
+        "{'key':'','value':'1'}|key",
+        "{'key':'a','value':'\\ud800'}|half of a surrogate pair",
+        "{'key':{'base64':'?'},'value':'1'}|the key is not valid Base64",
+        "{'key':'a','counter':{'value':1.5,'low':0,'high':2}}|'value' as a whole number",
+        "{'key':'a','counter':{'value':3,'low':0,'high':2}}|3",
+        "{'key':'ordinal.access/x','value':''}|cannot be imported",
+        "{'key':'\u00fc','value':''}|not text in UTF-8"
+      })
+  void aWrongLineIsRefusedWithItsNumber(String line, String cause) {
+    byte[] file = ("\n\n" + line.replace('\'', '"')).getBytes(StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> read(file))
+        .hasMessageStartingWith("f line 3: ")
+        .hasMessageContaining(cause);
+  }
+
+  @Test
+  void aLineWithoutAnEndIsRefused() {
+    assertThatThrownBy(() -> read(new byte[14 << 20]))
+        .hasMessageContaining("line 1: a line has at most");
+  }
+
+  @Test
+  void aDamagedFileIsReadOrRefusedWithALineNumber() {
+    long seed = Long.getLong("ordinal.seed", 1);
+    Random random = new Random(seed);
+    for (int i = 0; i < 2000; i++) {
+      byte[] file = TEXT.getBytes(i % 4 == 0 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+      file[random.nextInt(file.length)] = file[random.nextInt(file.length)];
+      try {
+        assertThat(read(file)).as("-Dordinal.seed=%d", seed).hasSize(2);
+      } catch (IOException refusal) {
+        assertThat(refusal.getMessage()).as("-Dordinal.seed=%d", seed).startsWith("f line ");
+      }
+    }
+  }
+}
