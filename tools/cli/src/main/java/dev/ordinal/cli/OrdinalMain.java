@@ -3,10 +3,14 @@ package dev.ordinal.cli;
 import dev.ordinal.cli.demo.DemoVerb;
 import dev.ordinal.cli.verb.AccessVerb;
 import dev.ordinal.cli.verb.DeleteVerb;
+import dev.ordinal.cli.verb.DiffVerb;
+import dev.ordinal.cli.verb.ExportVerb;
 import dev.ordinal.cli.verb.GetVerb;
+import dev.ordinal.cli.verb.ImportVerb;
 import dev.ordinal.cli.verb.JournalVerb;
 import dev.ordinal.cli.verb.MemberVerb;
 import dev.ordinal.cli.verb.PutVerb;
+import dev.ordinal.cli.verb.RevertVerb;
 import dev.ordinal.cli.verb.ScanVerb;
 import dev.ordinal.cli.verb.StatusVerb;
 import dev.ordinal.cli.verb.TxnVerb;
@@ -43,6 +47,10 @@ public final class OrdinalMain {
           Map.entry("txn", TxnVerb.class),
           Map.entry("watch", WatchVerb.class),
           Map.entry("journal", JournalVerb.class),
+          Map.entry("diff", DiffVerb.class),
+          Map.entry("revert", RevertVerb.class),
+          Map.entry("export", ExportVerb.class),
+          Map.entry("import", ImportVerb.class),
           Map.entry("status", StatusVerb.class),
           Map.entry("member", MemberVerb.class),
           Map.entry("access", AccessVerb.class),

@@ -27,6 +27,7 @@ import dev.ordinal.client.Retention;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Tenure;
+import dev.ordinal.client.Timeline;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.TransactionView;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,6 +73,7 @@ class OnePrefixTest {
           Lease.class,
           Lock.class,
           Retention.class,
+          Timeline.class,
           AccessControl.class,
           Membership.class);
 
@@ -137,6 +140,11 @@ class OnePrefixTest {
             "journal quota",
             "delete app/v/a --if-exists",
             "delete --prefix=app/v/",
+            "diff %s latest app/".formatted(before),
+            "revert app/v/ --to=" + before,
+            "export app/",
+            "import "
+                + Files.writeString(folder.resolve("rows"), "{\"key\":\"app/v/i\",\"value\":\"\"}"),
             "status",
             "access list",
             "access show app");
@@ -330,6 +338,8 @@ class OnePrefixTest {
   }
 
   private static void asksAboutTheStore(OrdinalClient client) {
+    OrderId last = client.timeline().retained().latest().order();
+    assertThat(client.timeline().at(last)).isEqualTo(client.timeline().at(Instant.MAX));
     assertThat(client.health(client.addresses().getFirst())).isPresent();
     String address = client.addresses().getFirst();
     OrderId current = client.status(address).current();

@@ -1,5 +1,6 @@
 package dev.ordinal.cli.verb;
 
+import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ClientBuilder;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /** A store that enforces rules, with its administrator. Each identity has a role of its name. */
 final class StoreWithRules implements AutoCloseable {
@@ -85,11 +87,19 @@ final class StoreWithRules implements AutoCloseable {
 
   /** Runs a verb; {@code words} are separated by spaces. */
   Result run(String identity, String words) {
+    return run(OrdinalMain.commandLine(), identity, words);
+  }
+
+  Result backUp(String identity, Path destination) {
+    return run(BackupMain.commandLine(), identity, "save " + destination);
+  }
+
+  private Result run(CommandLine program, String identity, String words) {
     StringWriter text = new StringWriter();
     System.setProperty(TOKEN_PROPERTY, token(identity).toString());
     try {
       int code =
-          OrdinalMain.commandLine()
+          program
               .setOut(new PrintWriter(text, true))
               .setErr(new PrintWriter(text, true))
               .execute((words + " --addresses=" + address()).split(" ", -1));
