@@ -6,18 +6,29 @@ import java.util.List;
  * One run, after its end.
  *
  * @param operations of all clients, in any order
- * @param journal from the first order ID to the last
+ * @param journal from the order ID after {@code begin} to the last
+ * @param begin the order ID at which the history begins, without rows (I12)
  */
 public record History(
     List<SeenOperation> operations,
     List<JournalEntry> journal,
     List<Heard> subscriptions,
-    List<LeaseCall> leases) {
+    List<LeaseCall> leases,
+    long begin) {
   public History {
     operations = List.copyOf(operations);
     journal = List.copyOf(journal);
     subscriptions = List.copyOf(subscriptions);
     leases = List.copyOf(leases);
+  }
+
+  /** The history of a new store. */
+  public History(
+      List<SeenOperation> operations,
+      List<JournalEntry> journal,
+      List<Heard> subscriptions,
+      List<LeaseCall> leases) {
+    this(operations, journal, subscriptions, leases, 0);
   }
 
   /** What clients wanted to change. */

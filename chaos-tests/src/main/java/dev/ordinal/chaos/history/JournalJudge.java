@@ -35,6 +35,7 @@ public final class JournalJudge {
 
   private JournalJudge(History history) {
     this.history = history;
+    this.last = history.begin();
     this.tenures = new Tenures(history.leases());
     this.knowledge = new Knowledge(history.operations());
     for (SeenOperation.Commit commit : history.commits()) {

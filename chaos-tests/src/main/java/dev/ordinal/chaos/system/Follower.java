@@ -61,6 +61,8 @@ final class Follower {
     this.context = context;
     this.chance = chance;
     this.range = range;
+    this.after = context.recorder().lastOrder();
+    this.knownThrough = after;
     rest();
   }
 
@@ -114,7 +116,7 @@ final class Follower {
       connection = new Connection(node, twin, twin.life(), subscription);
       awake = true;
       state.clear();
-      if (knownThrough > 0) {
+      if (knownThrough > after) {
         context.recorder().saw(RareEvent.RESUMED);
       }
     } catch (NotRetained gone) {

@@ -16,13 +16,15 @@ import java.util.Set;
 /** Writes down what clients did and were told, and what replicas applied, while a run goes on. */
 final class Recorder {
   private final Trace trace;
+  private final long begin;
   private final List<SeenOperation> operations = new ArrayList<>();
   private final List<JournalEntry> journal = new ArrayList<>();
   private final List<Heard> subscriptions = new ArrayList<>();
   private final List<LeaseCall> leases = new ArrayList<>();
   private final Set<RareEvent> sights = EnumSet.noneOf(RareEvent.class);
 
-  Recorder(Trace trace) {
+  Recorder(Trace trace, long begin) {
+    this.begin = begin;
     this.trace = trace;
   }
 
@@ -53,7 +55,7 @@ final class Recorder {
   void applied(List<JournalRecord> records) {
     for (JournalRecord record : records) {
       JournalEntry entry = Terms.entry(record);
-      if (entry.order() == journal.size() + 1) {
+      if (entry.order() == lastOrder() + 1) {
         journal.add(entry);
         if (entry.id().equals(JournalEntry.ENDED)) {
           saw(RareEvent.ENDED);
@@ -61,20 +63,20 @@ final class Recorder {
             saw(RareEvent.TAKEN_BACK);
           }
         }
-      } else if (!entry.equals(journal.get(Math.toIntExact(entry.order() - 1)))) {
+      } else if (!entry.equals(journal.get(Math.toIntExact(entry.order() - begin - 1)))) {
         throw new Violation(
             "all replicas have one journal",
-            "%s, and %s".formatted(entry, journal.get(Math.toIntExact(entry.order() - 1))));
+            "%s, and %s".formatted(entry, journal.get(Math.toIntExact(entry.order() - begin - 1))));
       }
     }
   }
 
   /** The last order ID that any replica has. */
   long lastOrder() {
-    return journal.size();
+    return begin + journal.size();
   }
 
   History history() {
-    return new History(operations, journal, subscriptions, leases);
+    return new History(operations, journal, subscriptions, leases, begin);
   }
 }

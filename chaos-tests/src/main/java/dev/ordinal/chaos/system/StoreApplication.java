@@ -7,6 +7,7 @@ import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Span;
 import dev.ordinal.chaos.workload.Workload;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.validation.Horizon;
@@ -39,13 +40,13 @@ final class StoreApplication implements Application {
   private final List<Follower> followers = new ArrayList<>();
   private @Nullable RunContext context;
 
-  StoreApplication(Conditions conditions, Chance chance, Trace trace) {
+  StoreApplication(Conditions conditions, Chance chance, Trace trace, long begin) {
     this.conditions = conditions;
     this.chance = chance;
-    this.recorder = new Recorder(trace);
+    this.recorder = new Recorder(trace, begin);
     Horizon.Limits horizon =
         chance.oneIn(2) ? new Horizon.Limits(chance.between(4L, 30L), 4_000) : Horizon.Limits.SMALL;
-    this.initial = Head.initial(Terms.HISTORY, horizon);
+    this.initial = Beginnings.at(begin, Head.initial(Terms.HISTORY, horizon));
   }
 
   @Override

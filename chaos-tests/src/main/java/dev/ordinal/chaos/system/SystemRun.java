@@ -5,6 +5,7 @@ import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
+import dev.ordinal.server.backup.Restore;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
 import dev.ordinal.simulation.conditions.NamedConditions;
@@ -40,7 +41,9 @@ public record SystemRun(
     Chance chance = Chance.of(seed);
     Conditions conditions = fit(Swarm.draw(chance.split()));
     Trace trace = new Trace(lines);
-    StoreApplication application = new StoreApplication(conditions, chance.split(), trace);
+    // Some histories begin where a restore would put them (I12).
+    long begin = Math.floorMod(seed, 4) == 3 ? Restore.ORDER_MARGIN : 0;
+    StoreApplication application = new StoreApplication(conditions, chance.split(), trace, begin);
     String wrong;
     try {
       // The world needs no clients of its own: those of the application are enough.

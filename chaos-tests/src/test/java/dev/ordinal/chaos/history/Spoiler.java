@@ -51,8 +51,13 @@ final class Spoiler {
         .anyMatch(before -> wasOver(before.since(), commit(row.since()).span()));
   }
 
+  /** The number of entries through {@code order}. */
+  private int countThrough(long order) {
+    return Math.toIntExact(order - sound.begin());
+  }
+
   private SeenOperation.Commit commit(long order) {
-    SeenOperation.Commit commit = commits.get(sound.journal().get((int) order - 1).id());
+    SeenOperation.Commit commit = commits.get(sound.journal().get(countThrough(order) - 1).id());
     if (commit == null) {
       throw new IllegalStateException("not sound: nobody sent " + order);
     }
@@ -67,7 +72,7 @@ final class Spoiler {
 
   private List<SeenRow> rows(long order, List<Range> ranges) {
     HistoryReplay replay = new HistoryReplay();
-    sound.journal().subList(0, (int) order).forEach(replay::apply);
+    sound.journal().subList(0, countThrough(order)).forEach(replay::apply);
     return replay.rows(ranges);
   }
 
@@ -283,7 +288,7 @@ final class Spoiler {
   private boolean contradictsClients(List<JournalEntry> journal) {
     return journal.stream()
         .anyMatch(entry ->
-            !entry.equals(sound.journal().get((int) entry.order() - 1)) && isAcknowledged(entry));
+            !entry.equals(sound.journal().get(countThrough(entry.order()) - 1)) && isAcknowledged(entry));
   }
 
   private boolean isAcknowledged(JournalEntry entry) {
@@ -340,14 +345,17 @@ final class Spoiler {
         sound.operations(),
         sound.journal(),
         sound.subscriptions().stream().map(each -> each.equals(one) ? other : each).toList(),
-        sound.leases());
+        sound.leases(),
+        sound.begin());
   }
 
   private History withOperations(List<SeenOperation> operations) {
-    return new History(operations, sound.journal(), sound.subscriptions(), sound.leases());
+    return new History(
+        operations, sound.journal(), sound.subscriptions(), sound.leases(), sound.begin());
   }
 
   private History withJournal(List<JournalEntry> journal) {
-    return new History(sound.operations(), journal, sound.subscriptions(), sound.leases());
+    return new History(
+        sound.operations(), journal, sound.subscriptions(), sound.leases(), sound.begin());
   }
 }
