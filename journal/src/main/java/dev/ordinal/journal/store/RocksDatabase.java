@@ -30,6 +30,8 @@ final class RocksDatabase implements StateDatabase {
     RocksDB.loadLibrary();
   }
 
+  private static final long READAHEAD_BYTES = 128 << 10;
+
   private enum Mode {
     CREATE,
     WRITE,
@@ -189,9 +191,18 @@ final class RocksDatabase implements StateDatabase {
 
   @Override
   public Cursor cursor(StateFamily family, byte @Nullable [] end) {
+    return cursor(family, end, false);
+  }
+
+  @Override
+  public Cursor bulkCursor(StateFamily family, byte @Nullable [] end) {
+    return cursor(family, end, true);
+  }
+
+  private Cursor cursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
     closeGuard.enter();
     try {
-      return new RocksCursor(family, end);
+      return new RocksCursor(family, end, isBulk);
     } catch (RuntimeException e) {
       closeGuard.leave();
       throw e;
@@ -203,7 +214,10 @@ final class RocksDatabase implements StateDatabase {
     private final ReadOptions bounded = new ReadOptions();
     private final RocksIterator rows;
 
-    private RocksCursor(StateFamily family, byte @Nullable [] end) {
+    private RocksCursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
+      if (isBulk) {
+        bounded.setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
+      }
       bound = end == null ? null : new Slice(end);
       if (bound != null) {
         bounded.setIterateUpperBound(bound);

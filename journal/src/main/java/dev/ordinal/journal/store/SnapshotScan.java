@@ -31,21 +31,23 @@ final class SnapshotScan implements AutoCloseable {
   /** The next key of {@link #unsaved}; null: there is none. */
   private @Nullable Key changed;
 
+  /** What to read. See {@link PageLimit} for {@code isBulk}. */
+  record Query(KeyRange range, long order, boolean isBulk) {}
+
   SnapshotScan(
       StateDatabase database,
       VersionReader reader,
       Supplier<Generations> generations,
       WriteBuffer unsaved,
-      KeyRange range,
-      long order) {
+      Query query) {
+    this.range = query.range();
     this.reader = reader;
     this.journal = new JournalReader(database);
-    this.order = order;
+    this.order = query.order();
     this.unsaved = unsaved;
-    this.range = range;
     this.changed = unsaved.first(range.start(), range);
     // Open this cursor first: the generations listed afterwards have all that it superseded.
-    this.newest = new Newest(database, range);
+    this.newest = new Newest(database, query);
     this.kept = generations.get();
     try {
       newest.begin(range.start());
@@ -135,9 +137,10 @@ final class SnapshotScan implements AutoCloseable {
     /** Null: it is at the end. */
     private @Nullable Key key;
 
-    private Newest(StateDatabase database, KeyRange range) {
-      Key end = range.end();
-      rows = database.cursor(StateFamily.NEWEST, end == null ? null : end.bytes());
+    private Newest(StateDatabase database, Query query) {
+      Key end = query.range().end();
+      byte[] bound = end == null ? null : end.bytes();
+      rows = query.isBulk() ? database.bulkCursor(StateFamily.NEWEST, bound) : database.cursor(StateFamily.NEWEST, bound);
     }
 
     void begin(Key first) {

@@ -17,6 +17,11 @@ public interface StateDatabase extends AutoCloseable {
    */
   Cursor cursor(StateFamily family, byte @Nullable [] end);
 
+  /** The same for a long scan of rows that are not needed again soon. */
+  default Cursor bulkCursor(StateFamily family, byte @Nullable [] end) {
+    return cursor(family, end);
+  }
+
   /** Passes the rows from {@code start} to {@code end} to the visitor, until it returns false. */
   default void scan(
       StateFamily family,

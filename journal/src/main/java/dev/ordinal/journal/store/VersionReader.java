@@ -108,7 +108,8 @@ final class VersionReader {
     if (end != null && end.compareTo(range.start()) <= 0) {
       return ScanPage.EMPTY;
     }
-    try (SnapshotScan scan = new SnapshotScan(database, this, generations, unsaved, range, order)) {
+    SnapshotScan.Query query = new SnapshotScan.Query(range, order, limit.isBulk());
+    try (SnapshotScan scan = new SnapshotScan(database, this, generations, unsaved, query)) {
       return scan.page(limit);
     }
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BaseStream {
   private static final int PART_BYTES = 1 << 20;
-  private static final PageLimit PAGE = new PageLimit(16_384, PART_BYTES);
+  private static final PageLimit PAGE = new PageLimit(16_384, PART_BYTES, true);
 
   /** An upper bound for the encoded size of a lease, or of a tie without its key. */
   private static final int ENTRY_BYTES = 48;
