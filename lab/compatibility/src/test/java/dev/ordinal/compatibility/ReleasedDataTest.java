@@ -1,6 +1,18 @@
 package dev.ordinal.compatibility;
 
+import dev.ordinal.proto.backup.v1.StateDigest;
+import dev.ordinal.proto.backup.v1.ChangeBatch;
+import dev.ordinal.server.backup.RestorePlan;
+import dev.ordinal.server.backup.Restore;
+import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.server.testing.SavedStore;
+import java.util.stream.Stream;
+import java.util.Map;
+import io.grpc.ManagedChannel;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.Grpc;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
@@ -25,7 +37,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aRollingUpgradeKeepsEveryRowAtEveryOrderId(Release release) throws Exception {
+  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release) throws Exception {
     release.unpackData(folder);
     List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
     long last = Long.parseLong(written.getLast().split(" ", 2)[0]);
@@ -47,7 +59,48 @@ class ReleasedDataTest {
       assertThat(Digests.at(client, cluster.addresses(), now, Duration.ofMinutes(1)).values())
           .as("digests of the replicas")
           .containsOnly(client.status(cluster.addresses().getFirst(), now).digest());
+      restoresWhole(cluster, client, written.stream().filter(row -> row.startsWith(last + " ")));
     }
+  }
+
+  /** A restored store has the rows that the release wrote, and the leases, policy and rules. */
+  private void restoresWhole(LocalCluster source, OrdinalClient ofSource, Stream<String> rows) {
+    ManagedChannel channel =
+        Grpc.newChannelBuilder(source.addresses().getFirst(), InsecureChannelCredentials.create())
+            .build();
+    SavedStore saved;
+    try {
+      saved = SavedStore.of(channel);
+      ofSource.commit(Transaction.blind().delete(Key.of("new")).build()).orThrow();
+      saved.catchUp(channel);
+      // The release's own records have no side effects, so nothing follows from before them.
+      SavedStore older = new SavedStore(saved.base(), List.of(ChangeBatch.getDefaultInstance()));
+      assertThatThrownBy(() -> older.catchUp(channel)).hasMessageContaining("take a new base");
+    } finally {
+      channel.shutdownNow();
+    }
+    try (TestCluster restored =
+            TestCluster.startOn(folder.resolve("restored"), 1, made -> restore(saved, made));
+        OrdinalClient client = OrdinalClient.connect(restored.addresses())) {
+      assertThat(Past.rows(client, saved.end() + Restore.ORDER_MARGIN))
+          .map(ReleasedDataTest::withoutOrder)
+          .isEqualTo(rows.map(ReleasedDataTest::withoutOrder).toList());
+      assertThat(Past.settings(client))
+          .isEqualTo(Past.settings(ofSource).stream().filter(it -> !it.startsWith("hold")).toList());
+      StateDigest digest = SavedStore.of(restored.channel(1)).digest();
+      assertThat(digest.getLeases()).isEqualTo(saved.digest().getLeases()).isPositive();
+    }
+  }
+
+  private static void restore(SavedStore saved, TestCluster made) {
+    Map<Integer, Path> folders = Map.of(1, made.dir(1));
+    var _ =
+        saved.restore(
+            new RestorePlan(made.id(), made.members(), folders, null, saved.end(), saved.end()));
+  }
+
+  private static String withoutOrder(String row) {
+    return row.substring(row.indexOf(' '));
   }
 
   /** One replica goes on under another version, and the store takes a commit. */

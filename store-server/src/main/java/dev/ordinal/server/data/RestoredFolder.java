@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A data directory that a restore is writing. Two files make that safe to interrupt:
+ * A data directory that a restore is writing. Two files make that safe to interrupt (I28):
  *
  * <ul>
  *   <li>{@code restore} is written first, and locked while the restore runs. A later restore may
