@@ -2,7 +2,8 @@ package dev.ordinal.client;
 
 /**
  * The position of a committed transaction in its history, like a revision in etcd. Order IDs count
- * without gaps within one history: from 1 in a new store, and from far above the backup's end in a restored one. {@link #NONE} (0) is the empty store.
+ * without gaps within one history: from 1 in a new store, and from far above the backup's end in a
+ * restored one. {@link #NONE} (0) is the empty store.
  */
 public record OrderId(long value) implements Comparable<OrderId> {
   public static final OrderId NONE = new OrderId(0);

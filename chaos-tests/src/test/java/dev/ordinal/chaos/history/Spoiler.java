@@ -288,7 +288,8 @@ final class Spoiler {
   private boolean contradictsClients(List<JournalEntry> journal) {
     return journal.stream()
         .anyMatch(entry ->
-            !entry.equals(sound.journal().get(countThrough(entry.order()) - 1)) && isAcknowledged(entry));
+            !entry.equals(sound.journal().get(countThrough(entry.order()) - 1))
+                && isAcknowledged(entry));
   }
 
   private boolean isAcknowledged(JournalEntry entry) {

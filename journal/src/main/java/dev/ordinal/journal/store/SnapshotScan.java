@@ -140,7 +140,10 @@ final class SnapshotScan implements AutoCloseable {
     private Newest(StateDatabase database, Query query) {
       Key end = query.range().end();
       byte[] bound = end == null ? null : end.bytes();
-      rows = query.isBulk() ? database.bulkCursor(StateFamily.NEWEST, bound) : database.cursor(StateFamily.NEWEST, bound);
+      rows =
+          query.isBulk()
+              ? database.bulkCursor(StateFamily.NEWEST, bound)
+              : database.cursor(StateFamily.NEWEST, bound);
     }
 
     void begin(Key first) {

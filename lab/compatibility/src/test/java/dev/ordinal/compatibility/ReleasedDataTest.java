@@ -1,16 +1,5 @@
 package dev.ordinal.compatibility;
 
-import dev.ordinal.proto.backup.v1.StateDigest;
-import dev.ordinal.proto.backup.v1.ChangeBatch;
-import dev.ordinal.server.backup.RestorePlan;
-import dev.ordinal.server.backup.Restore;
-import dev.ordinal.server.testing.TestCluster;
-import dev.ordinal.server.testing.SavedStore;
-import java.util.stream.Stream;
-import java.util.Map;
-import io.grpc.ManagedChannel;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.Grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,11 +11,22 @@ import dev.ordinal.client.Value;
 import dev.ordinal.local.Digests;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.proto.backup.v1.ChangeBatch;
+import dev.ordinal.proto.backup.v1.StateDigest;
+import dev.ordinal.server.backup.Restore;
+import dev.ordinal.server.backup.RestorePlan;
+import dev.ordinal.server.testing.SavedStore;
+import dev.ordinal.server.testing.TestCluster;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +37,8 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release) throws Exception {
+  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release)
+      throws Exception {
     release.unpackData(folder);
     List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
     long last = Long.parseLong(written.getLast().split(" ", 2)[0]);
@@ -86,7 +87,8 @@ class ReleasedDataTest {
           .map(ReleasedDataTest::withoutOrder)
           .isEqualTo(rows.map(ReleasedDataTest::withoutOrder).toList());
       assertThat(Past.settings(client))
-          .isEqualTo(Past.settings(ofSource).stream().filter(it -> !it.startsWith("hold")).toList());
+          .isEqualTo(
+              Past.settings(ofSource).stream().filter(it -> !it.startsWith("hold")).toList());
       StateDigest digest = SavedStore.of(restored.channel(1)).digest();
       assertThat(digest.getLeases()).isEqualTo(saved.digest().getLeases()).isPositive();
     }

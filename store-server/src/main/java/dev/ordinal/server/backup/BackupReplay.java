@@ -24,8 +24,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replays a base and its changes up to an order ID (I27). Rows go to a database, and the rest stays in
- * memory. It drops the certificate names of members, because a restored store has new members.
+ * Replays a base and its changes up to an order ID (I27). Rows go to a database, and the rest stays
+ * in memory. It drops the certificate names of members, because a restored store has new members.
  */
 final class BackupReplay implements BackupSink {
   private enum Stage {

@@ -14,14 +14,18 @@ import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.RocksStateStore;
+import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
+import dev.ordinal.proto.backup.v1.RowList;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
 import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.proto.store.v1.Row;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.Profile;
@@ -129,6 +133,34 @@ class RestoreTest {
       assertThat(keys).hasSize(5).startsWith(bytes("large/0"));
     }
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void nodesThatAreRestoredToDifferentMomentsBeginDifferentHashChains(@TempDir Path folder) {
+    UUID cluster = UUID.randomUUID();
+    StateOwner owner = Formatting.owner(Formatting.founderIdentity(cluster, 1, TWO));
+    List<Head> heads = new ArrayList<>();
+    for (long order : List.of(saved.end(), saved.end(), saved.end() - 1)) {
+      var _ =
+          saved.restore(new RestorePlan(cluster, TWO, Map.of(1, folder), null, order, saved.end()));
+      heads.add(RocksStateStore.inspect(folder.resolve("state"), owner));
+    }
+
+    assertThat(heads.get(1)).isEqualTo(heads.get(0));
+    assertThat(heads.get(2).slot().entryHash()).isNotEqualTo(heads.get(0).slot().entryHash());
+  }
+
+  @Test
+  void theCertificateNamesOfTheLostMembersAreDropped(@TempDir Path folder) {
+    Row.Builder name = Row.newBuilder().setKey(bytes("ordinal.access/rule/node/member/1"));
+    RowList rows =
+        RowList.newBuilder().addRows(name.setValue(bytes("old")).setModifiedAt(1)).build();
+    List<BasePart> base = new ArrayList<>(newest.base());
+    base.add(1, BasePart.newBuilder().setRows(rows.toByteString()).build());
+
+    var _ = new SavedStore(base, List.of()).restore(plan(Map.of(1, folder), saved.end()));
+
+    assertThat(LogicalState.in(folder, 1)).isEqualTo(states.lastEntry().getValue());
   }
 
   @Test
