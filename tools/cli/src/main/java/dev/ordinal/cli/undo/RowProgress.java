@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 /** Counts rows, and reports the count every two seconds. Short work reports nothing. */
 public final class RowProgress implements Runnable {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int COUNT_MIN = 100;
 
   private final String what;
   private final Consumer<String> say;
@@ -22,7 +23,7 @@ public final class RowProgress implements Runnable {
   @Override
   public void run() {
     count++;
-    if (System.nanoTime() - dueNanos >= 0) {
+    if (count >= COUNT_MIN && System.nanoTime() - dueNanos >= 0) {
       say.accept("%,d %s".formatted(count, what));
       dueNanos = System.nanoTime() + INTERVAL_NANOS;
     }
