@@ -4,7 +4,9 @@ import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.restore.BackupSnapshot;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
@@ -34,7 +36,14 @@ final class PastOptions {
     if (archive.isGiven()) {
       throw store.usage("--key-file and the --s3 options need a backup; name it with --from");
     }
-    return PastRows.retained(client, moment.findIn(client));
+    try {
+      return PastRows.retained(client, moment.findIn(client));
+    } catch (OrdinalException failure) {
+      if (failure.retained().filter(kept -> !kept.floor().equals(OrderId.NONE)).isPresent()) {
+        store.say("--from reads a moment that is no longer retained from a backup");
+      }
+      throw failure;
+    }
   }
 
   private record BackupRows(BackupSnapshot snapshot) implements PastRows {
