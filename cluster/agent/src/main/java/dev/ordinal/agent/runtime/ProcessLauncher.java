@@ -114,9 +114,23 @@ final class ProcessLauncher {
       throws IOException, InterruptedException {
     Map<String, String> variables = new TreeMap<>(environment);
     variables.put("TERM", type);
-    List<String> opener = List.of("/bin/sh", "-c", "exec \"$@\" <>\"$0\" >&0 2>&0", device);
+    List<String> opener = new ArrayList<>(defaultSignals());
+    opener.addAll(List.of("/bin/sh", "-c", "exec \"$@\" <>\"$0\" >&0 2>&0", device));
     Optional<String> mark = marks.next();
     return start(builder(command, mark, variables, opener), mark);
+  }
+
+  /**
+   * An agent that a script started in the background ignores SIGINT. A command would inherit that,
+   * and Ctrl-C would do nothing. Empty: {@code env} is too old to help.
+   */
+  private static List<String> defaultSignals() throws InterruptedException {
+    try {
+      String _ = HostPrograms.run(List.of("env", "--default-signal", "true"));
+      return List.of(HostPrograms.find("env").orElseThrow(), "--default-signal");
+    } catch (IOException unknownOption) {
+      return List.of();
+    }
   }
 
   private static Launched start(ProcessBuilder builder, Optional<String> mark) throws IOException {
