@@ -101,6 +101,7 @@ class DockerExecTest extends ExecContract {
             """);
     assertThat(metadata(own, "/task").at("/Containers/0/Networks/0/NetworkMode").asString())
         .isEqualTo(mode);
+    assertThat(cluster.describe(own).path("attributes").toString()).doesNotContain("dockerLabels");
     assertThat(cluster.exec(own, "app", "cat /etc/hosts").output()).contains("127.0.0.1\tweb");
   }
 

@@ -165,6 +165,22 @@ class ProcessExecTest extends ExecContract {
   }
 
   @Test
+  void aTaskSaysThatItsPortIsNotBoundToOneAddressInTheHostsNetwork(@TempDir Path folder) {
+    try (OneInstance simulated =
+        new OneInstance(folder, () -> new SimulatedRuntime(ContainerLifetime.ENDLESS))) {
+      String own =
+          simulated.run(
+              """
+              {'family': 'db', 'networkMode': 'host', 'containerDefinitions': [
+                {'name': 'db', 'image': 'any', 'memory': 8, 'portMappings': [{'containerPort': 80}],
+                 'dockerLabels': {'ordinal.host-addresses': '80/tcp=::1'}}]}
+              """);
+      assertThat(simulated.describe(own).path("attributes").toString())
+          .contains("dockerLabels.ordinal.host-addresses");
+    }
+  }
+
+  @Test
   void aProcessReadsItsMetadataTagsAndStatistics() throws Exception {
     String uri = uri(task);
     assertThat(uri).matches("http://127.0.0.1:\\d+/v4/\\p{XDigit}{32}");

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record MetadataDocuments(PayloadMessage.OfTask task, TaskReport report, TaskStatus desired) {
   private static final List<String> LOG_OPTIONS =
-      List.of("awslogs-group", "awslogs-region", "awslogs-stream", "awslogs-create-group");
+      List.of("awslogs-group", "awslogs-region", "awslogs-stream", "awslogs-stream-prefix");
 
   ObjectNode task(List<JsonNode> containers) {
     ObjectNode json = JsonMapper.shared().createObjectNode();

@@ -84,7 +84,9 @@ public final class ExecVerb extends Verb {
   }
 
   private int interact(ExecSession session) throws IOException, InterruptedException {
-    err().printf("In %s. Enter ~ . disconnects.%n", Printable.of(session.place())).flush();
+    err()
+        .printf("In %s. To disconnect, type ~. on a new line.%n", Printable.of(session.place()))
+        .flush();
     Runnable resize = () -> session.resize(LocalTerminal.size());
     try (LocalTerminal _ = LocalTerminal.raw(resize)) {
       resize.run(); // The size may have changed since the request.
