@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import com.google.common.net.InetAddresses;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,11 +23,12 @@ public record DockerLabels(Map<String, String> labels) {
   private static final Pattern BINDING = Pattern.compile("(\\d{1,5}/(?:tcp|udp))=([\\w.:]+)");
 
   public DockerLabels {
-    labels = Map.copyOf(labels);
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
   public static DockerLabels of(ContainerDefinition container) {
-    return new DockerLabels(container.dockerLabels() == null ? Map.of() : container.dockerLabels());
+    return new DockerLabels(
+        container.dockerLabels() == null ? new TreeMap<>() : container.dockerLabels());
   }
 
   public boolean has(String label) {
