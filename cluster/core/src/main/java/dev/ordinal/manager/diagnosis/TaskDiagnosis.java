@@ -12,7 +12,6 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,21 +26,6 @@ public final class TaskDiagnosis {
 
   private static final int KILLED = SIGNALS + 9;
   private static final int TERMINATED = SIGNALS + 15;
-
-  private static final Map<Integer, String> EXIT_CODES =
-      Map.of(
-          126,
-          "the command cannot be executed",
-          127,
-          "the command was not found",
-          SIGNALS + 6,
-          "SIGABRT",
-          KILLED,
-          "SIGKILL",
-          SIGNALS + 11,
-          "SIGSEGV",
-          TERMINATED,
-          "SIGTERM");
 
   private final Task task;
   private final Task.Progress progress;
@@ -182,11 +166,22 @@ public final class TaskDiagnosis {
                   progress.startedAt() == null ? "did not start" : "ended",
                   reason.isEmpty() ? reason() : sentence(reason)));
     }
-    String meaning = EXIT_CODES.containsKey(code) ? " (%s)".formatted(EXIT_CODES.get(code)) : "";
     return Diagnosis.of(
         code == 0 && reason.isEmpty() ? Cause.STOPPED : Cause.CRASHED,
         "%s exited with code %d%s%s"
-            .formatted(who, code, meaning, reason.isEmpty() ? "." : ": " + sentence(reason)));
+            .formatted(who, code, meaning(code), reason.isEmpty() ? "." : ": " + sentence(reason)));
+  }
+
+  private static String meaning(int exitCode) {
+    return switch (exitCode) {
+      case 126 -> " (the command cannot be executed)";
+      case 127 -> " (the command was not found)";
+      case SIGNALS + 6 -> " (SIGABRT)";
+      case KILLED -> " (SIGKILL)";
+      case SIGNALS + 11 -> " (SIGSEGV)";
+      case TERMINATED -> " (SIGTERM)";
+      default -> "";
+    };
   }
 
   /**

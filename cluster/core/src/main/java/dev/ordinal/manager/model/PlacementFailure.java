@@ -1,6 +1,6 @@
 package dev.ordinal.manager.model;
 
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,21 +14,25 @@ import org.jspecify.annotations.Nullable;
 public record PlacementFailure(String reason, @Nullable String instance) {
   public static final String NO_INSTANCES = "No Container Instances were found in your cluster.";
 
-  private static final Map<String, String> PHRASES =
-      Map.of(
-          "RESOURCE:CPU", "has insufficient CPU units available",
-          "RESOURCE:MEMORY", "has insufficient memory available",
-          "RESOURCE:PORTS", "is already using a port required by your task",
-          "ATTRIBUTE", "is missing an attribute required by your task");
+  private static final List<String> WORDED =
+      List.of("RESOURCE:CPU", "RESOURCE:MEMORY", "RESOURCE:PORTS", "ATTRIBUTE");
 
   private static final Pattern NAMED =
       Pattern.compile("\\(container-instance ([^)]+)\\) (?:encountered error \"([^\"]*)\"|(.*))");
 
   /** The sentence of ECS about the instance that passed the most checks. */
   public static String sentence(String instance, String reason) {
-    String error = "encountered error \"%s\"".formatted(reason.replaceAll("\\.$", ""));
-    return "The closest matching (container-instance %s) %s."
-        .formatted(instance, PHRASES.getOrDefault(reason, error));
+    return "The closest matching (container-instance %s) %s.".formatted(instance, phrase(reason));
+  }
+
+  private static String phrase(String reason) {
+    return switch (reason) {
+      case "RESOURCE:CPU" -> "has insufficient CPU units available";
+      case "RESOURCE:MEMORY" -> "has insufficient memory available";
+      case "RESOURCE:PORTS" -> "is already using a port required by your task";
+      case "ATTRIBUTE" -> "is missing an attribute required by your task";
+      default -> "encountered error \"%s\"".formatted(reason.replaceAll("\\.$", ""));
+    };
   }
 
   /** Reads a message; one that names no instance gives its own sentence as the reason. */
@@ -42,9 +46,8 @@ public record PlacementFailure(String reason, @Nullable String instance) {
       return new PlacementFailure(named.group(2), named.group(1));
     }
     return new PlacementFailure(
-        PHRASES.entrySet().stream()
-            .filter(phrase -> named.group(3).startsWith(phrase.getValue()))
-            .map(Map.Entry::getKey)
+        WORDED.stream()
+            .filter(reason -> named.group(3).startsWith(phrase(reason)))
             .findFirst()
             .orElse(text),
         named.group(1));
