@@ -3,6 +3,7 @@ package dev.ordinal.backup;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.terminal.Failures;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class BackupFailures implements Failures {
       case BackupException backup -> code(backup.kind());
       case OrdinalException store -> code(of(store.kind()));
       case IllegalArgumentException _, IOException _, ConfigRefused _ -> code(Kind.INVALID);
-      case UncheckedIOException _ -> OptionalInt.of(NOT_WRITTEN);
+      case UncheckedIOException _, StorageFailure _ -> OptionalInt.of(NOT_WRITTEN);
       default -> OptionalInt.empty();
     };
   }

@@ -53,6 +53,14 @@ public record BaseName(long order, long timeMillis, long firstSegment, int nonce
     return this + "/incomplete";
   }
 
+  /**
+   * Whether this has all that {@code segment} has. The number alone does not tell: two writers give
+   * the same changes different numbers.
+   */
+  public boolean replaces(SegmentName segment) {
+    return segment.last() < firstSegment && segment.lastOrder() <= order;
+  }
+
   @Override
   public int compareTo(BaseName other) {
     return OLDEST_FIRST.compare(this, other);

@@ -20,7 +20,7 @@ public record Chain(
     long order = base.order();
     long number = base.firstSegment() - 1;
     for (SegmentName next : all) {
-      if (next.last() < base.firstSegment()) {
+      if (base.replaces(next)) {
         continue;
       }
       if (next.first() > number + 1) {

@@ -21,13 +21,12 @@ public record Expired(
       return new Expired(Optional.empty(), List.of(), List.of());
     }
     BaseName kept = all.get(oldest);
-    long firstSegment =
+    List<BaseName> staying =
         Stream.concat(all.subList(oldest, all.size()).stream(), catalog.unfinished().stream())
-            .map(BaseName::firstSegment)
-            .reduce(kept.firstSegment(), Math::min);
+            .toList();
     List<SegmentName> segments =
         Stream.concat(catalog.segments().replaced().stream(), catalog.segments().current().stream())
-            .filter(segment -> segment.last() < firstSegment)
+            .filter(segment -> staying.stream().allMatch(base -> base.replaces(segment)))
             .toList();
     return new Expired(Optional.of(kept), all.subList(0, oldest), segments);
   }

@@ -161,9 +161,9 @@ public final class FollowingBackup {
 
   private void followFromHere() throws InterruptedException {
     try {
-      store.hold(holdName(), journal.durable().order(), policy.hold());
-      // The head exists before the first segment does.
+      // The head exists before the first segment does. If it cannot be written, the hold runs out.
       journal.flush();
+      store.hold(holdName(), journal.durable().order(), policy.hold());
       copyChanges();
     } catch (OrdinalException e) {
       if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE) {

@@ -87,6 +87,17 @@ class CatalogTest {
   }
 
   @Test
+  void aBaseNeedsLaterChangesEvenIfAnotherWriterGaveThemALowNumber() {
+    segment(10, 17, 170);
+    base(17, 170);
+    SegmentName other = new SegmentName(1, 1, 10, 20, 200);
+    objects.put(other.toString(), 10L);
+    segment(20, 22, 220);
+    assertThat(ranges()).containsExactly("17-22");
+    assertThat(Expired.before(999, catalog()).segments()).doesNotContain(other);
+  }
+
+  @Test
   void onlySmallConsecutiveSegmentsAreMergedAndOnlyOnce() {
     List<SegmentName> first = List.of(segment(0, 1, 1), segment(1, 2, 2));
     objects.put(segment(2, 3, 3).toString(), 4L << 20);
