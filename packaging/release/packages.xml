@@ -130,6 +130,12 @@
       <data type="file" src="${basedir}/debian/ordinal@.service">
         <mapper type="perm" prefix="usr/lib/systemd/system"/>
       </data>
+      <data type="file" src="${basedir}/debian/ordinal-backup@.service">
+        <mapper type="perm" prefix="usr/lib/systemd/system"/>
+      </data>
+      <data type="file" src="${basedir}/debian/example.backup">
+        <mapper type="perm" prefix="usr/share/doc/ordinal"/>
+      </data>
       <data type="file" src="${basedir}/debian/environment" conffile="true">
         <mapper type="perm" prefix="etc/ordinal"/>
       </data>

@@ -2,6 +2,7 @@
 #
 # Before the first start, set `cluster` to a new UUID. When all replicas are ready, set `start` to "join": from then on a replica
 # that has lost its volume joins the others as a new disk, instead of voting again after it has forgotten what it promised.
+# With `start: restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/kubernetes.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -85,10 +86,19 @@ spec:
               prefix: STORE_
             - configMapRef: {name: ordinal-tls, optional: true}
               prefix: STORE_
+            - configMapRef: {name: ordinal-backup, optional: true}
+              prefix: BACKUP_
           command:
             - bash
             - -uc
             - |
+              if [ "$STORE_start" = restore ]; then
+                [ ! -e "/data/restored-$STORE_cluster" ] || exit 0
+                /ordinal/ordinal backup restore "$BACKUP_destination" $BACKUP_access $STORE_restore --cluster "$STORE_cluster" \
+                  --members "$STORE_members" --node $((${HOSTNAME##*-} + 1)) --dir /data/replica || exit
+                touch "/data/restored-$STORE_cluster" && exec sync -f /data
+                exit
+              fi
               # A format that was cut off leaves no identity.
               [ -e /data/replica/identity ] || [ -e /data/replica/identity.copy ] || rm -rf /data/replica
               if [ "$STORE_start" = new ]; then how=(--members "$STORE_members"); else how=(--join); fi
@@ -98,6 +108,7 @@ spec:
               [ $code = 11 ] || exit $code
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: backup, mountPath: /secrets, readOnly: true}
       containers:
         - name: replica
           image: ordinal
@@ -142,6 +153,8 @@ spec:
           emptyDir: {medium: Memory, sizeLimit: 1Mi}
         - name: certs
           secret: {secretName: ordinal-tls, optional: true, defaultMode: 288} # 0440
+        - name: backup
+          secret: {secretName: ordinal-backup, optional: true, defaultMode: 288}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -32,7 +32,7 @@ class DebianUpgradeTest {
         "systemctl",
         """
         case "$*" in
-          *daemon-reload) ;;
+          *daemon-reload | try-restart*) ;;
           *--state=active*) printf 'ordinal@%s.service loaded\\n' a b c ;;
           *--state=failed*) cat failed 2>/dev/null ;;
           is-active*) [ ! -e "$3.ends" ] ;;

@@ -90,6 +90,7 @@ class PackagesTest {
     String deb = Program.built("ordinal_", ".deb").toString();
     assertThat(Program.run(0, Program.of(folder, "dpkg-deb", "--contents", deb)))
         .contains(" ./usr/lib/systemd/system/ordinal@.service")
+        .contains(" ./usr/lib/systemd/system/ordinal-backup@.service")
         .doesNotContain(" ./lib/");
   }
 
@@ -169,12 +170,15 @@ class PackagesTest {
   void theKubernetesManifestsAreValid() throws Exception {
     Program.require("npm", "ORDINAL_NODE");
     Path manifests = Page.PROJECT.resolve("packaging/release").resolve("kubernetes");
-    for (String file : List.of("package.json", "validate.mjs", "ordinal.yaml", "tls.yaml")) {
+    for (String file :
+        List.of("package.json", "validate.mjs", "ordinal.yaml", "tls.yaml", "backup.yaml")) {
       Files.copy(manifests.resolve(file), folder.resolve(file));
     }
     Program.installNodeModules(folder);
     assertThat(Program.run(0, Program.of(folder, "node", "validate.mjs", "ordinal.yaml")))
         .contains("StatefulSet ordinal is valid", "PodDisruptionBudget ordinal is valid");
+    assertThat(Program.run(0, Program.of(folder, "node", "validate.mjs", "backup.yaml")))
+        .contains("Deployment ordinal-backup is valid");
     assertThat(Program.run(0, Program.of(folder, "node", "validate.mjs", "tls.yaml")))
         .contains("ConfigMap ordinal-tls is valid");
   }
