@@ -28,17 +28,22 @@ final class Reader implements AutoCloseable {
   private static final Duration GLANCE = Duration.ofMillis(200);
 
   /** These keep running, in a terminal of their own. */
-  private static final Pattern STAYS = Pattern.compile("^\\./ordinal (cloud )?up\\b");
+  private static final Pattern STAYS =
+      Pattern.compile("^\\./ordinal ((cloud )?up\\b|backup save .*--follow)");
 
   /** These change nothing and show something under way, so a reader repeats them. */
   private static final Pattern LOOKS =
-      Pattern.compile("^(\\./ordinal status|aws ecs (describe|list)-)");
+      Pattern.compile("^(\\./ordinal (status|backup list)|aws ecs (describe|list)-)");
+
+  /** A comment that tells the reader to stop a command that keeps running. */
+  private static final Pattern INTERRUPT = Pattern.compile("^# Ctrl-C in the terminal of (.+)");
 
   private static final Pattern WORD = Pattern.compile("[\\w-]{4,}");
 
   private final Path folder;
   private final TutorialPorts ports;
   private final List<Process> started = new ArrayList<>();
+  private final Map<String, Process> terminals = new HashMap<>();
 
   /** IDs of the page, and those of this run, which later commands get in their place. */
   private final Map<String, String> ids = new HashMap<>();
@@ -64,6 +69,11 @@ final class Reader implements AutoCloseable {
   }
 
   private void type(String command, Transcript shown) throws IOException, InterruptedException {
+    Matcher interrupt = INTERRUPT.matcher(command);
+    if (interrupt.matches()) {
+      interrupt(interrupt.group(1));
+      return;
+    }
     Instant deadline = Instant.now().plus(PATIENCE);
     boolean stays = STAYS.matcher(command).find();
     Process process = start(command);
@@ -73,6 +83,7 @@ final class Reader implements AutoCloseable {
       Optional<Map<String, String>> found = shown.match(output);
       if (found.isPresent() && ended != stays) {
         ids.putAll(found.get());
+        terminals.put(command, process);
         break;
       }
       if (Instant.now().isAfter(deadline) || (ended && !mayRepeat(command, process))) {
@@ -82,6 +93,15 @@ final class Reader implements AutoCloseable {
       }
       if (ended) {
         process = start(command);
+      }
+    }
+  }
+
+  private void interrupt(String words) throws InterruptedException {
+    for (Map.Entry<String, Process> terminal : terminals.entrySet()) {
+      if (terminal.getKey().startsWith(words)) {
+        terminal.getValue().destroy();
+        int _ = terminal.getValue().waitFor();
       }
     }
   }

@@ -22,6 +22,9 @@ record Transcript(String text) {
               "(?<=pid |session )\\d+",
               "\\b\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\b", // a UUID
               "\\b(?:\\p{XDigit}{12}|\\p{XDigit}{32})\\b", // a digest, a task
+              "(?<=history |digest )\\p{XDigit}+\\b",
+              "\\d+\\.\\d(?= KiB)", // the size of a backup
+              "\\d+(?= objects)",
               "(?<=\\()\\p{XDigit}{8,}(?=\\))", // a commit
               "(?<=\\b\\p{XDigit}{12} )\\d+(?=\n)", // the memory of a replica, after its digest
               "(?<=\\d )(?:leader|follower)(?= \\d)", // a busy machine causes elections

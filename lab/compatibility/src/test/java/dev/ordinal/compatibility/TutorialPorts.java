@@ -50,6 +50,7 @@ record TutorialPorts(int first) {
   String withOptions(String command) {
     return command
         .replace("./ordinal up", "./ordinal up --port " + first)
+        .replace("./ordinal backup restore", "./ordinal backup restore --port " + first)
         .replace(
             "./ordinal cloud up",
             "./ordinal cloud up --store-port %d --port %d --blox-port %d"
@@ -65,8 +66,10 @@ record TutorialPorts(int first) {
         "127.0.0.1:" + blox());
   }
 
-  /** Without the line that {@code up} prints only on other ports than the default. */
+  /** Without the advice that commands print only on other ports than the default. */
   static String withoutAdvice(String output) {
-    return output.replaceAll("(?m)^ *export ORDINAL_ADDRESSES=.*\n", "");
+    return output
+        .replaceAll("(?m)^ *export ORDINAL_ADDRESSES=.*\n", "")
+        .replaceAll("(?m)(?<=^  \\./ordinal up )(.*) --port \\d+$", "$1");
   }
 }

@@ -75,6 +75,14 @@ class TutorialsTest {
     follow("", page);
   }
 
+  @Tag("long")
+  @Test
+  void theRecoveryDrillPrintsWhatItShows() throws Exception {
+    follow(
+        "",
+        pagesIn(Page.PROJECT.resolve("docs/operate/recovery-drill.md")).findAny().orElseThrow());
+  }
+
   private static boolean isInstalled(String... programs) {
     List<String> path = List.of(System.getenv("PATH").split(":", -1));
     return Stream.of(programs)
