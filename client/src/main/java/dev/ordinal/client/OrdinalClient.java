@@ -264,6 +264,11 @@ public interface OrdinalClient extends AutoCloseable {
   /** Lists and changes the replicas of the store, for operators. */
   Membership membership();
 
+  /** Lists and describes leases, for operators. */
+  default LeaseDirectory leases() {
+    throw new UnsupportedOperationException("this client cannot list leases");
+  }
+
   /** Shows and changes the access rules, for administrators. */
   default AccessControl access() {
     throw new UnsupportedOperationException("this client has no access control");

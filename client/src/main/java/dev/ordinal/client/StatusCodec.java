@@ -4,6 +4,8 @@ import dev.ordinal.proto.store.v1.Figures;
 import dev.ordinal.proto.store.v1.Member;
 import dev.ordinal.proto.store.v1.Space;
 import dev.ordinal.proto.store.v1.StatusReply;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Decodes the status of a replica. */
@@ -35,8 +37,18 @@ final class StatusCodec {
   static Optional<ReplicaHealth> health(StatusReply reply) {
     return reply.hasSpace()
         ? Optional.of(
-            new ReplicaHealth(reply.getFeatureLevel(), space(reply.getSpace()), lastBackup(reply)))
+            new ReplicaHealth(
+                reply.getFeatureLevel(),
+                space(reply.getSpace()),
+                lastBackup(reply),
+                commitTimes(reply)))
         : Optional.empty();
+  }
+
+  private static CommitTimes commitTimes(StatusReply reply) {
+    var figures = reply.getFigures();
+    return new CommitTimes(
+        figures.getLedBatches(), Duration.of(figures.getLedMicros(), ChronoUnit.MICROS));
   }
 
   private static Optional<BackupStatus> lastBackup(StatusReply reply) {

@@ -324,6 +324,11 @@ final class StoreClient implements OrdinalClient {
   }
 
   @Override
+  public LeaseDirectory leases() {
+    return new StoreLeaseDirectory(calls);
+  }
+
+  @Override
   public Membership membership() {
     return new StoreMembership(calls, loop, replicas);
   }

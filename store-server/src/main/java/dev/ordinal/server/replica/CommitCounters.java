@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 public final class CommitCounters {
   private final LongAdder committed = new LongAdder();
   private final LongAdder batches = new LongAdder();
+  private final LongAdder ledBatches = new LongAdder();
+  private final LongAdder ledNanos = new LongAdder();
   private final LongAdder retriesAnswered = new LongAdder();
   private final Map<RefusalKind, LongAdder> refused = adders(RefusalKind.class);
   private final Map<RefusalKind, LongAdder> refusedByPrecheck = adders(RefusalKind.class);
@@ -52,6 +54,22 @@ public final class CommitCounters {
     for (Outcome outcome : outcomes) {
       refused(outcome, refused);
     }
+  }
+
+  /** A slot that this replica proposed has its outcomes after {@code nanos}. */
+  void led(long nanos) {
+    ledBatches.increment();
+    ledNanos.add(nanos);
+  }
+
+  /** The applied slots that this replica proposed. */
+  public long ledBatches() {
+    return ledBatches.sum();
+  }
+
+  /** The sum of their times from the proposal to the outcomes. */
+  public long ledNanos() {
+    return ledNanos.sum();
   }
 
   public void refusedByPrecheck(Outcome outcome) {

@@ -77,6 +77,9 @@ final class JournalApplier implements Applier {
     long now = System.nanoTime();
     counts.spent(CommitCounters.Stage.APPLY, began);
     long waited = own.isEmpty() ? AppliedSlot.NOT_OURS : now - own.getFirst().nanos();
+    if (!own.isEmpty()) {
+      counts.led(waited);
+    }
     watch.accept(new AppliedSlot(head.slot(), commands.size(), bytes, now - began, waited));
     answer(own, outcomes);
     counts.spent(CommitCounters.Stage.ANSWER, now);

@@ -120,6 +120,8 @@ public final class StatusCalls {
         .setRefused(replica.counts().refused())
         .setRefusedAtDoor(replica.counts().refusedByPrecheck())
         .setBatches(replica.counts().batches())
+        .setLedBatches(replica.counts().ledBatches())
+        .setLedMicros(replica.counts().ledNanos() / 1_000)
         .setLogSyncs(log.groups())
         .setLogBytes(log.bytes())
         .setLeaderChanges(facts.leaderChanges().getAsLong())

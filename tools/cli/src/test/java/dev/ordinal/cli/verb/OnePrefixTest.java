@@ -348,6 +348,11 @@ class OnePrefixTest {
     assertThat(client.retention().status(address).node()).isEqualTo(1);
     assertThat(client.access().rules()).isNotNull();
     assertThat(client.figures()).isNotNull();
+    assertThat(client.health(address).orElseThrow().commitTimes().total()).isPositive();
+    try (Lease own = client.lease(LONG)) {
+      assertThat(client.leases().describe(own.id()).orElseThrow().ttl()).isEqualTo(LONG);
+    }
+    assertThatThrownBy(client.leases()::ids).hasMessageContaining("may not administer");
     assertThatThrownBy(client.membership()::list).hasMessageContaining("may not administer");
   }
 
