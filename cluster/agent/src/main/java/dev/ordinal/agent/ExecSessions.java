@@ -5,9 +5,9 @@ import dev.ordinal.agent.runtime.RunningCommand;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelService;
+import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.protocol.ExecMessage;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -91,7 +91,7 @@ final class ExecSessions implements ChannelService, AutoCloseable {
       switch (message) {
         case ExecMessage.Input(var bytes) -> command.write(bytes.toByteArray());
         case ExecMessage.InputEnd _ -> command.endInput();
-        case ExecMessage.Resize size -> command.resize(size);
+        case ExecMessage.Resize(var size) -> command.resize(size);
         case ExecMessage.Started _,
             ExecMessage.Output _,
             ExecMessage.ErrorOutput _,

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.agent.testing.OneInstance;
 import dev.ordinal.agent.testing.OneInstance.Result;
 import dev.ordinal.manager.exec.ExecSession;
-import dev.ordinal.manager.protocol.ExecMessage;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -47,7 +47,7 @@ abstract class ExecContract {
         task(),
         "app",
         List.of(command),
-        new ExecRequest.Terminal("vt100", new ExecMessage.Resize(100, 30)));
+        new ExecRequest.Terminal("vt100", new TerminalSize(100, 30)));
   }
 
   @Test
@@ -90,7 +90,7 @@ abstract class ExecContract {
           new FutureTask<>(() -> session.awaitExit(screen, OutputStream.nullOutputStream()));
       Thread.ofVirtual().start(exit);
       until(() -> screen.toString(StandardCharsets.UTF_8).contains("vt100 30 100\r\n"));
-      session.resize(new ExecMessage.Resize(120, 40));
+      session.resize(new TerminalSize(120, 40));
       until(() -> screen.toString(StandardCharsets.UTF_8).contains("vt100 40 120\r\n"));
       session.feed(new ByteArrayInputStream(new byte[] {3}));
       assertThat(exit.get()).isEqualTo(9);

@@ -2,8 +2,9 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.google.protobuf.ByteString;
-import dev.ordinal.manager.protocol.ExecMessage;
+import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -93,7 +94,7 @@ final class DockerCommand implements RunningCommand {
   }
 
   @Override
-  public void resize(ExecMessage.Resize size) throws InterruptedException {
+  public void resize(TerminalSize size) throws InterruptedException {
     try {
       if (hasTerminal) {
         String query = "/resize?h=" + size.rows() + "&w=" + size.columns();

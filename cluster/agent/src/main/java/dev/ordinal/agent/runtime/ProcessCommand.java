@@ -2,8 +2,9 @@ package dev.ordinal.agent.runtime;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
-import dev.ordinal.manager.protocol.ExecMessage;
+import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,7 +65,7 @@ final class ProcessCommand implements RunningCommand {
   }
 
   @Override
-  public void resize(ExecMessage.Resize size) {
+  public void resize(TerminalSize size) {
     terminal.ifPresent(each -> each.resize(size));
   }
 

@@ -1,6 +1,6 @@
 package dev.ordinal.agent.runtime;
 
-import dev.ordinal.manager.protocol.ExecMessage;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -24,7 +24,7 @@ final class PseudoTerminal {
   private final String path;
   private boolean isClosed;
 
-  PseudoTerminal(ExecMessage.Resize size) throws IOException {
+  PseudoTerminal(TerminalSize size) throws IOException {
     int[] masters = new int[1];
     int[] slaves = new int[1];
     byte[] name = new byte[NAME_BYTES];
@@ -41,7 +41,7 @@ final class PseudoTerminal {
     this.path = new String(name, StandardCharsets.US_ASCII).trim();
   }
 
-  private static CLibrary.WinSize window(ExecMessage.Resize size) {
+  private static CLibrary.WinSize window(TerminalSize size) {
     return new CLibrary.WinSize((short) size.rows(), (short) size.columns());
   }
 
@@ -59,7 +59,7 @@ final class PseudoTerminal {
     return new FileOutputStream(master);
   }
 
-  synchronized void resize(ExecMessage.Resize size) {
+  synchronized void resize(TerminalSize size) {
     if (!isClosed) { // Another file may have the number by now.
       int _ = CLibrary.ioctl(masterNumber, CLibrary.TIOCSWINSZ, window(size));
     }

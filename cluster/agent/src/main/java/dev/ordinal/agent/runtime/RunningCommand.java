@@ -1,6 +1,7 @@
 package dev.ordinal.agent.runtime;
 
-import dev.ordinal.manager.protocol.ExecMessage;
+import dev.ordinal.manager.channel.ExecMessage;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.IOException;
 
 /**
@@ -19,7 +20,7 @@ public interface RunningCommand {
   void endInput() throws IOException;
 
   /** Does nothing if it has no terminal. */
-  void resize(ExecMessage.Resize size) throws InterruptedException;
+  void resize(TerminalSize size) throws InterruptedException;
 
   /** Copies all output as fast as {@code sink} takes it, and returns the exit code. */
   int awaitExit(Sink sink) throws IOException, InterruptedException;

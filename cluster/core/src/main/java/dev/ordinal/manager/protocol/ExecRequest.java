@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a channel that runs a command in a container. {@link ExecMessage}s follow.
+ * Opens a channel that runs a command in a container. {@code ExecMessage}s follow.
  *
  * @param task from a caller, the name of a task or service; to an agent, the task's ARN
  * @param container null: the task's only one; an agent is always told the name
@@ -46,7 +46,7 @@ public record ExecRequest(
    *
    * @param type the value of the variable {@code TERM}
    */
-  public record Terminal(String type, ExecMessage.Resize size) {
+  public record Terminal(String type, TerminalSize size) {
     public Terminal {
       if (size == null || type == null || !type.matches("[\\w.+-]{1,64}")) {
         throw EcsException.client("A terminal has a size and a type like xterm, not '%s'.", type);

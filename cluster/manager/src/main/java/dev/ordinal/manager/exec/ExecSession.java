@@ -2,10 +2,11 @@ package dev.ordinal.manager.exec;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.channel.MessageChannel;
-import dev.ordinal.manager.protocol.ExecMessage;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -97,9 +98,9 @@ public final class ExecSession implements AutoCloseable {
   }
 
   /** Does nothing if the session has ended. */
-  public void resize(ExecMessage.Resize size) {
+  public void resize(TerminalSize size) {
     try {
-      channel.send(size.toBytes());
+      channel.send(new ExecMessage.Resize(size).toBytes());
     } catch (ChannelException ended) {
       LOG.atDebug().setCause(ended).log("the terminal is not resized");
     } catch (InterruptedException e) {

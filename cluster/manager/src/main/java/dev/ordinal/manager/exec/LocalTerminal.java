@@ -1,6 +1,6 @@
 package dev.ordinal.manager.exec;
 
-import dev.ordinal.manager.protocol.ExecMessage;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.io.IOException;
 import java.util.EnumSet;
 import org.jline.nativ.CLibrary;
@@ -18,7 +18,7 @@ import org.jline.utils.Signals;
 final class LocalTerminal implements AutoCloseable {
   private static final int INPUT = 0;
   private static final int OUTPUT = 1;
-  private static final ExecMessage.Resize USUAL_SIZE = new ExecMessage.Resize(80, 24);
+  private static final TerminalSize USUAL_SIZE = new TerminalSize(80, 24);
 
   /** As the system has them: JLine's attributes leave some out. */
   private final CLibrary.Termios saved = new CLibrary.Termios();
@@ -33,11 +33,11 @@ final class LocalTerminal implements AutoCloseable {
   }
 
   /** The present size, or the usual one if there is no terminal or it does not know. */
-  static ExecMessage.Resize size() {
+  static TerminalSize size() {
     CLibrary.WinSize window = new CLibrary.WinSize();
     int _ = CLibrary.ioctl(OUTPUT, CLibrary.TIOCGWINSZ, window);
     return window.ws_col > 0 && window.ws_row > 0
-        ? new ExecMessage.Resize(window.ws_col, window.ws_row)
+        ? new TerminalSize(window.ws_col, window.ws_row)
         : USUAL_SIZE;
   }
 

@@ -1,7 +1,9 @@
-package dev.ordinal.manager.protocol;
+package dev.ordinal.manager.channel;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.protocol.TerminalSize;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
@@ -19,14 +21,8 @@ public sealed interface ExecMessage {
   /** From the caller: the end of standard input. */
   record InputEnd() implements ExecMessage {}
 
-  /** From the caller: the size of its terminal, in characters. */
-  record Resize(int columns, int rows) implements ExecMessage {
-    public Resize {
-      if (Math.min(columns, rows) < 1 || Math.max(columns, rows) > Short.MAX_VALUE) {
-        throw EcsException.client("A terminal cannot have %d columns and %d rows.", columns, rows);
-      }
-    }
-  }
+  /** From the caller: the size of its terminal. */
+  record Resize(TerminalSize size) implements ExecMessage {}
 
   /** From the agent: the command runs in the container that {@code place} describes. */
   record Started(String place) implements ExecMessage {}
@@ -44,7 +40,8 @@ public sealed interface ExecMessage {
     return switch (this) {
       case Input(var bytes) -> typed('i', bytes);
       case InputEnd _ -> typed('z', ByteString.EMPTY);
-      case Resize(int columns, int rows) -> typed('r', number(columns).concat(number(rows)));
+      case Resize(TerminalSize(int columns, int rows)) ->
+          typed('r', number(columns).concat(number(rows)));
       case Started(var place) -> typed('s', ByteString.copyFromUtf8(place));
       case Output(var bytes) -> typed('o', bytes);
       case ErrorOutput(var bytes) -> typed('e', bytes);
@@ -71,7 +68,7 @@ public sealed interface ExecMessage {
       return switch (body.get()) {
         case 'i' -> new Input(ByteString.copyFrom(body));
         case 'z' -> new InputEnd();
-        case 'r' -> new Resize(body.getInt(), body.getInt());
+        case 'r' -> new Resize(new TerminalSize(body.getInt(), body.getInt()));
         case 's' -> new Started(ByteString.copyFrom(body).toStringUtf8());
         case 'o' -> new Output(ByteString.copyFrom(body));
         case 'e' -> new ErrorOutput(ByteString.copyFrom(body));
