@@ -14,6 +14,7 @@ import dev.ordinal.chaos.load.Agreement;
 import dev.ordinal.chaos.load.Load;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.journal.settings.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -84,8 +85,7 @@ public final class ChaosRun {
     History history;
     try {
       awaitCommits(LEAD_IN_COMMITS, "before the first fault");
-      strikeAll();
-      heal();
+      strikeAndHeal();
       progress.accept(
           "%,d commits acknowledged; checking the history".formatted(load.acknowledged()));
       history = load.finish();
@@ -98,6 +98,31 @@ public final class ChaosRun {
     }
     long nanos = (endedNanos == 0 ? System.nanoTime() : endedNanos) - beganNanos;
     return new RunResult(scenario, beganNanos, nanos, episodes, history, wrong, late, idle);
+  }
+
+  /** Clients go on while the backup is checked, so that its last base is taken under load. */
+  private void strikeAndHeal() throws IOException, InterruptedException {
+    try (BackupWatch backup =
+        servesBackups() ? new BackupWatch(scene.cluster().addresses()) : null) {
+      if (backup != null) {
+        backup.awaitOrder(load.lastAcknowledged());
+      }
+      strikeAll();
+      heal();
+      if (backup != null) {
+        wrong.addAll(backup.findings());
+      }
+    }
+  }
+
+  /** A run may begin with replicas of a version before 0.3. */
+  private boolean servesBackups() {
+    scene.awaitHealthy();
+    return scene
+        .operator()
+        .health(scene.cluster().addresses().getFirst())
+        .filter(health -> health.featureLevel().equals(FeatureLevel.NEWEST.version()))
+        .isPresent();
   }
 
   private void brokeOff(String why, SystemLoad systemLoad) {
