@@ -14,6 +14,7 @@ import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.WallTimes;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.server.config.Profile;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -25,16 +26,16 @@ final class FirstHead {
   /** Session IDs skip a multiple of this, since clients may still use the lost store's. */
   private static final long SESSION_GAP = 1L << 32;
 
-  /** The multiple depends on the history, so two restores of one backup rarely share IDs. */
+  /** The multiple depends on the plan, so two restores of one backup rarely share IDs. */
   private static final long SESSION_GAPS_MAX = 1 << 16;
 
   private FirstHead() {}
 
   static Head of(RestorePlan plan, Profile profile, long history, BackupReplay state) {
     long order = plan.archiveEnd() + Restore.ORDER_MARGIN;
-    long gaps = 1 + Long.remainderUnsigned(history >>> 1, SESSION_GAPS_MAX);
     Interlude.Settings settings = state.settings();
     Digest start = fingerprint(plan, profile, state);
+    long gaps = 1 + Math.floorMod(ByteBuffer.wrap(start.bytes()).getLong(), SESSION_GAPS_MAX);
     Head restored =
         new Head(
             history,

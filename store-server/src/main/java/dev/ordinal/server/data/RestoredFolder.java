@@ -18,21 +18,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A data directory that a restore is writing. Two files make that safe to interrupt (I28):
  *
  * <ul>
- *   <li>{@code restore} is written first, and locked while the restore runs. A later restore may
- *       erase a directory that has it. A server deletes it at its first start.
- *   <li>{@code restore.done} is written last. Without it, no server starts, and nothing formats the
- *       directory.
+ *   <li>{@code ordinal-restore.begun} is written first, and locked while the restore runs. A later
+ *       restore may erase a directory that has it. A server deletes it at its first start.
+ *   <li>{@code ordinal-restore.done} is written last. Without it, no server starts, and nothing
+ *       formats the directory.
  * </ul>
  */
 public final class RestoredFolder implements AutoCloseable {
-  private static final String BEGUN = "restore";
-  private static final String DONE = "restore.done";
+  private static final String BEGUN = "ordinal-restore.begun";
+  private static final String DONE = "ordinal-restore.done";
+
+  /** All else that a restore makes, with the drafts that a kill can leave. It erases no more. */
+  private static final Pattern MADE =
+      Pattern.compile(
+          "identity(\\.copy)?|log|state(\\.tmp)?"
+              + "|(profile|members|ordinal-restore\\.done)(\\.new)?");
 
   /** A new file system has this directory. */
   private static final String LOST_AND_FOUND = "lost+found";
@@ -47,23 +54,36 @@ public final class RestoredFolder implements AutoCloseable {
 
   /** Throws {@link ConfigRefused} unless a restore may write {@code dir}. It changes nothing. */
   public static void requireFree(Path dir) throws IOException {
-    if (Files.exists(dir) && !Files.exists(dir.resolve(BEGUN)) && !contents(dir).isEmpty()) {
-      throw new ConfigRefused(
-          "cannot restore into %s: it holds '%s'; use an empty directory"
-              .formatted(dir, contents(dir).getFirst().getFileName()));
+    boolean isOfRestore = Files.exists(dir.resolve(BEGUN));
+    for (Path each : Files.exists(dir) ? contents(dir) : List.<Path>of()) {
+      if (!isOfRestore || !isMadeByRestore(each)) {
+        throw new ConfigRefused(
+            "cannot restore into %s: it holds '%s'; use an empty directory"
+                .formatted(dir, each.getFileName()));
+      }
     }
+  }
+
+  private static boolean isMadeByRestore(Path entry) {
+    return MADE.matcher(String.valueOf(entry.getFileName())).matches();
   }
 
   /** Takes {@code dir} for a restore, and erases what an earlier restore left in it. */
   public static RestoredFolder begin(Path dir) throws IOException {
     requireFree(dir);
     DataDirectory.create(dir);
+    // Beside other files, a marker that is missing now was deleted by a server that has started.
     FileChannel begun =
-        FileChannel.open(dir.resolve(BEGUN), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        contents(dir).isEmpty()
+            ? FileChannel.open(
+                dir.resolve(BEGUN), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+            : FileChannel.open(dir.resolve(BEGUN), StandardOpenOption.WRITE);
     try {
       if (!lock(begun)) {
-        throw new ConfigRefused("another restore is writing %s: wait for it".formatted(dir));
+        throw new ConfigRefused(
+            "another restore is writing %s, or a server is starting on it".formatted(dir));
       }
+      requireFree(dir);
       RestoredFolder folder = new RestoredFolder(dir, begun);
       folder.erase();
       return folder;
@@ -86,7 +106,9 @@ public final class RestoredFolder implements AutoCloseable {
     Files.deleteIfExists(dir.resolve(DONE));
     Folders.sync(dir);
     for (Path each : contents(dir)) {
-      Folders.delete(each);
+      if (isMadeByRestore(each)) {
+        Folders.delete(each);
+      }
     }
   }
 
@@ -132,15 +154,27 @@ public final class RestoredFolder implements AutoCloseable {
 
   /** For a server that starts on {@code dir}: from now on, no restore erases it. */
   public static void adopt(Path dir) {
-    requireFinished(dir);
     try {
+      if (Files.exists(dir.resolve(BEGUN))) {
+        deleteMarker(dir);
+      }
       if (Files.exists(dir.resolve(DONE))) {
-        Files.deleteIfExists(dir.resolve(BEGUN));
-        Folders.sync(dir);
         Files.delete(dir.resolve(DONE));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write into " + dir, e);
+    }
+  }
+
+  /** Holds the lock meanwhile, so that no restore erases what a server is about to use. */
+  private static void deleteMarker(Path dir) throws IOException {
+    try (FileChannel begun = FileChannel.open(dir.resolve(BEGUN), StandardOpenOption.WRITE)) {
+      if (!lock(begun)) {
+        throw new ConfigRefused("a restore is writing %s: wait for it".formatted(dir));
+      }
+      requireFinished(dir);
+      Files.delete(dir.resolve(BEGUN));
+      Folders.sync(dir);
     }
   }
 

@@ -211,6 +211,37 @@ class RestoreTest {
     assertThat(LogicalState.in(folder, 1)).isEqualTo(states.lastEntry().getValue());
   }
 
+  @Test
+  void aRestoreErasesNothingThatItDidNotMake(@TempDir Path folder) throws IOException {
+    RestorePlan plan = plan(Map.of(1, folder), saved.end());
+    List<Path> own = List.of(folder.resolve("restore"), folder.resolve("log"));
+    for (Path file : own) {
+      Files.writeString(file, "the operator's");
+    }
+    assertThatThrownBy(() -> new Restore(plan)).hasMessageContaining("it holds 'log'");
+    for (Path file : own) {
+      Files.delete(file);
+    }
+
+    try (Restore _ = new Restore(plan)) {
+      Files.writeString(folder.resolve("key"), "the operator's");
+    }
+
+    assertThatThrownBy(() -> new Restore(plan)).hasMessageContaining("it holds 'key'");
+    assertThat(folder.resolve("key")).hasContent("the operator's");
+  }
+
+  @Test
+  void noServerStartsWhileARestoreHasTheDirectory(@TempDir Path folder) {
+    try (Restore restore = new Restore(plan(Map.of(1, folder), saved.end()))) {
+      saved.feed(restore);
+      var _ = restore.finish();
+
+      assertThatThrownBy(() -> RestoredFolder.adopt(folder)).hasMessageContaining("is writing");
+    }
+    RestoredFolder.adopt(folder);
+  }
+
   /** A copy of the directories after a step is what a kill at that point leaves. */
   @Test
   @Tag("long")
