@@ -21,6 +21,7 @@ final class House {
     "dev.ordinal.console.view..",
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.experiment.cell..",
+    "dev.ordinal.journal.backup..",
     "dev.ordinal.journal.merging..",
     "dev.ordinal.manager.secrets.syntax..",
     "dev.ordinal.journal.outcome..",
