@@ -33,7 +33,8 @@ final class Reader implements AutoCloseable {
 
   /** These change nothing and show something under way, so a reader repeats them. */
   private static final Pattern LOOKS =
-      Pattern.compile("^(\\./ordinal (status|backup list)|aws ecs (describe|list)-)");
+      Pattern.compile(
+          "^(\\./ordinal (status|backup list|cluster (services|why))|aws ecs (describe|list)-)");
 
   /** A comment that tells the reader to stop a command that keeps running. */
   private static final Pattern INTERRUPT = Pattern.compile("^# Ctrl-C in the terminal of (.+)");

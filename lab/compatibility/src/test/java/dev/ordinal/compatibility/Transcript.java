@@ -29,6 +29,8 @@ record Transcript(String text) {
               "(?<=\\b\\p{XDigit}{12} )\\d+(?=\n)", // the memory of a replica, after its digest
               "(?<=\\d )(?:leader|follower)(?= \\d)", // a busy machine causes elections
               "(?<=RUNNING )\\d{4,5}(?=\n)", // the port of a task
+              "(?<=task )\\p{XDigit}{8}\\b", // its short ID
+              "\\b\\d+ (?:s|min)(?= ago)",
               "\\d{4}-\\d\\d-\\d\\dT[\\d:.+Z-]+"));
 
   private static final String ANY_LINES = "…";
