@@ -1,0 +1,166 @@
+package dev.ordinal.console;
+
+import com.google.common.net.HostAndPort;
+import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.console.access.Logins;
+import dev.ordinal.console.http.ConsoleRoutes;
+import dev.ordinal.console.http.Proofs;
+import dev.ordinal.console.http.SiteGuard;
+import dev.ordinal.console.page.LiveLogs;
+import dev.ordinal.console.source.Sources;
+import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.manager.model.EcsException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A running console: the web server for one store. */
+public final class Console implements AutoCloseable {
+  /** The port that the console takes unless it is told otherwise. */
+  public static final int PORT = 7400;
+
+  /** The types of subject alternative names that are host names and IP addresses (RFC 5280). */
+  private static final Set<Integer> HOST_NAME_TYPES = Set.of(2, 7);
+
+  private final Sources sources;
+  private final Logins logins;
+  private final HttpListener listener;
+  private final String url;
+
+  /**
+   * How a console runs.
+   *
+   * @param store addresses of replicas, as host:port
+   * @param managers the way to the output of tasks; empty: the console shows none
+   * @param keepsMirrors whether it mirrors the clusters also while nobody looks, so that their
+   *     pages show at once
+   */
+  public record Settings(
+      List<String> store,
+      InetSocketAddress listen,
+      Optional<Login> login,
+      Optional<ManagerChannels> managers,
+      boolean keepsMirrors) {
+    public Settings {
+      boolean isProtected = login.flatMap(Login::tls).isPresent();
+      if (!listen.getAddress().isLoopbackAddress() && !isProtected) {
+        throw new IllegalArgumentException(
+            "others can reach %s, so the console needs --login and --tls-cert to listen there"
+                .formatted(listen.getHostString()));
+      }
+    }
+  }
+
+  /**
+   * Viewers must log in.
+   *
+   * @param tls the console's certificate, and the authorities of viewers' certificates
+   * @param hosts the console's names beside those in its certificate
+   */
+  public record Login(Optional<TlsCredentials> tls, Set<String> hosts) {}
+
+  private Console(Settings settings) {
+    Optional<TlsCredentials> tls = settings.login().flatMap(Login::tls);
+    SiteGuard guard = new SiteGuard(hosts(settings));
+    this.sources = new Sources(settings.store(), settings.keepsMirrors());
+    this.logins = new Logins(settings.store(), settings.login().isPresent());
+    ConsoleRoutes routes =
+        new ConsoleRoutes(guard, logins, sources, new LiveLogs(settings.managers()));
+    try {
+      this.listener =
+          HttpListener.start(
+              settings.listen(),
+              tls.map(Proofs::tls).orElseGet(() -> new HttpTls(Encryption.ofProcess())::guard),
+              workers -> () -> routes.handler(workers));
+    } catch (RuntimeException failure) {
+      logins.close();
+      sources.close();
+      throw failure;
+    }
+    this.url =
+        (tls.isPresent() ? "https" : HttpTls.scheme())
+            + "://"
+            + HostAndPort.fromParts(settings.listen().getHostString(), listener.port());
+  }
+
+  /**
+   * Starts a console. The store need not run yet.
+   *
+   * @throws EcsException if another program uses the port
+   */
+  public static Console start(Settings settings) {
+    return new Console(settings);
+  }
+
+  /**
+   * Starts a console on loopback without a login, beside a local store.
+   *
+   * @param port it takes any free one if this is 0 or in use
+   * @param managers the URLs of cluster managers that need no access key
+   */
+  public static Console local(List<String> store, int port, URI... managers) {
+    Optional<ManagerChannels> channels =
+        managers.length == 0
+            ? Optional.empty()
+            : Optional.of(
+                new ManagerChannels(HttpTls.client(), List.of(managers), Optional.empty()));
+    try {
+      return start(new Settings(store, loopback(port), Optional.empty(), channels, false));
+    } catch (EcsException inUse) {
+      return start(new Settings(store, loopback(0), Optional.empty(), channels, false));
+    }
+  }
+
+  private static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
+  }
+
+  private static Set<String> hosts(Settings settings) {
+    Set<String> hosts = new HashSet<>(Set.of(settings.listen().getHostString()));
+    settings.login().ifPresent(login -> hosts.addAll(login.hosts()));
+    settings
+        .login()
+        .flatMap(Login::tls)
+        .ifPresent(tls -> hosts.addAll(names(tls.chain().getFirst())));
+    return hosts;
+  }
+
+  private static List<String> names(X509Certificate certificate) {
+    try {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      return names == null
+          ? List.of()
+          : names.stream()
+              .filter(
+                  name -> name.getFirst() instanceof Integer type && HOST_NAME_TYPES.contains(type))
+              .map(name -> String.valueOf(name.get(1)))
+              .toList();
+    } catch (CertificateParsingException e) {
+      throw new IllegalArgumentException(
+          "the names in --tls-cert are damaged: " + e.getMessage(), e);
+    }
+  }
+
+  /** The address of the first page. */
+  public String url() {
+    return url;
+  }
+
+  /** Requests that wait for the store end first, so that the server need not wait for them. */
+  @Override
+  public void close() {
+    sources.close();
+    logins.close();
+    listener.close();
+  }
+}

@@ -1,0 +1,157 @@
+package dev.ordinal.console.page;
+
+import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.ReplicaHealth;
+import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.Timeline;
+import dev.ordinal.console.access.Viewer;
+import dev.ordinal.console.source.ClusterMirror;
+import dev.ordinal.console.source.DemoMirror;
+import dev.ordinal.console.source.Scene;
+import dev.ordinal.console.source.Sources;
+import dev.ordinal.console.source.StoreContents;
+import dev.ordinal.console.view.Contention;
+import dev.ordinal.console.view.ReplicaLine;
+import dev.ordinal.console.view.StoreSample;
+import dev.ordinal.console.view.Tile;
+import dev.ordinal.console.view.Trouble;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the store as a whole: its pulse, the overview, moments, and its schedulers. */
+record StorePages(Sources sources) {
+  /**
+   * What the frame of every page shows. A page reads its view again when this changes.
+   *
+   * @param leader 0 for none
+   * @param clusters those that the viewer may read
+   */
+  record Pulse(
+      String identity,
+      boolean administrator,
+      boolean changesClusters,
+      boolean answered,
+      int leader,
+      long order,
+      int version,
+      @Nullable When oldest,
+      @Nullable When latest,
+      List<String> clusters,
+      boolean demo) {}
+
+  /** An order ID, and its time in milliseconds since 1970. */
+  record When(long order, @Nullable Long time) {
+    static When of(StoreMoment moment) {
+      return new When(
+          moment.order().value(), moment.time().map(Instant::toEpochMilli).orElse(null));
+    }
+  }
+
+  record Overview(
+      List<Trouble> troubles,
+      List<ReplicaLine.Shown> replicas,
+      List<StoreSample.Rates> rates,
+      @Nullable StoreSpace space,
+      @Nullable Long backupAgeMillis,
+      List<ClusterLine> clusters) {}
+
+  record ClusterLine(
+      String name, int instances, int services, long tasks, Tile.Use cpu, Tile.Use memory) {}
+
+  Pulse pulse(PageRequest request) {
+    Viewer viewer = request.viewer();
+    StoreSample sample = sources.monitor().last();
+    StoreContents contents = sources.contents();
+    Timeline.Span retained = contents.retained();
+    return new Pulse(
+        viewer.identity(),
+        viewer.isAdministrator(),
+        viewer.may(Right.WRITE, StoreContents.CLUSTERS),
+        sample.isAnswered(),
+        sample.leader().map(ReplicaLine::node).orElse(0),
+        sample.order(),
+        sources.version(),
+        retained == null ? null : When.of(retained.oldest()),
+        retained == null ? null : When.of(retained.latest()),
+        clusters(viewer),
+        seesDemo(viewer));
+  }
+
+  private List<String> clusters(Viewer viewer) {
+    return viewer.may(Right.READ, StoreContents.CLUSTERS)
+        ? sources.contents().clusters()
+        : List.of();
+  }
+
+  private boolean seesDemo(Viewer viewer) {
+    return sources.contents().demo()
+        && DemoMirror.PREFIXES.stream().allMatch(prefix -> viewer.may(Right.READ, prefix));
+  }
+
+  /** It does not wait for the clusters to load. */
+  Overview overview(PageRequest request) {
+    StoreSample sample = sources.monitor().last();
+    List<Trouble> troubles = new ArrayList<>(Trouble.ofStore(sample));
+    List<ClusterLine> clusters = new ArrayList<>();
+    for (Scene scene : sources.clustersIfLoaded().map(ClusterMirror::latest).stream().toList()) {
+      for (String name : clusters(request.viewer())) {
+        troubles.addAll(Trouble.ofCluster(name, scene.tiles(name), scene.services(name)));
+        clusters.add(line(name, scene.tiles(name), scene.services(name).size()));
+      }
+    }
+    return new Overview(
+        troubles,
+        sample.replicas().stream().map(ReplicaLine::shown).toList(),
+        sources.monitor().rates(),
+        sample.health().map(ReplicaHealth::space).orElse(null),
+        sample
+            .health()
+            .flatMap(ReplicaHealth::lastBackup)
+            .map(backup -> sample.millis() - backup.time().toEpochMilli())
+            .orElse(null),
+        clusters);
+  }
+
+  private static ClusterLine line(String name, List<Tile> tiles, int services) {
+    return new ClusterLine(
+        name,
+        tiles.size(),
+        services,
+        tiles.stream().mapToLong(Tile::tasks).sum(),
+        sum(tiles, Tile::cpu),
+        sum(tiles, Tile::memory));
+  }
+
+  private static Tile.Use sum(List<Tile> tiles, Function<Tile, Tile.Use> resource) {
+    return new Tile.Use(
+        tiles.stream().map(resource).mapToLong(Tile.Use::used).sum(),
+        tiles.stream().map(resource).mapToLong(Tile.Use::total).sum());
+  }
+
+  /** The moment at the order ID {@code at}, or else at {@code time}. */
+  When moment(PageRequest request) {
+    Timeline timeline = sources.client().timeline();
+    return When.of(
+        request.at().isPresent()
+            ? timeline.at(OrderId.of(request.at().getAsLong()))
+            : timeline.at(Instant.ofEpochMilli(request.requiredNumber("time"))));
+  }
+
+  Contention schedulers(PageRequest request) {
+    List<Contention.Report> reports = new ArrayList<>();
+    if (!clusters(request.viewer()).isEmpty()) {
+      Contention.reports(sources.clusters().latest().catalog()).forEach(reports::add);
+    }
+    if (seesDemo(request.viewer())) {
+      Contention.reports(sources.demo().view()).forEach(reports::add);
+    }
+    List<Contention.Defeat> defeats =
+        reports.stream().flatMap(each -> each.defeats().stream()).toList();
+    return Contention.of(reports, sources.authors().winners(defeats));
+  }
+}

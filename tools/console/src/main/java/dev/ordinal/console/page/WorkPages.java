@@ -1,0 +1,100 @@
+package dev.ordinal.console.page;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.source.Scene;
+import dev.ordinal.console.source.Sources;
+import dev.ordinal.console.view.Comparison;
+import dev.ordinal.console.view.JobLine;
+import dev.ordinal.console.view.Paged;
+import dev.ordinal.console.view.ServiceViews;
+import dev.ordinal.console.view.TaskDetail;
+import dev.ordinal.console.view.TaskIndex;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.model.Moment;
+import java.util.List;
+
+/** Services, tasks and jobs. */
+record WorkPages(Sources sources) {
+  /** Why a service or a task is as it is. */
+  record Why(String cause, boolean problem, List<String> sentences) {}
+
+  Paged<ServiceViews.Line> services(PageRequest request) {
+    String cluster = request.readableCluster();
+    String text = request.text("text");
+    return Paged.of(
+        scene(request).services(cluster).stream()
+            .filter(line -> line.name().contains(text))
+            .toList(),
+        request.offset());
+  }
+
+  Comparison difference(PageRequest request) {
+    String cluster = request.readableCluster();
+    return ServiceViews.compare(
+        sources.clusters().at(request.since()).services(cluster), scene(request).services(cluster));
+  }
+
+  ServiceViews.Detail service(PageRequest request) {
+    String cluster = request.readableCluster();
+    Scene scene = scene(request);
+    ServiceViews.Line line = line(scene, cluster, request.required("name"));
+    return ServiceViews.detail(scene.catalog(), cluster, line, scene.tasks(cluster));
+  }
+
+  static ServiceViews.Line line(Scene scene, String cluster, String name) {
+    return scene.services(cluster).stream()
+        .filter(line -> line.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> Denied.missing("service " + name));
+  }
+
+  TaskIndex.Found tasks(PageRequest request) {
+    String cluster = request.readableCluster();
+    return scene(request)
+        .tasks(cluster)
+        .find(
+            new TaskIndex.Search(
+                request.text("group"),
+                request.text("state"),
+                request.text("text"),
+                request.offset()));
+  }
+
+  TaskDetail task(PageRequest request) {
+    String cluster = request.readableCluster();
+    String id = request.required("id");
+    return TaskDetail.of(scene(request).catalog(), cluster, id)
+        .orElseThrow(() -> Denied.missing("task " + id));
+  }
+
+  Paged<JobLine> jobs(PageRequest request) {
+    String cluster = request.readableCluster();
+    return JobLine.all(scene(request).catalog(), cluster, request.offset());
+  }
+
+  JobLine job(PageRequest request) {
+    String cluster = request.readableCluster();
+    String name = request.required("name");
+    return scene(request)
+        .catalog()
+        .on(Job.SHELF, name)
+        .filter(job -> job.wish().cluster().equals(cluster))
+        .map(JobLine::of)
+        .orElseThrow(() -> Denied.missing("job " + name));
+  }
+
+  /** Only of the present. */
+  Why diagnosis(PageRequest request) {
+    String cluster = request.readableCluster();
+    Diagnosis found =
+        new Inspector(sources.clusters().latest().catalog(), new Moment(System.currentTimeMillis()))
+            .diagnose(cluster, request.required("name"));
+    return new Why(found.cause().label(), found.cause().isProblem(), found.sentences());
+  }
+
+  private Scene scene(PageRequest request) {
+    return sources.clusters().at(request.at());
+  }
+}

@@ -1,0 +1,83 @@
+package dev.ordinal.console.source;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.ClusterStore;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** One mirror of the clusters, their latest prepared scene, and a few past ones. */
+public final class ClusterMirror implements AutoCloseable {
+  private static final int PAST_MAX = 6;
+
+  private final ClusterStore store;
+  private final Cache<Long, Scene> past =
+      Caffeine.newBuilder().maximumSize(PAST_MAX).expireAfterAccess(Duration.ofMinutes(2)).build();
+
+  /** Past scenes are read one at a time, which bounds their memory. */
+  private final Object readingPast = new Object();
+
+  private final AtomicBoolean changed = new AtomicBoolean();
+  private final AtomicReference<Scene> latest;
+
+  /** Loads the clusters, or throws {@link EcsException}. */
+  ClusterMirror(OrdinalClient client) {
+    this.store = new ClusterStore(client);
+    try {
+      store.listen(() -> changed.set(true));
+      this.latest = new AtomicReference<>(new Scene(store.currentAtStart()));
+    } catch (RuntimeException failure) {
+      store.close();
+      throw failure;
+    }
+  }
+
+  public ClusterStore store() {
+    return store;
+  }
+
+  public Scene latest() {
+    return Objects.requireNonNull(latest.get());
+  }
+
+  /** The scene at an order ID; empty: the latest. */
+  public Scene at(OptionalLong order) {
+    if (order.isEmpty()) {
+      return latest();
+    }
+    Scene known = past.getIfPresent(order.getAsLong());
+    if (known != null) {
+      return known;
+    }
+    synchronized (readingPast) {
+      return past.get(order.getAsLong(), at -> new Scene(store.at(at)));
+    }
+  }
+
+  /** Prepares the next scene, if anything has changed. */
+  void refresh() {
+    if (changed.getAndSet(false)) {
+      Scene next = new Scene(store.latest());
+      next.prepare();
+      publish(next);
+    }
+  }
+
+  /** Makes a change through {@link #store} visible at once. */
+  public void showOwnChanges() {
+    publish(new Scene(store.latest()));
+  }
+
+  private void publish(Scene next) {
+    latest.updateAndGet(last -> last.catalog().order() > next.catalog().order() ? last : next);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,207 @@
+package dev.ordinal.console.source;
+
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.console.access.Denied;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The client, the monitor and the mirrors of a console, and the threads that keep them current.
+ * While nobody looks, it only samples the replicas now and then.
+ */
+public final class Sources implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
+  private static final Duration TICK = Duration.ofSeconds(1);
+  private static final int TICKS_UNWATCHED = 5;
+
+  /** A viewer counts as present this long after a request. */
+  private static final Duration WATCHED = Duration.ofSeconds(10);
+
+  /** The mirrors are dropped this long after the last request. */
+  private static final Duration KEPT = Duration.ofMinutes(10);
+
+  /** The pause after preparing scenes, as a multiple of the time that it took. */
+  private static final int REST_FACTOR = 40;
+
+  private static final Duration REST_MIN = Duration.ofMillis(500);
+  private static final Duration REST_MAX = Duration.ofSeconds(10);
+
+  private final OrdinalClient client;
+  private final StoreMonitor monitor;
+  private final Authors authors;
+  private final OnDemand<ClusterMirror> clusters;
+  private final OnDemand<DemoMirror> demo;
+  private final boolean keepsMirrors;
+  private final ScheduledExecutorService threads =
+      Executors.newScheduledThreadPool(
+          3, Thread.ofPlatform().daemon().name("console-", 1).factory());
+  private volatile StoreContents contents = StoreContents.UNKNOWN;
+  private volatile long wantedNanos = System.nanoTime() - KEPT.toNanos();
+  private long ticks;
+
+  /**
+   * @param keepsMirrors whether the mirrors are loaded at the start and kept without viewers
+   */
+  public Sources(List<String> store, boolean keepsMirrors) {
+    this.client = OrdinalClient.builder(store).name("console").build();
+    this.monitor = new StoreMonitor(store);
+    this.authors = new Authors(client);
+    this.clusters = new OnDemand<>(this::loadClusters, ClusterMirror::close);
+    this.demo = new OnDemand<>(() -> new DemoMirror(client), DemoMirror::close);
+    this.keepsMirrors = keepsMirrors;
+    repeat(this::sample, _ -> TICK);
+    repeat(this::survey, _ -> TICK);
+    repeat(this::refresh, Sources::rest);
+  }
+
+  private ClusterMirror loadClusters() {
+    ClusterMirror mirror = new ClusterMirror(client);
+    mirror.latest().prepare();
+    return mirror;
+  }
+
+  /** Notes that a viewer is present. The first one waits until the contents are known. */
+  public void wanted() {
+    boolean wasWatched = isWantedWithin(WATCHED);
+    wantedNanos = System.nanoTime();
+    if (!wasWatched && monitor.last().isAnswered()) {
+      attempt(this::survey);
+      var _ = threads.submit(() -> attempt(this::refresh));
+    }
+  }
+
+  public OrdinalClient client() {
+    return client;
+  }
+
+  /**
+   * A snapshot at an order ID; empty: of the present. The present needs no leader, so pages stay
+   * readable during an election.
+   */
+  public Snapshot snapshot(OptionalLong order) {
+    return client.snapshot(
+        order.isEmpty() ? Consistency.latest() : Consistency.at(OrderId.of(order.getAsLong())));
+  }
+
+  public StoreMonitor monitor() {
+    return monitor;
+  }
+
+  public Authors authors() {
+    return authors;
+  }
+
+  public StoreContents contents() {
+    return contents;
+  }
+
+  /** Waits until the mirror is loaded, or throws {@link Denied}. */
+  public ClusterMirror clusters() {
+    return clusters.get();
+  }
+
+  public Optional<ClusterMirror> clustersIfLoaded() {
+    return clusters.ifLoaded();
+  }
+
+  /** Waits until the mirror is loaded, or throws {@link Denied}. */
+  public DemoMirror demo() {
+    if (!contents.demo()) {
+      throw new Denied(
+          Denied.Reason.NOT_FOUND, "This store has no cluster. `ordinal cloud up` starts one.");
+    }
+    return demo.get();
+  }
+
+  /** A number that changes whenever a mirror has something new to show. */
+  public int version() {
+    return Objects.hash(
+        clusters.ifLoaded().map(ClusterMirror::latest),
+        demo.ifLoaded().map(mirror -> mirror.at(OptionalLong.empty())));
+  }
+
+  private boolean isWantedWithin(Duration time) {
+    return System.nanoTime() - wantedNanos < time.toNanos();
+  }
+
+  private void sample() {
+    if (ticks++ % TICKS_UNWATCHED == 0 || isWantedWithin(WATCHED)) {
+      monitor.sample();
+    }
+  }
+
+  private void survey() {
+    if (isWantedWithin(WATCHED) || (keepsMirrors && clusters.ifLoaded().isEmpty())) {
+      contents = StoreContents.read(client);
+      if (!contents.clusters().isEmpty()) {
+        var _ = clusters.load();
+      }
+    } else if (!keepsMirrors && !isWantedWithin(KEPT)) {
+      clusters.drop();
+      demo.drop();
+    }
+  }
+
+  private void refresh() {
+    if (isWantedWithin(WATCHED)) {
+      clusters.ifLoaded().ifPresent(ClusterMirror::refresh);
+      demo.ifLoaded().ifPresent(DemoMirror::refresh);
+    }
+  }
+
+  private static Duration rest(Duration work) {
+    return Duration.ofNanos(
+        Math.clamp(work.toNanos() * REST_FACTOR, REST_MIN.toNanos(), REST_MAX.toNanos()));
+  }
+
+  /** Runs {@code work} until this is closed, with a pause that depends on how long it took. */
+  private void repeat(Runnable work, UnaryOperator<Duration> pause) {
+    threads.execute(
+        new Runnable() {
+          @Override
+          public void run() {
+            long start = System.nanoTime();
+            attempt(work);
+            Duration next = pause.apply(Duration.ofNanos(System.nanoTime() - start));
+            try {
+              var _ = threads.schedule(this, next.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException closed) {
+              LOG.debug("the console is closed");
+            }
+          }
+        });
+  }
+
+  private static void attempt(Runnable work) {
+    try {
+      work.run();
+    } catch (OrdinalException e) {
+      LOG.debug("the store does not answer the console: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.warn("the console could not update its pages", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    clusters.drop();
+    demo.drop();
+    monitor.close();
+    client.close();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordinal.console.source;
+
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Timeline;
+import dev.ordinal.console.view.DemoNodes;
+import dev.ordinal.console.view.StrictJson;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.scheduler.stored.StoreLayout;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a store holds, which decides the pages that apply.
+ *
+ * @param clusters the names of the active clusters of a cluster manager
+ * @param demo whether it has the nodes of {@code ordinal demo}
+ * @param retained null if the store has not told it
+ */
+public record StoreContents(List<String> clusters, boolean demo, Timeline.@Nullable Span retained) {
+  /** The prefix of all that a cluster manager keeps. */
+  public static final Key CLUSTERS = Key.of("ecs/");
+
+  static final StoreContents UNKNOWN = new StoreContents(List.of(), false, null);
+
+  private static final int CLUSTERS_MAX = 1_000;
+
+  /** Needs no leader. What the console itself may not read counts as absent. */
+  static StoreContents read(OrdinalClient client) {
+    Snapshot now = client.snapshot(Consistency.latest());
+    return new StoreContents(
+        unlessRefused(() -> clusters(now), List.of()),
+        unlessRefused(() -> isDemo(now), false),
+        unlessRefused(
+                () -> Optional.of(client.timeline().retained()), Optional.<Timeline.Span>empty())
+            .orElse(null));
+  }
+
+  private static List<String> clusters(Snapshot now) {
+    return now.scan(KeyRange.prefix(CLUSTERS.text() + "clusters/"))
+        .limit(CLUSTERS_MAX)
+        .flatMap(row -> StrictJson.read(row, Cluster.class).stream())
+        .filter(Cluster::isActive)
+        .map(Cluster::clusterName)
+        .toList();
+  }
+
+  private static boolean isDemo(Snapshot now) {
+    return now.scan(KeyRange.prefix(StoreLayout.NODES))
+        .findFirst()
+        .filter(DemoNodes::isNode)
+        .isPresent();
+  }
+
+  /** A store of release 0.2.0 calls a request that it does not know invalid. */
+  private static <T> T unlessRefused(Supplier<T> read, T otherwise) {
+    try {
+      return read.get();
+    } catch (OrdinalException e) {
+      if (e.kind() == OrdinalException.Kind.REFUSED || e.kind() == OrdinalException.Kind.INVALID) {
+        return otherwise;
+      }
+      throw e;
+    }
+  }
+}

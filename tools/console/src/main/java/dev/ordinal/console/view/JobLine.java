@@ -1,0 +1,59 @@
+package dev.ordinal.console.view;
+
+import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.Moment;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A batch job.
+ *
+ * @param state WAITING, RUNNING, or the name of its result
+ * @param failures the number of its tasks that have failed, including retried ones
+ */
+public record JobLine(
+    String name,
+    String group,
+    String definition,
+    String state,
+    int count,
+    int succeeded,
+    int running,
+    int failures,
+    int priority,
+    boolean gang,
+    Moment submittedAt,
+    @Nullable End end) {
+  /** The jobs of a cluster, the newest first. */
+  public static Paged<JobLine> all(Catalog catalog, String cluster, long offset) {
+    List<Job> jobs =
+        catalog.all(Job.SHELF).stream()
+            .filter(job -> job.wish().cluster().equals(cluster))
+            .sorted(Comparator.comparingLong((Job job) -> job.submittedAt().millis()).reversed())
+            .toList();
+    return Paged.of(jobs, offset).map(JobLine::of);
+  }
+
+  public static JobLine of(Job job) {
+    End end = job.end();
+    int running = job.count(JobTask.State.STARTED);
+    String open = running > 0 ? "RUNNING" : "WAITING";
+    return new JobLine(
+        job.name(),
+        job.group(),
+        TaskLine.definition(job.wish().taskDefinition()),
+        end == null ? open : end.result().name(),
+        job.wish().count(),
+        job.count(JobTask.State.SUCCEEDED),
+        running,
+        job.parts().stream().mapToInt(JobTask::failures).sum(),
+        job.wish().priority(),
+        job.wish().gang(),
+        job.submittedAt(),
+        end);
+  }
+}

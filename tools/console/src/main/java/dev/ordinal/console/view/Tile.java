@@ -1,0 +1,59 @@
+package dev.ordinal.console.view;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * An instance on the map of a cluster. Each resource has its capacity and the part in use: CPU in
+ * thousandths of a core, memory in MiB, GPUs in thousandths of a device.
+ *
+ * @param name what its users call it
+ */
+public record Tile(
+    String id,
+    String name,
+    String zone,
+    String type,
+    State state,
+    Use cpu,
+    Use memory,
+    Use gpu,
+    int tasks) {
+  /** Whether an instance takes tasks. */
+  public enum State {
+    ACTIVE,
+    DRAINING,
+    DISCONNECTED
+  }
+
+  /** How much of a resource is in use. */
+  public record Use(long used, long total) {
+    String percent() {
+      return total == 0 ? "0 %" : Math.round(100.0 * used / total) + " %";
+    }
+  }
+
+  /** The difference between the instances of two moments. */
+  public static Comparison compare(List<Tile> before, List<Tile> after) {
+    return Comparison.of(facts(before), facts(after));
+  }
+
+  private static Map<String, Comparison.Facts> facts(List<Tile> tiles) {
+    return tiles.stream().collect(Collectors.toMap(Tile::id, Tile::facts));
+  }
+
+  private Comparison.Facts facts() {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("state", state.name().toLowerCase(Locale.ROOT));
+    values.put("tasks", Integer.toString(tasks));
+    values.put("CPU", cpu.percent());
+    values.put("memory", memory.percent());
+    if (gpu.total() > 0) {
+      values.put("GPU", gpu.percent());
+    }
+    return new Comparison.Facts(name, values);
+  }
+}

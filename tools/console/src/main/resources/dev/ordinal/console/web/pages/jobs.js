@@ -1,0 +1,61 @@
+import { number, time } from '/core/format.js';
+import { h, tags } from '/core/html.js';
+import { link } from '/core/route.js';
+import { useView } from '/core/view.js';
+import { Logs } from '/ui/logs.js';
+import { Heading, badge, bar, card, facts } from '/ui/parts.js';
+import { Empty, loaded } from '/ui/states.js';
+import { pager, table } from '/ui/table.js';
+import { TaskList } from '/ui/task-list.js';
+import { TimeBar } from '/ui/time-bar.js';
+
+const { a, div, span } = tags;
+
+const progress = ({ succeeded, running, count }) =>
+  div({ class: 'meter' },
+    span(`${number(succeeded)} of ${number(count)} done`),
+    span({ class: 'note' }, running > 0 && `${number(running)} running`),
+    bar([['good', succeeded], ['busy', running]], count));
+
+const COLUMNS = [
+  ['Job', ({ name }) => a({ class: 'strong', href: link('/job', { name }) }, name), 'text'],
+  ['State', (job) => badge(job.state)],
+  ['Tasks', progress, 'gauge'],
+  ['Definition', (job) => job.definition, 'wide text'],
+  ['Failures', (job) => number(job.failures), 'wide number'],
+  ['Priority', (job) => job.priority, 'wide number'],
+  ['Submitted', (job) => time(job.submittedAt), 'wide number'],
+];
+
+export function JobsPage({ cluster, params, pulse }) {
+  const view = useView('jobs', { cluster, at: params.at, offset: params.offset });
+  return [
+    h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster ${cluster}.` }),
+    h(TimeBar, { params, pulse }),
+    card({ flush: true }, loaded(view, (jobs) => (jobs.total
+      ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)]
+      : h(Empty, { title: 'No jobs' }, 'Submit one with `./ordinal batch submit`.')))),
+  ];
+}
+
+export function JobPage({ cluster, params, pulse }) {
+  const { at, name } = params;
+  const view = useView('job', { cluster, at, name });
+  return [
+    h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.state }),
+    h(TimeBar, { params, pulse }),
+    loaded(view, (job) => [
+      card({}, div({ class: 'stack' }, progress(job), facts([
+        ['Definition', job.definition],
+        ['Tasks start', job.gang ? 'All together' : 'One by one'],
+        ['Priority', String(job.priority)],
+        ['Failures', number(job.failures)],
+        ['Submitted', time(job.submittedAt)],
+        ['Ended', job.end && time(job.end.at)],
+        ['Reason', job.end?.reason],
+      ]))),
+      h(TaskList, { cluster, params, group: job.group }),
+      !at && h(Logs, { cluster, name: job.group, namesTasks: true }),
+    ]),
+  ];
+}

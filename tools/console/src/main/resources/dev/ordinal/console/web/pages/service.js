@@ -1,0 +1,59 @@
+import { number, time } from '/core/format.js';
+import { h, tags } from '/core/html.js';
+import { link } from '/core/route.js';
+import { useView } from '/core/view.js';
+import { Action } from '/ui/action.js';
+import { Diagnosis } from '/ui/diagnosis.js';
+import { Logs } from '/ui/logs.js';
+import { Heading, badge, bar, card } from '/ui/parts.js';
+import { Empty, loaded } from '/ui/states.js';
+import { TaskList } from '/ui/task-list.js';
+import { TimeBar } from '/ui/time-bar.js';
+
+const { div, li, p, span, strong, ul } = tags;
+
+function deployment({ id, definition, primary, status, desired, tasks, unhealthy, createdAt }) {
+  const { RUNNING: running = 0, PENDING: pending = 0, STOPPING: stopping = 0, FAILED: failed = 0 } = tasks;
+  const others = Object.entries({ pending, stopping, unhealthy, failed })
+    .filter(([, count]) => count > 0).map(([state, count]) => `${number(count)} ${state}`);
+  const isReplaced = !primary && status.rolloutState !== 'FAILED';
+  return div({ key: id, class: 'deployment' },
+    div({ class: 'subject' }, strong(definition), badge(isReplaced ? 'DRAINING' : status.rolloutState),
+      span({ class: 'note last' }, time(createdAt))),
+    div({ class: 'meter' },
+      span(primary ? `${number(running)} of ${number(desired)} running` : `${number(running)} still running`),
+      span({ class: 'note' }, others.join(', ')),
+      bar([['good', running - unhealthy], ['bad', unhealthy], ['busy', pending], ['warn', stopping]],
+        Math.max(desired, running + pending + stopping))),
+    status.rolloutState === 'FAILED' && p({ class: 'note' }, status.rolloutStateReason));
+}
+
+const eventList = (events) => (events.length === 0
+  ? h(Empty, { title: 'No events yet' }, 'If none come, check that `./ordinal scheduler` runs.')
+  : ul({ class: 'events', tabIndex: 0, 'aria-label': 'Events' }, events.map((event) =>
+    li({ key: event.id }, span({ class: 'note' }, time(event.createdAt)), span(event.message)))));
+
+export function ServicePage(page) {
+  const { cluster, params, pulse } = page;
+  const { at, name } = params;
+  const view = useView('service', { cluster, at, name });
+  const service = view.data?.service;
+  const about = service && `${service.daemon ? 'One task on each instance' : 'Replicas'} of ${service.definition}`;
+  return [
+    h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
+      service && !service.daemon
+        && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, page })),
+    h(TimeBar, { params, pulse }),
+    loaded(view, ({ group, limits, deployments, events }) => [
+      !at && h(Diagnosis, { cluster, name: group }),
+      div({ class: 'grid two' },
+        card({
+          title: 'Deployments',
+          about: `A deployment keeps ${limits.minimumHealthyPercent}% to ${limits.maximumPercent}% of the desired tasks.`,
+        }, div({ class: 'stack' }, deployments.map(deployment))),
+        card({ title: 'Events', flush: true }, eventList(events))),
+      h(TaskList, { cluster, params, group }),
+      !at && h(Logs, { cluster, name: group, namesTasks: true }),
+    ]),
+  ];
+}

@@ -1,0 +1,59 @@
+import { NONE, shortId, time } from '/core/format.js';
+import { h, tags } from '/core/html.js';
+import { link } from '/core/route.js';
+import { useView } from '/core/view.js';
+import { Action } from '/ui/action.js';
+import { Diagnosis } from '/ui/diagnosis.js';
+import { Logs } from '/ui/logs.js';
+import { Heading, badge, card, facts, keyLink } from '/ui/parts.js';
+import { loaded } from '/ui/states.js';
+import { table } from '/ui/table.js';
+import { TaskList, groupLink, health, instanceLink } from '/ui/task-list.js';
+import { TimeBar } from '/ui/time-bar.js';
+
+const { span, strong } = tags;
+
+const CONTAINERS = [
+  ['Container', (container) => strong(container.name), 'text'],
+  ['State', (container) => span({ class: 'badges' }, badge(container.state), health(container.health))],
+  ['Image', (container) => span({ class: 'mono' }, container.image ?? NONE), 'wide text'],
+  ['Ports', (container) => container.ports.join(', ') || NONE, 'wide text'],
+  ['Reason', (container) => container.reason ?? NONE, 'wide text'],
+  ['Exit code', (container) => container.exitCode ?? NONE, 'number'],
+];
+
+export const TasksPage = ({ cluster, params, pulse }) => [
+  h(Heading, { title: 'Tasks', about: `All tasks of the cluster ${cluster}, the newest first.` }),
+  h(TimeBar, { params, pulse }),
+  h(TaskList, { cluster, params }),
+];
+
+export function TaskPage(page) {
+  const { cluster, params, pulse } = page;
+  const { at, id = '' } = params;
+  const view = useView('task', { cluster, at, id });
+  const state = view.data?.task.state;
+  return [
+    h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
+      (state === 'RUNNING' || state === 'PENDING')
+        && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
+    h(TimeBar, { params, pulse }),
+    loaded(view, ({ task, startedBy, containers }) => [
+      !at && h(Diagnosis, { cluster, name: `task:${id}` }),
+      card({}, facts([
+        ['Definition', task.definition],
+        ['Group', groupLink(task.group)],
+        ['Instance', instanceLink(task)],
+        ['Health', health(task.health)],
+        ['Started by', startedBy],
+        ['Created', time(task.createdAt)],
+        ['Started', task.startedAt && time(task.startedAt)],
+        ['Stopped', task.stoppedAt && time(task.stoppedAt)],
+        ['Stop reason', task.reason],
+        ['Record and history', keyLink(`ecs/tasks/${cluster}/${id}`, id)],
+      ])),
+      card({ title: 'Containers', flush: true }, table('Containers', CONTAINERS, containers)),
+      !at && h(Logs, { cluster, name: `task:${id}` }),
+    ]),
+  ];
+}

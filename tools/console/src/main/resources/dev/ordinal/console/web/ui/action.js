@@ -1,0 +1,54 @@
+// A button that asks first, and says what its action will do.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { post } from '/core/api.js';
+import { h, prose, tags } from '/core/html.js';
+import { useView } from '/core/view.js';
+import { loaded, notice } from '/ui/states.js';
+
+const { button, dialog, div, form, h2, input, label, li, ul } = tags;
+
+const countField = (count, setCount) =>
+  label({ class: 'field' }, 'Desired count',
+    input({ type: 'number', min: 0, required: true, defaultValue: count, onInput: (event) => {
+      if (event.target.validity.valid) setCount(event.target.valueAsNumber);
+    } }));
+
+function Question({ request, isDangerous, onClose }) {
+  const element = useRef();
+  const [count, setCount] = useState(request.count);
+  const [{ isSent, problem }, setProgress] = useState({});
+  const asked = { ...request, count };
+  const consequences = useView('consequences', asked);
+  useLayoutEffect(() => element.current.showModal(), []);
+  const act = async (event) => {
+    event.preventDefault();
+    setProgress({ isSent: true });
+    try {
+      await post('act', asked);
+      element.current?.close();
+    } catch (failure) {
+      setProgress({ problem: failure });
+    }
+  };
+  const { data, isLoading } = consequences;
+  return dialog({ ref: element, onClose, 'aria-labelledby': 'question' },
+    form({ class: 'stack', onSubmit: act },
+      h2({ id: 'question' }, data?.title ?? 'One moment'),
+      count != null && countField(request.count, setCount),
+      loaded(consequences, ({ effects }) => ul({ class: 'effects' }, effects.map((effect) => li(effect)))),
+      problem && div({ role: 'alert' }, notice('bad', 'That did not work', prose(problem.message))),
+      div({ class: 'tools end' },
+        button({ type: 'button', onClick: () => element.current.close() }, 'Cancel'),
+        button({ class: isDangerous ? 'danger' : 'primary', disabled: !data || isLoading || isSent },
+          data?.button ?? 'Confirm'))));
+}
+
+/** Shown only in the present, and only to viewers who may change clusters. */
+export function Action({ name, request, isDangerous, page: { pulse, params } }) {
+  const [isOpen, setOpen] = useState(false);
+  if (!pulse.changesClusters || params.at) return null;
+  return [
+    button({ onClick: () => setOpen(true) }, `${name}…`),
+    isOpen && h(Question, { request, isDangerous, onClose: () => setOpen(false) }),
+  ];
+}

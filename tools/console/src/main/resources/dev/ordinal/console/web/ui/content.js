@@ -1,0 +1,38 @@
+// What a key holds, and who wrote it.
+import { NONE, bytes, exact } from '/core/format.js';
+import { tags } from '/core/html.js';
+import { link } from '/core/route.js';
+import { bar } from '/ui/parts.js';
+
+const { a, div, span, strong } = tags;
+
+/** A bound this far out stands for no bound. */
+const UNBOUNDED = 2 ** 62;
+
+export function counter({ text, low, high }) {
+  const range = Number(high) - Number(low);
+  const isBounded = Number(high) < UNBOUNDED && Number(low) > -UNBOUNDED;
+  const bound = (value) => (Math.abs(Number(value)) < UNBOUNDED ? exact(value) : `${Number(value) < 0 ? '−' : ''}∞`);
+  return div({ class: 'counter' }, strong(exact(text)),
+    isBounded && bar([['busy', Number(text) - Number(low)]], range),
+    span({ class: 'note' }, `${bound(low)} to ${bound(high)}`));
+}
+
+export function briefContent(content) {
+  if (content.form === 'COUNTER') return counter(content);
+  if (content.form === 'HIDDEN') return span({ class: 'note' }, `Hidden, ${bytes(content.bytes)}`);
+  return content.text ? span({ class: 'mono clip' }, content.text) : span({ class: 'note' }, 'Empty');
+}
+
+export const orderLink = (order) =>
+  a({ class: 'mono', href: link('/transaction', { order }) }, `#${order}`);
+
+/** The caller, or else the session. */
+export function author({ caller, session }) {
+  if (caller) return caller;
+  return span({ class: 'note' }, session === '0' ? NONE : `session ${session}`);
+}
+
+export const labels = (by) =>
+  span({ class: 'badges' }, Object.entries(by.labels).map(([name, value]) =>
+    a({ class: 'label', href: link('/journal', { label: `${name}=${value}` }) }, `${name}=${value}`)));

@@ -1,0 +1,55 @@
+// What surrounds every page: the navigation, the state of the store, and the viewer.
+import { useEffect, useRef } from 'preact/hooks';
+import { number } from '/core/format.js';
+import { tags } from '/core/html.js';
+import { link } from '/core/route.js';
+import { logOut } from '/core/session.js';
+import { toggleTheme } from '/core/theme.js';
+import { icon } from '/ui/icons.js';
+
+const { a, button, div, header, img, main, nav, option, select, span, strong } = tags;
+
+function storeState({ state, pulse }) {
+  if (state === 'offline') return ['bad', 'Console offline', 'Trying again'];
+  if (!pulse.answered) return ['bad', 'Store unreachable', 'Trying again'];
+  const order = `Order ID ${number(pulse.order)}`;
+  return pulse.leader ? ['good', `Replica ${pulse.leader} leads`, order] : ['warn', 'No leader', order];
+}
+
+function clusterChoice(clusters, route, section) {
+  if (clusters.length < 2) return null;
+  const choose = (event) => {
+    location.hash = link(section ? Object.keys(section.pages)[0] : '/', { cluster: event.target.value });
+  };
+  const value = route.params.cluster ?? (clusters.includes('default') ? 'default' : clusters[0]);
+  return select({ class: 'clusters', 'aria-label': 'Cluster', value, onChange: choose },
+    clusters.map((name) => option({ value: name }, name)));
+}
+
+export function Frame({ session, sections, section, route, children }) {
+  const content = useRef();
+  const shownPath = useRef(route.path);
+  useEffect(() => {
+    if (shownPath.current === route.path) return;
+    shownPath.current = route.path;
+    content.current.focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }, [route.path]);
+  const [tone, title, detail] = storeState(session);
+  return div({ class: 'frame' },
+    header({ class: 'side' },
+      button({ class: 'skip', onClick: () => content.current.focus() }, 'Skip to the page'),
+      a({ class: 'brand', href: '#/' }, img({ src: '/icon.svg', alt: '' }), 'Ordinal'),
+      clusterChoice(session.pulse.clusters, route, section),
+      nav({ 'aria-label': 'Pages' }, sections.map((each) =>
+        a({ href: link(Object.keys(each.pages)[0]), 'aria-current': each === section ? 'page' : null },
+          icon(each.name), each.name))),
+      session.login && div({ class: 'viewer' },
+        span({ title: session.pulse.identity }, session.pulse.identity),
+        session.hasCookie && button({ class: 'quiet', onClick: logOut }, 'Log out')),
+      div({ class: 'foot' },
+        div({ class: `store ${tone}` }, strong({ role: 'status' }, title), span(detail)),
+        button({ class: 'quiet square', 'aria-label': 'Switch between light and dark', onClick: toggleTheme },
+          icon('theme')))),
+    main({ ref: content, tabIndex: -1 }, children));
+}

@@ -1,0 +1,26 @@
+import { number } from '/core/format.js';
+import { tags } from '/core/html.js';
+import { change } from '/core/route.js';
+
+const { button, div, span, table: element, tbody, td, th, thead, tr } = tags;
+
+/**
+ * A table. Each column is [heading, cell, classes], where the class `number` aligns to the right
+ * and `wide` hides the column on a phone. `idOf` keeps the focus on a row while others come and go.
+ */
+export const table = (name, columns, rows, idOf = (_, index) => index) =>
+  div({ class: 'table', role: 'group', 'aria-label': name, tabIndex: 0 },
+    element(
+      thead(tr(columns.map(([heading, , classes]) => th({ scope: 'col', class: classes }, heading)))),
+      tbody(rows.map((row, index) =>
+        tr({ key: idOf(row, index) }, columns.map(([, cell, classes]) => td({ class: classes }, cell(row))))))));
+
+/** The buttons under one page of a long list. */
+export function pager({ total, offset, size }, turn = (next) => change({ offset: next || null })) {
+  if (total <= size) return null;
+  const end = Math.min(total, offset + size);
+  return div({ class: 'pager' },
+    span(`${number(offset + 1)}–${number(end)} of ${number(total)}`),
+    button({ disabled: offset === 0, onClick: () => turn(Math.max(0, offset - size)) }, 'Previous'),
+    button({ disabled: end === total, onClick: () => turn(end) }, 'Next'));
+}
