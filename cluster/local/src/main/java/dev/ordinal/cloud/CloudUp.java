@@ -1,6 +1,7 @@
 package dev.ordinal.cloud;
 
 import dev.ordinal.agent.runtime.ImagePull;
+import dev.ordinal.console.Console;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
@@ -11,6 +12,7 @@ import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +89,15 @@ final class CloudUp extends Verb {
       description = "The first replica's port, as in 'ordinal up' (default: ${DEFAULT-VALUE}).")
   private int storePort = 7411;
 
+  @Within(min = 0, max = 65_535)
+  @Option(
+      names = "--console-port",
+      paramLabel = "PORT",
+      description =
+          "The console's port on 127.0.0.1 (default: ${DEFAULT-VALUE}); any free one if it is in"
+              + " use.")
+  private int consolePort = Console.PORT;
+
   @Option(names = "--tls", description = "Encrypt everything, with certificates in DIR/certs.")
   private boolean tls;
 
@@ -129,13 +140,15 @@ final class CloudUp extends Verb {
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
+    Console console = Console.local(store.addresses(), consolePort, URI.create(cloud.endpoint()));
     // The wait is long if Docker does not answer, so Ctrl-C must already stop everything.
     store.beforeStopping(() -> {
       supervisor.close();
+      console.close();
       cloud.close();
     });
     cloud.awaitReady();
-    return serve(firstSteps(cloud, certificates).stripTrailing(), () -> {});
+    return serve(firstSteps(cloud, console, certificates).stripTrailing(), () -> {});
   }
 
   private static void checkFree(String option, int port, LocalCluster.Layout layout) {
@@ -154,12 +167,13 @@ final class CloudUp extends Verb {
     }
   }
 
-  private String firstSteps(Cloud cloud, Path certificates) {
+  private String firstSteps(Cloud cloud, Console console, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
     String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();
     return """
     ready: %2$d container instances in the cluster default, at %1$s
+    console: %7$s
 
     Use any AWS CLI, with any keys and region:%4$s
       export AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any AWS_DEFAULT_REGION=us-east-1
@@ -179,6 +193,13 @@ final class CloudUp extends Verb {
 
     Stop with Ctrl-C; the data is kept.
     """
-        .formatted(cloud.endpoint(), agents, cloud.daemonsEndpoint(), trust, identity, manager);
+        .formatted(
+            cloud.endpoint(),
+            agents,
+            cloud.daemonsEndpoint(),
+            trust,
+            identity,
+            manager,
+            console.url());
   }
 }

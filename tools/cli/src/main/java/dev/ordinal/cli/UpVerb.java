@@ -1,6 +1,7 @@
 package dev.ordinal.cli;
 
 import dev.ordinal.client.Printable;
+import dev.ordinal.console.Console;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
@@ -43,6 +44,15 @@ public final class UpVerb extends Verb {
               + " ${DEFAULT-VALUE}). Peers use the ports 100 above, metrics those 200 above.")
   private int port = 7411;
 
+  @Within(min = 0, max = 65_535)
+  @Option(
+      names = "--console-port",
+      paramLabel = "PORT",
+      description =
+          "The console's port on 127.0.0.1 (default: ${DEFAULT-VALUE}); any free one if it is in"
+              + " use.")
+  private int consolePort = Console.PORT;
+
   @Option(names = "--tls", description = "Encrypt everything, with certificates in DIR/certs.")
   private boolean tls;
 
@@ -63,11 +73,14 @@ public final class UpVerb extends Verb {
     Supervisor supervisor = new Supervisor(System.err::println);
     cluster.replicas().forEach(supervisor::watch);
     list(cluster);
+    Console console = Console.local(cluster.addresses(), consolePort);
+    System.out.printf("console %s%n", console.url());
     String steps = firstSteps(cluster.addresses(), tls ? data.resolve(CERTIFICATES) : null);
     return serve(
         "%s%nend with Ctrl-C; the data stays in %s".formatted(steps, Printable.of(data.toString())),
         () -> {
           supervisor.close();
+          console.close();
           cluster.close();
           // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());
