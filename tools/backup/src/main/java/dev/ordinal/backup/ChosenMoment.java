@@ -47,7 +47,7 @@ record ChosenMoment(
     } else if (order >= end) {
       lines.add("  the backup ends here");
     } else {
-      lines.add("  the backup lacks the next transactions, so later moments may have differed");
+      lines.add("  the backup lacks the next transaction");
     }
     return String.join("\n", lines);
   }

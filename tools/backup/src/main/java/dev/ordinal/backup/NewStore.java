@@ -52,8 +52,8 @@ final class NewStore {
       names = "--node",
       paramLabel = "N",
       description =
-          "Make only this member, in --dir. Each machine needs the same --members, --cluster, --to"
-              + " and --above; --dry-run prints them.")
+          "Make only this member, in --dir. Each machine needs the same --members, --profile,"
+ + " --cluster, --to, --base and --above; --dry-run prints the last four.")
   private @Nullable Integer node;
 
   @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of --node.")

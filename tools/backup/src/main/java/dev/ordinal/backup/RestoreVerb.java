@@ -27,6 +27,9 @@ import picocli.CommandLine.Option;
       "It changes neither the backup nor a directory in use, and can be repeated if it is killed."
     })
 final class RestoreVerb extends BackupVerb {
+  private static final String LOSS =
+      "warning: %s; leases and settings that changed after the last transaction may be lost";
+
   @SuppressWarnings("NullAway.Init") // picocli requires it
   @Option(
       names = "--to",
@@ -84,6 +87,7 @@ final class RestoreVerb extends BackupVerb {
       }
       ChosenMoment chosen = ChosenMoment.of(point, finder, end);
       output.result(chosen, chosen::text);
+      point.loss().ifPresent(loss -> output.note(LOSS.formatted(archive.addressOf(loss))));
       output.note("warning: rights that were revoked after that moment return; revoke them again");
       if (dryRun) {
         printPlan(
@@ -100,9 +104,9 @@ final class RestoreVerb extends BackupVerb {
     if (!dryRun && !store.hasDirectories()) {
       throw usage("name where to restore: --data DIR for all replicas, or --node N --dir DIR");
     }
-    if (store.isOneNode() && (above == null || !(moment instanceof MomentArgument.AtOrder))) {
+    if (store.isOneNode() && (above == null || baseMax == null || !(moment instanceof MomentArgument.AtOrder))) {
       throw usage(
-          "--node needs an order ID in --to, and --above, so that all machines restore the same;"
+          "--node needs an order ID in --to, --base and --above, so that all restore the same;"
               + " --dry-run without --node prints them");
     }
   }

@@ -4,6 +4,7 @@ import static dev.ordinal.backup.Typed.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.destination.FolderDestination;
 import dev.ordinal.backup.save.FollowPolicy;
 import dev.ordinal.client.Key;
@@ -81,6 +82,20 @@ class FollowingTest {
       }
       assertThat(verifiedListing().get("restorable").findValuesAsString("lastOrder"))
           .containsExactly("" + missed, "" + (missed + 3));
+    }
+  }
+
+  @Test
+  void aBaseThatLacksAPieceIsReplaced() {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
+      try (Following first = follow(store, Following.USUAL)) {
+        Archive archive = first.archive();
+        archive.destination().delete(archive.catalog().chains().getFirst().base().piece(0));
+      }
+      try (Following second = follow(store, Following.USUAL)) {
+        assertThat(second.said()).contains("00000000 is missing", "saved order ID");
+      }
+      backup("verify", saved(), "--latest").endedWith(0);
     }
   }
 

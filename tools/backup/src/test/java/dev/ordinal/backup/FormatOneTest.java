@@ -4,6 +4,7 @@ import static dev.ordinal.backup.Typed.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.SegmentName;
@@ -41,7 +42,7 @@ class FormatOneTest {
       new FolderDestination(SAMPLE)
           .list("").stream()
               .map(StoredObject::name)
-              .filter(name -> !name.equals(Archive.FOLLOWER))
+              .filter(name -> !name.equals(Catalog.FOLLOWER))
               .toList();
 
   private Path copy(String name) {
@@ -133,12 +134,34 @@ class FormatOneTest {
   void verifyNamesEveryProblemAndARestoreLeavesNothing() throws IOException {
     String segment = pieces.stream().filter(n -> n.startsWith("journal/")).toList().getLast();
     Files.write(copy(segment), new byte[99]);
-    Files.write(copy(Archive.FOLLOWER), new byte[99]);
+    Files.write(copy(Catalog.FOLLOWER), new byte[99]);
     assertThat(backup("verify", copy(""), "--key-file", KEY).endedWith(6))
         .contains(segment + " is damaged", "follower is damaged");
     Path data = Files.createDirectory(folder.resolve("data"));
     backup("restore", copy(""), "--key-file", KEY, "--to", "latest", "--data", data).endedWith(6);
-    assertThat(data).isEmptyDirectory();
+    assertThat(new FolderDestination(data).list("")).isEmpty();
+  }
+
+  @Test
+  void theMomentBeforeADamagedSegmentIsRestoredWithAWarning() throws IOException {
+    String segment = pieces.stream().filter(n -> n.startsWith("journal/")).toList().getFirst();
+    Files.write(copy(segment), new byte[99]);
+    Path data = folder.resolve("data");
+    assertThat(backup("restore", copy(""), "--key-file", KEY, "--to", 4, "--data", data).endedWith(6))
+        .contains("it has the changes after order ID 2");
+    assertThat(backup("restore", copy(""), "--key-file", KEY, "--to", 2, "--data", data).endedWith(0))
+        .contains(segment + " is damaged; leases", "restored 2 rows");
+  }
+
+  @Test
+  void aFollowersBackupWithoutHeadAndJournalIsDamaged() throws IOException {
+    Files.copy(SAMPLE.resolve(Catalog.FOLLOWER), copy(Catalog.FOLLOWER));
+    for (String name : pieces) {
+      if (name.equals("head") || name.startsWith(SegmentName.FOLDER)) {
+        Files.delete(copy(name));
+      }
+    }
+    assertThatThrownBy(this::read).hasMessageContaining("head is missing");
   }
 
   @Test

@@ -7,18 +7,18 @@ import java.nio.file.Path;
 final class Restored {
   private Restored() {}
 
-  /** Restores each member by itself, as separate machines do. */
-  static TestCluster start(Path backup, long order, long above, Path data, int replicas) {
+  /** Restores each of two members by itself, as separate machines do. */
+  static TestCluster start(Path backup, long order, long base, long above, Path data) {
     return TestCluster.startOn(
-        data,
-        replicas,
+        data, 2,
         store -> {
           for (int node : store.members().nodes()) {
             Typed.backup(
                     "restore",
                     backup,
                     "--to=" + order,
-                    "--above=" + above,
+                    "--base=" + base,
+"--above=" + above,
                     "--cluster=" + store.id(),
                     "--members=" + store.members(),
                     "--node=" + node,

@@ -123,7 +123,7 @@ class SaveAndRestoreTest {
 
   @Test
   void aRestoredStoreServesTheMomentInANewHistoryThatTheOldBackupRefuses() {
-    try (TestCluster restored = Restored.start(saved(), middle - 5, last, folder, 2);
+    try (TestCluster restored = Restored.start(saved(), middle - 5, first, last, folder);
         OrdinalClient reader = OrdinalClient.connect(restored.addresses())) {
       assertThat(reader.snapshot().scan(KeyRange.prefix(ALL))).isEqualTo(rowsAt(middle - 5));
       assertThat(reader.snapshot().order().value())
@@ -162,6 +162,29 @@ class SaveAndRestoreTest {
       assertThat(backup("restore", saved(), "--to", moment, "--data", folder).endedWith(7))
           .contains("it has order IDs %d to %d".formatted(first, last));
     }
+  }
+
+  @Test
+  void aTimeAfterASingleBaseIsRefusedWithThatBase() {
+    Instant time = Instant.parse(save(folder).json(0).get("time").asString());
+    assertThat(backup("restore", folder, "--to", time.plusSeconds(1), "--dry-run").endedWith(7))
+        .contains("before it is order ID " + last);
+    backup("restore", folder, "--to", time, "--dry-run").endedWith(0);
+  }
+
+  @Test
+  void aSegmentWithAFutureTimeDoesNotHideLaterOnes() {
+    Path copy = copy();
+    try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
+      SegmentName old = archive.segments().current().stream().filter(s -> s.latestMillis() > 0).findFirst().orElseThrow();
+      SegmentName future =
+          new SegmentName(old.first(), old.last(), old.afterOrder(), old.lastOrder(), 2 * old.latestMillis());
+      archive.write(future.toString(), archive.read(old.toString()));
+      archive.destination().delete(old.toString());
+    }
+    Instant time = client.timeline().at(OrderId.of(last)).time().orElseThrow();
+    assertThat(backup("restore", copy, "--to", time, "--dry-run").endedWith(0))
+        .contains("chose order ID " + last);
   }
 
   @Test

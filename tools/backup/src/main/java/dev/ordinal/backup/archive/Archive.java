@@ -28,9 +28,6 @@ public final class Archive implements AutoCloseable {
   /** The piece that makes a destination a backup. It never changes. */
   public static final String IDENTITY = "ordinal-backup";
 
-  /** The piece that names the process that follows into this backup. */
-  public static final String FOLLOWER = "follower";
-
   /** A listing is not atomic: during a merge it can miss both the old segments and the new one. */
   private static final int LISTINGS_MAX = 3;
 
@@ -91,7 +88,7 @@ public final class Archive implements AutoCloseable {
 
   /** Whether the format knows this name. Other objects at a destination are ignored. */
   public static boolean isPiece(String name) {
-    return List.of(IDENTITY, FOLLOWER, JournalHead.NAME).contains(name)
+    return List.of(IDENTITY, Catalog.FOLLOWER, JournalHead.NAME).contains(name)
         || BaseName.ofPiece(name).isPresent()
         || SegmentName.of(name).isPresent();
   }

@@ -1,5 +1,7 @@
 package dev.ordinal.backup.archive;
 
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.catalog.Segments;
@@ -49,9 +51,15 @@ public final class ChainReader {
 
   /** The batches of a segment. It may have been merged since it was listed. */
   public List<ChangeBatch> batchesOf(SegmentName segment) {
-    return find(segment)
+    try {
+      return find(segment)
         .or(() -> inMerged(segment, archive.segments()))
         .orElseThrow(() -> archive.missing(segment.toString()));
+    } catch (BackupException e) {
+      throw e.kind() == Kind.DAMAGED
+          ? Kind.DAMAGED.of("%s; it has the changes after order ID %d", e.getMessage(), segment.afterOrder())
+          : e;
+    }
   }
 
   private Optional<List<ChangeBatch>> find(SegmentName segment) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a backup contains, according to the names of its objects and its head. */
 public final class Catalog {
+  /** The piece that names the process that follows into the backup. It is written after the head. */
+  public static final String FOLLOWER = "follower";
+
   private final SortedMap<String, Long> sizes;
   private final SortedMap<BaseName, List<String>> pieces = new TreeMap<>();
   private final Segments segments;
@@ -67,7 +70,7 @@ public final class Catalog {
 
   /** Without its head, nothing says where a journal ends. */
   public Optional<String> missingHead() {
-    return head == null && !segments.current().isEmpty()
+    return head == null && (has(FOLLOWER) || !segments.current().isEmpty())
         ? Optional.of(JournalHead.NAME + " is missing, so the end of the journal is unknown")
         : Optional.empty();
   }
@@ -124,9 +127,11 @@ public final class Catalog {
   /** The time until which {@code chain} has every commit. */
   public long endOf(Chain chain) {
     boolean isAtHead = chain.gap().isEmpty() && chain.lastOrder() == head().order();
-    return chain.segments().stream()
-        .map(SegmentName::latestMillis)
-        .reduce(Math.max(chain.base().timeMillis(), isAtHead ? head().timeMillis() : 0), Math::max);
+    long lastCommit =
+        chain.segments().stream()
+            .map(SegmentName::latestMillis)
+            .reduce(0L, (earlier, later) -> later == 0 ? earlier : later);
+    return Math.max(chain.base().timeMillis(), Math.max(lastCommit, isAtHead ? head().timeMillis() : 0));
   }
 
   /** Order IDs without a gap, and their times. */

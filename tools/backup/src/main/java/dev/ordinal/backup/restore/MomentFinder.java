@@ -1,5 +1,7 @@
 package dev.ordinal.backup.restore;
 
+import java.util.ArrayList;
+import java.util.stream.IntStream;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.BaseName;
@@ -61,40 +63,100 @@ public final class MomentFinder {
     if (order > chain.lastOrder()) {
       throw outOfRange("order ID %,d".formatted(order), baseMax);
     }
+    return moment instanceof MomentArgument.AtOrder
+        ? withoutDamagedTail(chain, order)
+        : new RestorePoint(chain, order);
+  }
+
+  /**
+   * A segment after the order ID adds only the leases and settings that changed before the next
+   * one. If it is lost, all rows can still be restored.
+   */
+  private RestorePoint withoutDamagedTail(Chain chain, long order) {
+    List<SegmentName> usable = new ArrayList<>();
+    for (SegmentName segment : chain.segmentsFor(order)) {
+      if (segment.afterOrder() == order || order == chain.base().order()) {
+        Optional<String> damage = damageOf(segment);
+        if (damage.isPresent()) {
+          return new RestorePoint(new Chain(chain.base(), usable, order, damage), order);
+        }
+      }
+      usable.add(segment);
+    }
     return new RestorePoint(chain, order);
   }
 
-  /** The last order ID that is known to be at or before {@code time}. */
-  private long orderAt(Instant time) {
-    long millis = time.toEpochMilli();
-    List<SegmentName> all = catalog.segments().current();
-    List<SegmentName> earlier =
-        all.stream().takeWhile(segment -> segment.latestMillis() <= millis).toList();
-    List<Record> around =
-        earlier.size() == all.size() ? List.of() : records(all.get(earlier.size())).toList();
-    long until =
-        around.stream()
-            .filter(record -> record.getTimeMillis() > millis)
-            .map(Record::getOrder)
-            .findFirst()
-            .orElse(Long.MAX_VALUE);
-    return Stream.of(
-            earlier.stream().filter(each -> each.latestMillis() > 0).map(SegmentName::lastOrder),
-            around.stream().filter(each -> each.getTimeMillis() > 0).map(Record::getOrder),
-            catalog.chains().stream()
-                .map(Chain::base)
-                .filter(base -> base.timeMillis() <= millis)
-                .map(BaseName::order))
-        .flatMap(orders -> orders)
-        .filter(order -> order < until && catalog.chainAt(order).isPresent())
-        .max(Comparator.naturalOrder())
-        .orElseThrow(() -> outOfRange(MomentArgument.text(time), Long.MAX_VALUE));
+  private Optional<String> damageOf(SegmentName segment) {
+    try {
+      var _ = reader.batchesOf(segment);
+      return Optional.empty();
+    } catch (BackupException e) {
+      if (e.kind() != Kind.DAMAGED) {
+        throw e;
+      }
+      return Optional.of(segment + " is damaged");
+    }
   }
 
-  /** The transaction with this order ID, if the journal of the backup has it. */
+  /** The order ID that was current at {@code time}. It is never a guess. */
+  private long orderAt(Instant time) {
+    long millis = time.toEpochMilli();
+    Stream<Long> bases =
+        catalog.chains().reversed().stream()
+            .map(Chain::base)
+            .filter(base -> base.timeMillis() <= millis)
+            .map(BaseName::order)
+            // A base can have commits of the instant after its time.
+            .filter(order -> !isAfter(order, millis))
+.limit(1);
+    long order =
+        Stream.concat(transactionsThrough(millis), bases)
+            .filter(each -> catalog.chainAt(each).isPresent())
+            .max(Comparator.naturalOrder())
+            .orElseThrow(() -> outOfRange(MomentArgument.text(time), Long.MAX_VALUE));
+    Chain chain = catalog.chainAt(order).orElseThrow();
+    boolean isAtEnd = order >= chain.lastOrder();
+    // With a gap, the caller names the missing piece.
+    if (isAfter(order + 1, millis)
+        || (isAtEnd && (millis <= catalog.endOf(chain) || chain.gap().isPresent()))) {
+      return order;
+    }
+    throw Kind.OUT_OF_RANGE.of(
+        "%s does not have %s; the last moment known to be before it is order ID %d%s; give that"
+            + " order ID if it will do",
+        archive,
+        MomentArgument.text(time),
+        order,
+        isAtEnd
+            ? ", current at " + MomentArgument.text(Instant.ofEpochMilli(catalog.endOf(chain)))
+            : "");
+  }
+
+  /** Order IDs at or before a time, among them the last one. Times fall if a clock is set back. */
+  private Stream<Long> transactionsThrough(long millis) {
+    List<SegmentName> timed =
+        catalog.segments().current().stream().filter(each -> each.latestMillis() > 0).toList();
+    int later = (int) timed.reversed().stream().takeWhile(s -> s.latestMillis() > millis).count();
+    int first = timed.size() - later;
+    Stream<Long> within =
+        IntStream.range(first, timed.size())
+            .filter(i -> i == first || timed.get(i).latestMillis() < timed.get(i - 1).latestMillis())
+            .mapToObj(timed::get)
+            .flatMap(this::records)
+            .filter(record -> record.getTimeMillis() > 0 && record.getTimeMillis() <= millis)
+            .map(Record::getOrder);
+    return first == 0 ? within : Stream.concat(Stream.of(timed.get(first - 1).lastOrder()), within);
+  }
+
+  private boolean isAfter(long order, long millis) {
+    return record(order).filter(record -> record.getTimeMillis() > millis).isPresent();
+  }
+
+  /** The transaction with this order ID, if an intact segment has it. */
   public Optional<Record> record(long order) {
     return catalog.segments().current().stream()
         .filter(segment -> segment.afterOrder() < order && order <= segment.lastOrder())
+        .filter(segment -> damageOf(segment).isEmpty())
         .findFirst()
         .flatMap(segment -> records(segment).filter(each -> each.getOrder() == order).findFirst());
   }

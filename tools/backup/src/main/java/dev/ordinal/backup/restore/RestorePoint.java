@@ -1,5 +1,6 @@
 package dev.ordinal.backup.restore;
 
+import java.util.Optional;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
@@ -24,6 +25,11 @@ public record RestorePoint(Chain chain, long order) {
       throw Kind.DAMAGED.of(
           "cannot restore order ID %,d from %s: %s", order, chain.base(), e.getMessage());
     }
+  }
+
+  /** The piece that may have had leases and settings of this order ID, and is lost. */
+  public Optional<String> loss() {
+    return chain.gap().filter(_ -> order == chain.lastOrder());
   }
 
   List<SegmentName> segments() {

@@ -18,9 +18,6 @@ import java.util.function.Consumer;
 
 /** Copies the state of a store at its newest order ID into a backup. */
 public final class BaseSaver {
-  /** A replica may be lost while it sends. Each attempt goes to the next one. */
-  private static final int ATTEMPTS_MAX = 5;
-
   /** The hold is short, so that the store soon drops it after a crash of this program. */
   private static final Duration LEASE = Duration.ofMinutes(10);
 
@@ -39,11 +36,12 @@ public final class BaseSaver {
   /** Saves a base beside whatever journal the backup has. */
   public BaseManifest save() throws InterruptedException {
     long firstSegment = archive.head().map(head -> head.segment() + 1).orElse(1L);
-    for (int attempt = 1; ; attempt++) {
+    String hold = "%s/%08x".formatted(archive.id(), ThreadLocalRandom.current().nextInt());
+ for (int attempt = 1; ; attempt++) {
       try {
-        return attempt(firstSegment, archive.id() + "/save");
+        return attempt(firstSegment, hold);
       } catch (OrdinalException e) {
-        if (attempt == ATTEMPTS_MAX || !Retries.mayPass(e)) {
+        if (attempt == Retries.REPLICAS_MAX || !Retries.mayPass(e)) {
           throw e;
         }
         Retries.pause(attempt);

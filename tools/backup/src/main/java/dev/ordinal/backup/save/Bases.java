@@ -28,12 +28,16 @@ final class Bases {
   private @Nullable BaseName newest;
   private long newestBytes;
 
+  /** On this machine's clock, so that a replica with a wrong one causes no bases. */
+  private Instant newestTime = Instant.EPOCH;
+
   /**
    * The writer's {@link SegmentWriter#storedBytes} at the newest base; negative before it began.
    */
   private long journalBytesAtNewest;
 
-  private boolean isPruningDue = true;
+  /** The newest base at the last pruning. Confined to the thread that prunes. */
+  private Optional<BaseName> prunedAt = Optional.empty();
 
   Bases(
       SourceStore store,
@@ -51,6 +55,7 @@ final class Bases {
   /** Continues after a base that the backup has already. */
   synchronized void adopt(Chain chain, Catalog catalog) {
     newest = chain.base();
+ newestTime = Instant.ofEpochMilli(Math.min(newest.timeMillis(), System.currentTimeMillis()));
     newestBytes = catalog.bytesOf(catalog.piecesOf(chain.base()));
     journalBytesAtNewest = -catalog.bytesOf(chain.segments());
   }
@@ -64,9 +69,10 @@ final class Bases {
     long journalBytes = journal.storedBytes();
     BaseManifest base = saver.attempt(journal.durable().segment() + 1, archive.id() + "/base");
     newest = base.name();
+ newestTime = Instant.now();
     newestBytes = base.bytes();
     journalBytesAtNewest = journalBytes;
-    isPruningDue = true;
+    
     report.saved(base);
     return base.name();
   }
@@ -76,7 +82,7 @@ final class Bases {
     if (newest == null || head.order() <= newest.order()) {
       return;
     }
-    Duration age = Duration.ofMillis(head.timeMillis() - newest.timeMillis());
+    Duration age = Duration.between(newestTime, Instant.now());
     long bytesMax = Math.max(JOURNAL_BYTES_MIN, JOURNAL_PER_BASE * newestBytes);
     if (age.compareTo(policy.baseEvery()) >= 0
         || journal.storedBytes() - journalBytesAtNewest > bytesMax) {
@@ -86,7 +92,8 @@ final class Bases {
 
   /** Prunes once after the start, and once after each base. */
   void pruneIfDue() throws InterruptedException {
-    if (policy.keep().isEmpty() || !takePruningDue()) {
+    Optional<BaseName> latest = newest();
+    if (policy.keep().isEmpty() || latest.equals(prunedAt)) {
       return;
     }
     Pruning pruning = new Pruning(archive, Instant.now(), policy.keep().get());
@@ -94,11 +101,6 @@ final class Bases {
       pruning.run(report::progress);
       report.pruned(pruning);
     }
-  }
-
-  private synchronized boolean takePruningDue() {
-    boolean isDue = isPruningDue;
-    isPruningDue = false;
-    return isDue;
+    prunedAt = latest;
   }
 }

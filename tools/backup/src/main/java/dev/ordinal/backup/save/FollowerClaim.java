@@ -1,5 +1,7 @@
 package dev.ordinal.backup.save;
 
+import dev.ordinal.backup.catalog.JournalHead;
+import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Facts;
@@ -17,18 +19,21 @@ final class FollowerClaim {
 
   FollowerClaim(Archive archive) {
     this.archive = archive;
-    archive.write(Archive.FOLLOWER, Facts.content(Map.of("id", id)));
+    if (archive.head().isEmpty() && archive.segments().current().isEmpty()) {
+      archive.writeHead(JournalHead.NONE);
+    }
+    archive.write(Catalog.FOLLOWER, Facts.content(Map.of("id", id)));
   }
 
   /** Throws if another process has taken over, or if the backup is gone. */
   void check() {
     Facts claim =
         archive
-            .findFacts(Archive.FOLLOWER)
+            .findFacts(Catalog.FOLLOWER)
             .orElseThrow(() ->
                 Kind.DAMAGED.of(
                     "%s is missing: the backup was deleted, or its volume is not mounted",
-                    archive.addressOf(Archive.FOLLOWER)));
+                    archive.addressOf(Catalog.FOLLOWER)));
     if (claim.get("id") != id) {
       throw Kind.REFUSED.of(
           "another process now follows into %s; run one follower for each destination", archive);

@@ -1,5 +1,6 @@
 package dev.ordinal.backup.save;
 
+import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.Merger;
 import dev.ordinal.backup.catalog.BaseName;
@@ -51,6 +52,9 @@ public final class FollowingBackup {
   /** The failures since the last batch. */
   private int failures;
 
+  /** How many replicas could not send the next changes, since the last batch. */
+  private int refusals;
+
   /** Confined to the thread that tracks. */
   private JournalHead tracked = JournalHead.NONE;
 
@@ -67,12 +71,18 @@ public final class FollowingBackup {
     measure(catalog);
     this.journal = new SegmentWriter(archive, endOf(catalog));
     this.bases = new Bases(store, archive, journal, policy, report);
-    Optional<Chain> intact =
-        catalog
-            .chainAt(Long.MAX_VALUE)
-            .filter(chain -> chain.gap().isEmpty() && catalog.has(chain.base().manifest()));
+    Optional<Chain> intact = catalog.chainAt(Long.MAX_VALUE).filter(chain -> isWhole(chain, catalog));
     intact.ifPresent(chain -> bases.adopt(chain, catalog));
-    this.canResume = intact.isPresent() && catalog.has(JournalHead.NAME);
+    this.canResume = intact.isPresent() && journal.order() > 0;
+  }
+
+  private boolean isWhole(Chain chain, Catalog catalog) {
+    if (chain.gap().isPresent() || !catalog.has(chain.base().manifest())) {
+      return false;
+    }
+    Optional<String> missing = BaseManifest.read(archive, chain.base()).missingIn(catalog);
+    missing.ifPresent(piece -> report.gap(archive.addressOf(piece) + " is missing"));
+    return missing.isEmpty();
   }
 
   /** After a crash, the head may be one segment behind. */
@@ -160,15 +170,20 @@ public final class FollowingBackup {
   }
 
   private void followFromHere() throws InterruptedException {
+ boolean isHeld = false;
     try {
       // The head exists before the first segment does. If it cannot be written, the hold runs out.
       journal.flush();
       store.hold(holdName(), journal.durable().order(), policy.hold());
-      copyChanges();
+ isHeld = true;
+ copyChanges();
     } catch (OrdinalException e) {
-      if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE) {
+      // Another replica may have what this one cannot send, for example during an upgrade.
+      if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE
+          || (isHeld && ++refusals < Retries.REPLICAS_MAX)) {
         throw e;
       }
+      refusals = 0;
       archive.requireHistory(store.history());
       canResume = false;
       report.gap(
@@ -200,7 +215,8 @@ public final class FollowingBackup {
             .next(isStreaming ? SILENCE_MAX : store.timeout())
             .orElseThrow(() -> BackupException.Kind.UNAVAILABLE.of("a replica ended the stream")));
     failures = 0;
-    if (!isStreaming) {
+ refusals = 0;
+ if (!isStreaming) {
       isStreaming = true;
       report.following(before);
     }

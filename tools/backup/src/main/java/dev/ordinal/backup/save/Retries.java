@@ -6,6 +6,9 @@ import java.time.Duration;
 
 /** Which failures are worth another attempt, and when. */
 final class Retries {
+  /** Each attempt goes to the next replica, so this many reach all of the largest usual store. */
+  static final int REPLICAS_MAX = 7;
+
   private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
 
   /** The longest pause is 1.6 s. */
@@ -16,9 +19,8 @@ final class Retries {
   /** Whether the failure can end without an operator. */
   static boolean mayPass(RuntimeException failure) {
     return switch (failure) {
-      case OrdinalException store ->
-          store.kind() != OrdinalException.Kind.REFUSED
-              && store.kind() != OrdinalException.Kind.INVALID;
+      // Even an unknown call can pass: during an upgrade, another replica knows it.
+      case OrdinalException store -> store.kind() != OrdinalException.Kind.REFUSED;
       case BackupException backup -> backup.kind() == BackupException.Kind.UNAVAILABLE;
       default -> false;
     };

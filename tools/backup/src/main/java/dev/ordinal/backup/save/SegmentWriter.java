@@ -74,7 +74,10 @@ final class SegmentWriter {
     }
     order = batch.getLastOrder();
     latestMillis = Math.max(latestMillis, batch.getLatestMillis());
-    completeMillis = Math.max(completeMillis, batch.getCompleteAtMillis());
+    // Not the maximum: one reading of a wrong clock must not stay.
+    if (batch.getCompleteAtMillis() != 0) {
+      completeMillis = batch.getCompleteAtMillis();
+    }
   }
 
   boolean hasPending() {
