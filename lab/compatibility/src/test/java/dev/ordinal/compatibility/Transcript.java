@@ -24,6 +24,7 @@ record Transcript(String text) {
               "\\b(?:\\p{XDigit}{12}|\\p{XDigit}{32})\\b", // a digest, a task
               "(?<=history |digest )\\p{XDigit}+\\b",
               "\\d+\\.\\d(?= KiB)", // the size of a backup
+              "(?<=order ID )\\d(?:,?\\d{3}){5}\\b", // in a restored store
               "\\d+(?= objects)",
               "(?<=\\()\\p{XDigit}{8,}(?=\\))", // a commit
               "(?<=\\b\\p{XDigit}{12} )\\d+(?=\n)", // the memory of a replica, after its digest

@@ -53,7 +53,7 @@ final class NewStore {
       paramLabel = "N",
       description =
           "Make only this member, in --dir. Each machine needs the same --members, --profile,"
- + " --cluster, --to, --base and --above; --dry-run prints the last four.")
+              + " --cluster, --to, --base and --above; --dry-run prints the last four.")
   private @Nullable Integer node;
 
   @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of --node.")

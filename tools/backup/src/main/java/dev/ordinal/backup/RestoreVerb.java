@@ -11,6 +11,8 @@ import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.backup.RestoredStore;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Within;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -27,8 +29,6 @@ import picocli.CommandLine.Option;
       "It changes neither the backup nor a directory in use, and can be repeated if it is killed."
     })
 final class RestoreVerb extends BackupVerb {
-  private static final String LOSS =
-      "warning: %s; leases and settings that changed after the last transaction may be lost";
 
   @SuppressWarnings("NullAway.Init") // picocli requires it
   @Option(
@@ -46,8 +46,8 @@ final class RestoreVerb extends BackupVerb {
       names = "--above",
       paramLabel = "ORDER_ID",
       description =
-          "The highest order ID that clients may have seen, also in a store that was restored"
-              + " earlier. Default: the end of the backup.")
+          "The highest order ID that clients may have seen. Default: the end of the backup,"
+              + " or the microseconds since 1970 if those are more.")
   private @Nullable Long above;
 
   @Within(min = 0)
@@ -79,7 +79,9 @@ final class RestoreVerb extends BackupVerb {
       MomentFinder finder = new MomentFinder(archive, catalog);
       RestorePoint point = finder.find(moment, Objects.requireNonNullElse(baseMax, Long.MAX_VALUE));
       long end = catalog.lastOrder();
-      long highest = Objects.requireNonNullElse(above, end);
+      // The clock puts this store above any that was restored from the same backup before.
+      long micros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+      long highest = Objects.requireNonNullElse(above, Math.max(end, micros));
       if (highest < end) {
         throw usage(
             "--above is %d, but the backup reaches order ID %d; stop its follower if it runs"
@@ -87,7 +89,7 @@ final class RestoreVerb extends BackupVerb {
       }
       ChosenMoment chosen = ChosenMoment.of(point, finder, end);
       output.result(chosen, chosen::text);
-      point.loss().ifPresent(loss -> output.note(LOSS.formatted(archive.addressOf(loss))));
+      point.loss().ifPresent(loss -> warnOf(archive.addressOf(loss), output));
       output.note("warning: rights that were revoked after that moment return; revoke them again");
       if (dryRun) {
         printPlan(
@@ -99,12 +101,19 @@ final class RestoreVerb extends BackupVerb {
     return 0;
   }
 
+  private static void warnOf(String loss, Output output) {
+    output.note(
+        "warning: %s; leases and settings that changed after the last transaction may be lost"
+            .formatted(loss));
+  }
+
   private void checkOptions() {
     store.check();
     if (!dryRun && !store.hasDirectories()) {
       throw usage("name where to restore: --data DIR for all replicas, or --node N --dir DIR");
     }
-    if (store.isOneNode() && (above == null || baseMax == null || !(moment instanceof MomentArgument.AtOrder))) {
+    if (store.isOneNode()
+        && (above == null || baseMax == null || !(moment instanceof MomentArgument.AtOrder))) {
       throw usage(
           "--node needs an order ID in --to, --base and --above, so that all restore the same;"
               + " --dry-run without --node prints them");

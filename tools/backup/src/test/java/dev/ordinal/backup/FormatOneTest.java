@@ -4,9 +4,9 @@ import static dev.ordinal.backup.Typed.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.destination.Destination.StoredObject;
 import dev.ordinal.backup.destination.FolderDestination;
@@ -131,7 +131,7 @@ class FormatOneTest {
   }
 
   @Test
-  void verifyNamesEveryProblemAndARestoreLeavesNothing() throws IOException {
+  void verifyNamesEveryProblemAndARestoreLeavesNoData() throws IOException {
     String segment = pieces.stream().filter(n -> n.startsWith("journal/")).toList().getLast();
     Files.write(copy(segment), new byte[99]);
     Files.write(copy(Catalog.FOLLOWER), new byte[99]);
@@ -139,7 +139,7 @@ class FormatOneTest {
         .contains(segment + " is damaged", "follower is damaged");
     Path data = Files.createDirectory(folder.resolve("data"));
     backup("restore", copy(""), "--key-file", KEY, "--to", "latest", "--data", data).endedWith(6);
-    assertThat(new FolderDestination(data).list("")).isEmpty();
+    assertThat(new FolderDestination(data).list("")).allMatch(marker -> marker.bytes() == 0);
   }
 
   @Test
@@ -147,9 +147,11 @@ class FormatOneTest {
     String segment = pieces.stream().filter(n -> n.startsWith("journal/")).toList().getFirst();
     Files.write(copy(segment), new byte[99]);
     Path data = folder.resolve("data");
-    assertThat(backup("restore", copy(""), "--key-file", KEY, "--to", 4, "--data", data).endedWith(6))
+    assertThat(
+            backup("restore", copy(""), "--key-file", KEY, "--to", 4, "--data", data).endedWith(6))
         .contains("it has the changes after order ID 2");
-    assertThat(backup("restore", copy(""), "--key-file", KEY, "--to", 2, "--data", data).endedWith(0))
+    assertThat(
+            backup("restore", copy(""), "--key-file", KEY, "--to", 2, "--data", data).endedWith(0))
         .contains(segment + " is damaged; leases", "restored 2 rows");
   }
 

@@ -10,7 +10,8 @@ final class Restored {
   /** Restores each of two members by itself, as separate machines do. */
   static TestCluster start(Path backup, long order, long base, long above, Path data) {
     return TestCluster.startOn(
-        data, 2,
+        data,
+        2,
         store -> {
           for (int node : store.members().nodes()) {
             Typed.backup(
@@ -18,7 +19,7 @@ final class Restored {
                     backup,
                     "--to=" + order,
                     "--base=" + base,
-"--above=" + above,
+                    "--above=" + above,
                     "--cluster=" + store.id(),
                     "--members=" + store.members(),
                     "--node=" + node,

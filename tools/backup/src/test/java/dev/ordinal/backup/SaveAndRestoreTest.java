@@ -152,8 +152,17 @@ class SaveAndRestoreTest {
             backup("restore", saved(), "--to", last - 1, "--data", folder, "--dry-run")
                 .endedWith(0))
         .contains("last restored:  %d at 2".formatted(last - 1), "first left out: " + last)
-        .contains("revoked", "--above " + last);
+        .contains("revoked", "--to %d --base %d --above ".formatted(last - 1, middle));
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void aSecondRestoreBeginsAboveTheFirst() {
+    Object[] restore = {
+      "restore", saved(), "--to=latest", "--replicas=1", "--json", "--data", folder
+    };
+    long earlier = backup(restore).json(1).get("firstOrder").asLong();
+    assertThat(backup(restore).json(1).get("firstOrder").asLong()).isGreaterThan(earlier);
   }
 
   @Test
@@ -176,9 +185,14 @@ class SaveAndRestoreTest {
   void aSegmentWithAFutureTimeDoesNotHideLaterOnes() {
     Path copy = copy();
     try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
-      SegmentName old = archive.segments().current().stream().filter(s -> s.latestMillis() > 0).findFirst().orElseThrow();
+      SegmentName old =
+          archive.segments().current().stream()
+              .filter(s -> s.latestMillis() > 0)
+              .findFirst()
+              .orElseThrow();
       SegmentName future =
-          new SegmentName(old.first(), old.last(), old.afterOrder(), old.lastOrder(), 2 * old.latestMillis());
+          new SegmentName(
+              old.first(), old.last(), old.afterOrder(), old.lastOrder(), 2 * old.latestMillis());
       archive.write(future.toString(), archive.read(old.toString()));
       archive.destination().delete(old.toString());
     }
@@ -235,6 +249,16 @@ class SaveAndRestoreTest {
       assertThat(reader.batchesOf(listed.getLast())).containsSubsequence(batches);
     }
     assertThat(rowsAt(copy, last - 1)).isEqualTo(rowsAt(last - 1));
+  }
+
+  /** A port for peers does not know the calls, as a replica of version 0.2 does not. */
+  @Test
+  void aReplicaThatCannotSendABaseIsSkipped() {
+    String addresses = store.addresses().getFirst() + "," + store.members().member(1).peers();
+    // Each run begins with a random address.
+    for (int run = 0; run < 4; run++) {
+      backup("save", folder, "--addresses", addresses).endedWith(0);
+    }
   }
 
   @Test

@@ -1,10 +1,10 @@
 package dev.ordinal.backup.archive;
 
-import dev.ordinal.backup.error.BackupException;
-import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.catalog.Segments;
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Frames;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
@@ -53,11 +53,12 @@ public final class ChainReader {
   public List<ChangeBatch> batchesOf(SegmentName segment) {
     try {
       return find(segment)
-        .or(() -> inMerged(segment, archive.segments()))
-        .orElseThrow(() -> archive.missing(segment.toString()));
+          .or(() -> inMerged(segment, archive.segments()))
+          .orElseThrow(() -> archive.missing(segment.toString()));
     } catch (BackupException e) {
       throw e.kind() == Kind.DAMAGED
-          ? Kind.DAMAGED.of("%s; it has the changes after order ID %d", e.getMessage(), segment.afterOrder())
+          ? Kind.DAMAGED.of(
+              "%s; it has the changes after order ID %d", e.getMessage(), segment.afterOrder())
           : e;
     }
   }

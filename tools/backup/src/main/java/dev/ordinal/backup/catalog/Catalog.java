@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a backup contains, according to the names of its objects and its head. */
 public final class Catalog {
-  /** The piece that names the process that follows into the backup. It is written after the head. */
+  /**
+   * The piece that names the process that follows into the backup. It is written after the head.
+   */
   public static final String FOLLOWER = "follower";
 
   private final SortedMap<String, Long> sizes;
@@ -131,7 +133,8 @@ public final class Catalog {
         chain.segments().stream()
             .map(SegmentName::latestMillis)
             .reduce(0L, (earlier, later) -> later == 0 ? earlier : later);
-    return Math.max(chain.base().timeMillis(), Math.max(lastCommit, isAtHead ? head().timeMillis() : 0));
+    return Math.max(
+        chain.base().timeMillis(), Math.max(lastCommit, isAtHead ? head().timeMillis() : 0));
   }
 
   /** Order IDs without a gap, and their times. */

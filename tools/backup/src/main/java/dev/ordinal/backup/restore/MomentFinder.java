@@ -1,7 +1,5 @@
 package dev.ordinal.backup.restore;
 
-import java.util.ArrayList;
-import java.util.stream.IntStream;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.BaseName;
@@ -17,10 +15,12 @@ import dev.ordinal.proto.backup.v1.ChangeList;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the order ID that a moment means in a backup, and the transactions around it. */
@@ -108,7 +108,7 @@ public final class MomentFinder {
             .map(BaseName::order)
             // A base can have commits of the instant after its time.
             .filter(order -> !isAfter(order, millis))
-.limit(1);
+            .limit(1);
     long order =
         Stream.concat(transactionsThrough(millis), bases)
             .filter(each -> catalog.chainAt(each).isPresent())
@@ -140,7 +140,8 @@ public final class MomentFinder {
     int first = timed.size() - later;
     Stream<Long> within =
         IntStream.range(first, timed.size())
-            .filter(i -> i == first || timed.get(i).latestMillis() < timed.get(i - 1).latestMillis())
+            .filter(
+                i -> i == first || timed.get(i).latestMillis() < timed.get(i - 1).latestMillis())
             .mapToObj(timed::get)
             .flatMap(this::records)
             .filter(record -> record.getTimeMillis() > 0 && record.getTimeMillis() <= millis)

@@ -1,6 +1,5 @@
 package dev.ordinal.backup.restore;
 
-import java.util.Optional;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
@@ -9,6 +8,7 @@ import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.server.backup.BackupRefused;
 import dev.ordinal.server.backup.BackupSink;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** An order ID, and the base and the segments that restore it. */

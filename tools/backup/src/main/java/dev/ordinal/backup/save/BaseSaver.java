@@ -37,7 +37,7 @@ public final class BaseSaver {
   public BaseManifest save() throws InterruptedException {
     long firstSegment = archive.head().map(head -> head.segment() + 1).orElse(1L);
     String hold = "%s/%08x".formatted(archive.id(), ThreadLocalRandom.current().nextInt());
- for (int attempt = 1; ; attempt++) {
+    for (int attempt = 1; ; attempt++) {
       try {
         return attempt(firstSegment, hold);
       } catch (OrdinalException e) {

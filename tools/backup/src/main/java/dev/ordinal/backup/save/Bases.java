@@ -55,7 +55,7 @@ final class Bases {
   /** Continues after a base that the backup has already. */
   synchronized void adopt(Chain chain, Catalog catalog) {
     newest = chain.base();
- newestTime = Instant.ofEpochMilli(Math.min(newest.timeMillis(), System.currentTimeMillis()));
+    newestTime = Instant.ofEpochMilli(Math.min(newest.timeMillis(), System.currentTimeMillis()));
     newestBytes = catalog.bytesOf(catalog.piecesOf(chain.base()));
     journalBytesAtNewest = -catalog.bytesOf(chain.segments());
   }
@@ -69,10 +69,10 @@ final class Bases {
     long journalBytes = journal.storedBytes();
     BaseManifest base = saver.attempt(journal.durable().segment() + 1, archive.id() + "/base");
     newest = base.name();
- newestTime = Instant.now();
+    newestTime = Instant.now();
     newestBytes = base.bytes();
     journalBytesAtNewest = journalBytes;
-    
+
     report.saved(base);
     return base.name();
   }

@@ -1,8 +1,8 @@
 package dev.ordinal.backup.save;
 
-import dev.ordinal.backup.catalog.JournalHead;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.catalog.Catalog;
+import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Facts;
 import java.util.Map;

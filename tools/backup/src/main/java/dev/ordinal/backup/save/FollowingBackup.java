@@ -1,7 +1,7 @@
 package dev.ordinal.backup.save;
 
-import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Merger;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.Catalog;
@@ -71,7 +71,8 @@ public final class FollowingBackup {
     measure(catalog);
     this.journal = new SegmentWriter(archive, endOf(catalog));
     this.bases = new Bases(store, archive, journal, policy, report);
-    Optional<Chain> intact = catalog.chainAt(Long.MAX_VALUE).filter(chain -> isWhole(chain, catalog));
+    Optional<Chain> intact =
+        catalog.chainAt(Long.MAX_VALUE).filter(chain -> isWhole(chain, catalog));
     intact.ifPresent(chain -> bases.adopt(chain, catalog));
     this.canResume = intact.isPresent() && journal.order() > 0;
   }
@@ -170,13 +171,13 @@ public final class FollowingBackup {
   }
 
   private void followFromHere() throws InterruptedException {
- boolean isHeld = false;
+    boolean isHeld = false;
     try {
       // The head exists before the first segment does. If it cannot be written, the hold runs out.
       journal.flush();
       store.hold(holdName(), journal.durable().order(), policy.hold());
- isHeld = true;
- copyChanges();
+      isHeld = true;
+      copyChanges();
     } catch (OrdinalException e) {
       // Another replica may have what this one cannot send, for example during an upgrade.
       if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE
@@ -215,8 +216,8 @@ public final class FollowingBackup {
             .next(isStreaming ? SILENCE_MAX : store.timeout())
             .orElseThrow(() -> BackupException.Kind.UNAVAILABLE.of("a replica ended the stream")));
     failures = 0;
- refusals = 0;
- if (!isStreaming) {
+    refusals = 0;
+    if (!isStreaming) {
       isStreaming = true;
       report.following(before);
     }
