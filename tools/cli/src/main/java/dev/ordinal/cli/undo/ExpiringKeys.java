@@ -6,8 +6,11 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.LeaseInfo;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Value;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that a revert must leave alone, because it would turn them into permanent ones: locks,
- * and keys that have ended with their lease or time to live. A row does not say that it expires, so
- * they are found by their traces.
+ * The keys that must not be copied, because they depend on a lease and the copy would be permanent:
+ * locks, elections, leased and expired keys, and counters with claims. A row does not name its
+ * lease, so they are found by their traces, and some are missed.
  */
 public final class ExpiringKeys {
   /** The client keeps a row for each won election: this prefix, 16 digits, a slash and the key. */
@@ -64,7 +67,22 @@ public final class ExpiringKeys {
         });
   }
 
-  /** Adds the keys that existed at {@code then}, and have expired through {@code now}. */
+  /** Adds the keys and counters under {@code prefix} that belong to a lease now. */
+  public void addLeased(OrdinalClient client, String prefix) {
+    KeyRange range = RowComparison.under(prefix);
+    RowProgress progress = new RowProgress("leases checked", say);
+    for (long id : client.leases().ids()) {
+      client.leases().describe(id).stream()
+          .flatMap(lease ->
+              Stream.concat(
+                  lease.keys().stream(), lease.claims().stream().map(LeaseInfo.Claim::counter)))
+          .filter(range::contains)
+          .forEach(keys::add);
+      progress.run();
+    }
+  }
+
+  /** Adds the keys of {@code then} that the end of a lease has changed through {@code now}. */
   public void addExpired(OrdinalClient client, String prefix, OrderId then, OrderId now) {
     Snapshot past = client.snapshot(Consistency.at(then));
     List<Key> prefixes = prefix.isEmpty() ? List.of() : List.of(Key.of(prefix));
@@ -94,8 +112,20 @@ public final class ExpiringKeys {
 
   private static Stream<Key> expiredBy(JournalRecord record) {
     return record.author().session() == 0 && "lease-ended".equals(record.labels().get("cause"))
-        ? record.changes().stream().filter(Change::isDeletion).map(Change::key)
+        ? record.changes().stream().map(Change::key)
         : Stream.empty();
+  }
+
+  /** Runs {@code search}. If the caller lacks a right for it, says {@code otherwise}. */
+  public void ifAllowed(String otherwise, Runnable search) {
+    try {
+      search.run();
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.REFUSED) {
+        throw failure;
+      }
+      say.accept(otherwise);
+    }
   }
 
   /** Whether the key is one of them. If so, it counts for {@link #report}. */
@@ -110,20 +140,18 @@ public final class ExpiringKeys {
     return true;
   }
 
-  private static boolean isLock(@Nullable Content content) {
+  static boolean isLock(@Nullable Content content) {
     return content instanceof Value value
         && value.size() <= LOCK_BYTES_MAX
         && LOCK.matcher(new String(value.toBytes(), StandardCharsets.ISO_8859_1)).matches();
   }
 
-  /** Names the keys that were skipped. */
-  public void report() {
+  /** Names the keys that were skipped, if any, between two texts. */
+  public void report(String before, String after) {
     if (skipped > 0) {
-      say.accept(
-          "left alone, because they are locks or have expired: %s%s; --expiring reverts them too"
-              .formatted(
-                  String.join(", ", named.stream().map(Key::toString).toList()),
-                  skipped > NAMED_MAX ? " and %,d more".formatted(skipped - NAMED_MAX) : ""));
+      String names = String.join(", ", named.stream().map(Key::toString).toList());
+      String more = skipped > NAMED_MAX ? " and %,d more".formatted(skipped - NAMED_MAX) : "";
+      say.accept(before + names + more + after);
     }
   }
 }

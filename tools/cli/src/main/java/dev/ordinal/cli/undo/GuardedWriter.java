@@ -8,11 +8,14 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +47,21 @@ public final class GuardedWriter {
   public static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Outcome outcome;
+    private final transient @Nullable Outcome outcome;
+
+    private Stopped(Key changed) {
+      super("another client changed %s meanwhile, and its write was kept".formatted(changed));
+      this.outcome = null;
+    }
 
     private Stopped(Outcome outcome) {
       super(outcome.toString());
       this.outcome = outcome;
     }
 
-    public Outcome outcome() {
-      return outcome;
+    /** Empty if another client changed a key, which the message names. */
+    public Optional<Outcome> outcome() {
+      return Optional.ofNullable(outcome);
     }
   }
 
@@ -69,7 +78,7 @@ public final class GuardedWriter {
 
   /** Queues a difference whose key is not pending. May commit, and throw {@link Stopped}. */
   public void add(KeyDifference difference) {
-    int parts = Math.max(guards(difference).size(), operations(difference).size());
+    int parts = operations(difference).size();
     long size =
         OVERHEAD_BYTES
             + 2L * parts * difference.key().toBytes().length
@@ -92,7 +101,7 @@ public final class GuardedWriter {
     if (pending.isEmpty()) {
       return;
     }
-    Transaction.Builder transaction = Transaction.blind();
+    Transaction.Builder transaction = begin();
     labels.forEach(transaction::label);
     for (KeyDifference difference : pending.values()) {
       guards(difference).forEach(transaction::require);
@@ -100,7 +109,11 @@ public final class GuardedWriter {
     }
     Outcome outcome = client.commit(transaction.build());
     if (!(outcome instanceof Outcome.Committed committed)) {
-      throw new Stopped(outcome);
+      Key changed =
+          outcome instanceof Outcome.Refused refused && !refused.refusals().isEmpty()
+              ? refused.refusals().getFirst().key()
+              : null;
+      throw changed == null ? new Stopped(outcome) : new Stopped(changed);
     }
     last = committed.order();
     transactions++;
@@ -110,15 +123,33 @@ public final class GuardedWriter {
     bytes = 0;
   }
 
+  /**
+   * No guard covers a counter's bounds. So counters are compared at a new snapshot, and the
+   * transaction conflicts with any later write to them.
+   */
+  private Transaction.Builder begin() {
+    List<KeyDifference> counters =
+        pending.values().stream().filter(each -> each.before() instanceof Counter).toList();
+    if (counters.isEmpty()) {
+      return Transaction.blind();
+    }
+    Snapshot now = client.snapshot();
+    Map<Key, Row> rows = now.getAll(counters.stream().map(KeyDifference::key).toList());
+    for (KeyDifference counter : counters) {
+      Row row = rows.get(counter.key());
+      if (row == null || !row.content().equals(counter.before())) {
+        throw new Stopped(counter.key());
+      }
+    }
+    return Transaction.reading(now);
+  }
+
   private static List<Guard> guards(KeyDifference difference) {
     Key key = difference.key();
     return switch (difference.before()) {
       case null -> List.of(Guard.absent(key));
       case Value value -> List.of(Guard.valueEquals(key, value));
-      case Counter counter ->
-          List.of(
-              Guard.counterAtLeast(key, counter.value()),
-              Guard.counterAtMost(key, counter.value()));
+      case Counter _ -> List.of();
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 /** The rows of one moment, from a store's retained history or from a backup. */
 public interface PastRows extends AutoCloseable {
   StoreMoment moment();
+
+  HistoryId history();
 
   /** Passes the rows under {@code prefix} to {@code each}, ascending. The prefix may be empty. */
   void scan(String prefix, Consumer<Row> each);
@@ -25,6 +28,11 @@ public interface PastRows extends AutoCloseable {
       @Override
       public StoreMoment moment() {
         return moment;
+      }
+
+      @Override
+      public HistoryId history() {
+        return snapshot.history();
       }
 
       @Override

@@ -101,11 +101,15 @@ public final class RowLines {
           "%s is a row of the access rules or of an election, and cannot be imported"
               .formatted(key));
     }
-    return new Line(
-        key,
+    Content content =
         line.has("value")
             ? Value.of(bytes(line.get("value"), "the value"))
-            : counter(line.get("counter")));
+            : counter(line.get("counter"));
+    if (ExpiringKeys.isLock(content)) {
+      throw new IllegalArgumentException(
+          "%s is a held lock, which would never be released; remove this line".formatted(key));
+    }
+    return new Line(key, content);
   }
 
   private static byte[] bytes(JsonNode node, String what) {

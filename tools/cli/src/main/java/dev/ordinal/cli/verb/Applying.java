@@ -5,8 +5,6 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.DifferenceCounts;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyDifference;
-import dev.ordinal.client.Key;
-import dev.ordinal.client.Outcome;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -45,10 +43,11 @@ final class Applying {
       differences.find(writer::add);
       writer.flush();
     } catch (GuardedWriter.Stopped stopped) {
-      store.say(why(stopped.outcome()));
+      store.say(
+          stopped.outcome().map(Committing::text).orElse(String.valueOf(stopped.getMessage())));
       print(false);
       store.say(again);
-      return Committing.exitCode(stopped.outcome());
+      return stopped.outcome().map(Committing::exitCode).orElse(ExitCode.REFUSED);
     } catch (IOException | RuntimeException failure) {
       if (writer.transactions() > 0) {
         print(false);
@@ -58,16 +57,6 @@ final class Applying {
     }
     print(true);
     return ExitCode.OK;
-  }
-
-  private static String why(Outcome outcome) {
-    Key key =
-        outcome instanceof Outcome.Refused refused && !refused.refusals().isEmpty()
-            ? refused.refusals().getFirst().key()
-            : null;
-    return key == null
-        ? Committing.text(outcome)
-        : "another client changed %s meanwhile, and its write was kept".formatted(key);
   }
 
   private void print(boolean complete) {

@@ -59,6 +59,7 @@ public final class DiffVerb extends StoreVerb {
       DifferenceLines lines = new DifferenceLines(out);
       try (HistoryHold _ = new HistoryHold(client, "diff", oldest)) {
         Snapshot rows = client.snapshot(Consistency.at(after.order()));
+        var _ = PastOptions.isSameHistory(before, rows, store);
         RowComparison.compare(
             before, rows, prefix, new RowProgress("keys compared", store::say), lines);
       }

@@ -3,8 +3,10 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.client.OrdinalClient;
@@ -41,17 +43,23 @@ public final class ExportVerb extends StoreVerb {
     try (PastRows rows = past.open(moment, client, store);
         HistoryHold _ =
             past.isBackup() ? null : new HistoryHold(client, "export", rows.moment().order())) {
+      ExpiringKeys locks = new ExpiringKeys(store::say);
+      locks.ifAllowed(
+          "elections are exported like other keys: finding them needs 'read' on ordinal/campaign/",
+          () -> locks.addElections(rows));
       rows.scan(
           prefix,
           row -> {
-            if (!GuardedWriter.isInternal(row.key())) {
+            if (!GuardedWriter.isInternal(row.key())
+                && !locks.skips(new KeyDifference(row.key(), null, row.content()))) {
               out.writeLine(Printer.json(Shown.Entry.of(row)));
               exported.run();
             }
           });
       out.flush();
+      locks.report("left out, because they are locks or elections: ", "");
       store.say(
-          "exported %,d %s at %s"
+          "exported %,d %s at %s, without leases, times to live and claims"
               .formatted(
                   exported.count(),
                   exported.count() == 1 ? "key" : "keys",

@@ -3,11 +3,13 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.restore.BackupSnapshot;
 import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.function.Consumer;
@@ -46,10 +48,27 @@ final class PastOptions {
     }
   }
 
+  /** Whether {@code rows} belong to the history of {@code present}. If not, it says so. */
+  static boolean isSameHistory(PastRows rows, Snapshot present, Store store) {
+    if (rows.history().equals(present.history())) {
+      return true;
+    }
+    store.say(
+        ("the backup has the history %s, and the store %s: it is of another store, or from"
+                + " before a restore")
+            .formatted(rows.history(), present.history()));
+    return false;
+  }
+
   private record BackupRows(BackupSnapshot snapshot) implements PastRows {
     @Override
     public StoreMoment moment() {
       return snapshot.moment();
+    }
+
+    @Override
+    public HistoryId history() {
+      return snapshot.history();
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Printable;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.StoreMoment;
@@ -50,8 +49,15 @@ public final class RevertVerb extends StoreVerb {
 
   @Option(
       names = "--expiring",
-      description = "Also revert locks and keys that have expired. They become permanent.")
+      description =
+          "Also revert the keys that are known to depend on a lease, such as locks. Any key that"
+              + " is written back is permanent, with or without this option.")
   private boolean withExpiring;
+
+  @Option(
+      names = "--other-history",
+      description = "Accept a backup of another store, or of this one before it was restored.")
+  private boolean otherHistory;
 
   @Option(names = "--all", description = "Revert all keys but the access rules.")
   private boolean all;
@@ -79,6 +85,9 @@ public final class RevertVerb extends StoreVerb {
                 .formatted(MomentArgument.text(time)));
       }
       Snapshot present = client.snapshot();
+      if (!PastOptions.isSameHistory(target, present, store) && !otherHistory && !dryRun) {
+        throw usage("to take keys from the backup of another history, add --other-history");
+      }
       OrderId from = present.order();
       store.say(
           "from order ID %,d back to %s"
@@ -90,29 +99,19 @@ public final class RevertVerb extends StoreVerb {
   }
 
   private void findExpiring(ExpiringKeys keys, OrdinalClient client, PastRows target, OrderId now) {
-    ifAllowed(
+    keys.ifAllowed(
         "elections are reverted like other keys: finding them needs 'read' on ordinal/campaign/",
         () -> {
           keys.addElections(target);
           keys.addElections(PastRows.retained(client, new StoreMoment(now, Optional.empty())));
         });
-    if (past.isBackup()) {
-      store.say("keys that had a lease or a time to live return as permanent keys, except locks");
-      return;
-    }
-    ifAllowed(
-        "expired keys return as permanent keys: finding them needs 'subscribe' on the prefix",
-        () -> keys.addExpired(client, prefix, target.moment().order(), now));
-  }
-
-  private void ifAllowed(String otherwise, Runnable search) {
-    try {
-      search.run();
-    } catch (OrdinalException failure) {
-      if (failure.kind() != OrdinalException.Kind.REFUSED) {
-        throw failure;
-      }
-      store.say(otherwise);
+    keys.ifAllowed(
+        "keys and claims of live leases are reverted too: finding them needs 'admin' on all keys",
+        () -> keys.addLeased(client, prefix));
+    if (!past.isBackup()) {
+      keys.ifAllowed(
+          "expired keys and claims return: finding them needs 'subscribe' on the prefix",
+          () -> keys.addExpired(client, prefix, target.moment().order(), now));
     }
   }
 
@@ -120,6 +119,9 @@ public final class RevertVerb extends StoreVerb {
     if (all != prefix.isEmpty()) {
       throw usage(
           all ? "give PREFIX or --all, not both" : "give a PREFIX that is not empty, or --all");
+    }
+    if (otherHistory && !past.isBackup()) {
+      throw usage("--other-history needs a backup; name it with --from");
     }
     if (!all && GuardedWriter.isInternal(Key.of(prefix))) {
       throw usage(
@@ -142,6 +144,9 @@ public final class RevertVerb extends StoreVerb {
     if (!withExpiring) {
       findExpiring(expiring, client, target, present.order());
     }
+    store.say(
+        "keys are written back without a lease or a time to live, and counters without claims;"
+            + " --exclude leaves out prefixes that use them");
     Applying.Differences differences =
         each -> {
           RowComparison.compare(
@@ -157,7 +162,8 @@ public final class RevertVerb extends StoreVerb {
                   each.accept(change.reversed());
                 }
               });
-          expiring.report();
+          expiring.report(
+              "left alone, because they depend on a lease: ", "; --expiring reverts them too");
         };
     GuardedWriter writer =
         new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));

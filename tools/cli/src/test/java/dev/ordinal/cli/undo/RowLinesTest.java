@@ -59,6 +59,7 @@ class RowLinesTest {
         "{'key':{'base64':'?'},'value':'1'}|the key is not valid Base64",
         "{'key':'a','counter':{'value':1.5,'low':0,'high':2}}|'value' as a whole number",
         "{'key':'a','counter':{'value':3,'low':0,'high':2}}|3",
+        "{'key':'a','value':'lease 7, lock 0123456789abcdef'}|is a held lock",
         "{'key':'ordinal.access/x','value':''}|cannot be imported",
         "{'key':'\u00fc','value':''}|not text in UTF-8"
       })

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
@@ -19,6 +20,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,8 +126,11 @@ class UndoTest {
     }
     commit(Transaction.blind().deleteRange(KeyRange.prefix("e/")));
 
+    assertThat(run("export e/ --at " + then))
+        .contains("locks or elections: e/leader, e/lock", "exported 3 keys", "without leases");
+
     assertThat(run("revert e/ --exclude e/x/ --to " + then))
-        .contains("expired: e/leader, e/lock, e/member;");
+        .contains("a lease: e/leader, e/lock, e/member;");
     assertThat(rows("e/")).containsOnlyKeys(Key.of("e/plain"));
     run("revert e/ --expiring --to " + then);
     assertThat(rows("e/")).hasSize(5);
@@ -143,6 +148,61 @@ class UndoTest {
     assertThat(run("export b/ --from " + backup)).contains("{\"text\":\"saved\"}");
     assertThat(run("revert b/ --to latest --from " + backup)).contains("from order ID " + lost);
     assertThat(rows("b/")).isEqualTo(Map.of(Key.of("b/a"), Value.of("saved")));
+  }
+
+  @Test
+  void aRevertKeepsClaimsAndTheKeysOfLiveLeases() {
+    Key ended = Key.of("l/ended");
+    Key live = Key.of("l/live");
+    Key member = Key.of("l/member");
+    Counter free = new Counter(0, 0, 3);
+    commit(Transaction.blind().createCounter(ended, free).createCounter(live, free));
+    try (Lease staying = client.lease(Duration.ofHours(1))) {
+      OrderId then;
+      try (Lease going = client.lease(Duration.ofHours(1))) {
+        then =
+            commit(
+                Transaction.blind()
+                    .claim(ended, 3, going)
+                    .put(member, Value.of("1"), Tenure.leased(staying)));
+      }
+      commit(
+          Transaction.blind()
+              .claim(live, 2, staying)
+              .put(member, Value.of("2"), Tenure.leased(staying)));
+
+      assertThat(run("revert l/ --to " + then))
+          .contains("a lease: l/ended, l/live, l/member;", "nothing to change")
+          .contains("without a lease or a time to live, and counters without claims");
+    }
+    assertThat(rows("l/")).isEqualTo(Map.of(ended, free, live, free));
+  }
+
+  @Test
+  void theBackupOfAnotherStoreNeedsAnOption() {
+    Path backup = folder.resolve("foreign");
+    try (TestCluster other = TestCluster.start(folder.resolve("other"), 1)) {
+      other.awaitLeader();
+      String address = "--addresses=" + other.addresses().getFirst();
+      assertThat(BackupMain.commandLine().execute("save", backup.toString(), address)).isZero();
+    }
+    commit(Transaction.blind().put(Key.of("f/a"), Value.of("1")));
+    String revert = "revert f/ --to latest --from " + backup;
+
+    assertThat(store.run("boss", revert).text()).contains("of another store", "--other-history");
+    assertThat(rows("f/")).hasSize(1);
+    assertThat(run(revert + " --other-history")).contains("1 deleted");
+  }
+
+  @Test
+  void anotherClientsChangeOfBoundsIsKept() {
+    Key key = Key.of("bounds");
+    commit(Transaction.blind().createCounter(key, new Counter(1, 0, 9)));
+    GuardedWriter writer = new GuardedWriter(client, Map.of());
+    writer.add(new KeyDifference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
+
+    assertThatThrownBy(writer::flush).hasMessageContaining("another client changed bounds");
+    assertThat(rows("bounds")).containsValue(new Counter(1, 0, 9));
   }
 
   @Test
