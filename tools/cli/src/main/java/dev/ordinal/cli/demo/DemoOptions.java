@@ -85,7 +85,7 @@ final class DemoOptions {
       names = "--kill-leader",
       negatable = true,
       description =
-          "Kill the leader half-way, and start it again after 3 s. Default: with 3 replicas"
+          "Kill the leader half-way, and start it again. Default: with 3 replicas"
               + " or more, and without --json.")
   private @Nullable Boolean killLeader;
 

@@ -5,17 +5,21 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.console.Console;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.scheduler.cluster.PendingTask;
 import dev.ordinal.scheduler.cluster.Placement;
 import dev.ordinal.scheduler.stored.ClusterRegistration;
 import dev.ordinal.scheduler.submit.PlacementScheduler;
 import dev.ordinal.scheduler.submit.SchedulerGroup;
+import dev.ordinal.scheduler.submit.SchedulerListener;
 import dev.ordinal.scheduler.submit.SchedulerReport;
+import dev.ordinal.scheduler.submit.SchedulerSettings;
 import dev.ordinal.scheduler.workload.PlacementWorkload;
 import dev.ordinal.scheduler.workload.WorkloadWriter;
 import dev.ordinal.terminal.Verb;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,6 +33,8 @@ import picocli.CommandLine.Option;
         "Lets schedulers compete for a cluster, kills the leader of their store, and"
             + " checks that nothing was lost and no node was overbooked.")
 public final class DemoVerb extends Verb {
+  private static final Duration DOWNTIME = Duration.ofSeconds(3);
+
   @Mixin private DemoOptions options = new DemoOptions();
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -39,9 +45,18 @@ public final class DemoVerb extends Verb {
       description = "Also show what each scheduler and each replica did.")
   private boolean verbose;
 
+  @Option(
+      names = "--watch",
+      description = "Run slowly, and show it in the console, which stays open until Ctrl-C.")
+  private boolean watch;
+
   @Override
   public Integer call() throws Exception {
     options.check();
+    if (watch && json) {
+      throw new IllegalArgumentException(
+          "--watch slows the demo down and does not end, so it has no --json; give one of them");
+    }
     PlacementWorkload workload = options.workload();
     System.err.println(
         Story.opening(
@@ -53,10 +68,32 @@ public final class DemoVerb extends Verb {
       System.err.println(options.description());
     }
     try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data())) {
-      DemoReport report = run(workload, cluster);
-      new Printer(out(), json).print(report, () -> text(report));
-      return (report.verified() ? ExitCode.OK : ExitCode.NOT_VERIFIED).code();
+      return watch ? watched(workload, cluster) : print(run(workload, cluster));
     }
+  }
+
+  private int watched(PlacementWorkload workload, LocalCluster cluster) throws Exception {
+    try (Console console = Console.local(cluster.addresses(), Console.PORT)) {
+      System.err.printf(
+          "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
+          console.url(), SlowMotion.HEAD_START.toSeconds());
+      int code = print(run(workload, cluster));
+      return serve(
+          "The console stays open: drag its time slider to see the past. End with Ctrl-C.",
+          () -> stop(console, cluster, code));
+    }
+  }
+
+  /** A signal is the normal way to stop, so the exit code is that of the result. */
+  private static void stop(Console console, LocalCluster cluster, int code) {
+    console.close();
+    cluster.close();
+    Runtime.getRuntime().halt(code);
+  }
+
+  private int print(DemoReport report) {
+    new Printer(out(), json).print(report, () -> text(report));
+    return (report.verified() ? ExitCode.OK : ExitCode.NOT_VERIFIED).code();
   }
 
   private String text(DemoReport report) {
@@ -70,7 +107,11 @@ public final class DemoVerb extends Verb {
     try (OrdinalClient client = OrdinalClient.builder(addresses).name("demo").build();
         LeaderWatch leaders = new LeaderWatch(addresses)) {
       OrderId registered = ClusterRegistration.register(client, workload.cluster());
-      List<SchedulerReport> members = work(workload, cluster, leaders, registered);
+      if (watch) {
+        Thread.sleep(SlowMotion.HEAD_START);
+        started = System.nanoTime();
+      }
+      List<SchedulerReport> members = work(workload, cluster, client, leaders, registered);
       double seconds = (System.nanoTime() - started) / 1e9;
       List<Placement> acknowledged =
           members.stream().flatMap(member -> member.placements().stream()).toList();
@@ -87,19 +128,27 @@ public final class DemoVerb extends Verb {
   }
 
   private List<SchedulerReport> work(
-      PlacementWorkload workload, LocalCluster cluster, LeaderWatch leaders, OrderId registered)
+      PlacementWorkload workload,
+      LocalCluster cluster,
+      OrdinalClient client,
+      LeaderWatch leaders,
+      OrderId registered)
       throws Exception {
+    int tasks = workload.tasks().size();
     Progress progress = new Progress();
+    SlowMotion slow = new SlowMotion(client, tasks);
     List<SchedulerGroup.Member> members = new ArrayList<>();
     for (int index = 0; index < options.schedulers(); index++) {
       List<PendingTask> share =
           PlacementScheduler.share(workload.tasks(), index, options.schedulers());
-      members.add(new SchedulerGroup.Member(options.settings(index), share, progress));
+      SchedulerSettings settings = options.settings(index);
+      SchedulerListener listener = watch ? slow.listener(settings.name(), progress) : progress;
+      members.add(new SchedulerGroup.Member(settings, share, listener));
     }
-    int tasks = workload.tasks().size();
     LiveLine line = new LiveLine(System.err, progress, leaders, tasks);
     try (line;
-        LeaderKill kill = new LeaderKill()) {
+        slow;
+        LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME)) {
       if (options.killsLeader(!json)) {
         kill.arm(cluster, leaders, () -> progress.settled() >= tasks / 2, line::say);
       }

@@ -2,6 +2,7 @@ package dev.ordinal.cli.demo;
 
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -11,10 +12,16 @@ import java.util.function.Consumer;
 /** Kills the leader's process when half of the tasks are settled, and starts it again. */
 final class LeaderKill implements AutoCloseable {
   private static final long LOOK_MILLIS = 5;
-  private static final long DEAD_MILLIS = 3_000;
 
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leader-kill").factory());
+
+  private final long deadMillis;
+
+  /** The killed replica is started again after {@code downtime}. */
+  LeaderKill(Duration downtime) {
+    this.deadMillis = downtime.toMillis();
+  }
 
   /** Starts a thread that kills the leader once {@code now} is true. */
   void arm(LocalCluster cluster, LeaderWatch leaders, BooleanSupplier now, Consumer<String> say) {
@@ -28,7 +35,7 @@ final class LeaderKill implements AutoCloseable {
     thread.close();
   }
 
-  private static void run(
+  private void run(
       LocalCluster cluster, LeaderWatch leaders, BooleanSupplier now, Consumer<String> say) {
     try {
       while (!now.getAsBoolean() || leaders.leader() == 0) {
@@ -43,7 +50,7 @@ final class LeaderKill implements AutoCloseable {
     leader.kill();
     say.accept("Half-way, the leader of the store is killed: node %d.".formatted(node));
     try {
-      while (leaders.leader() == node && millisSince(killed) < DEAD_MILLIS) {
+      while (leaders.leader() == node && millisSince(killed) < deadMillis) {
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
       if (leaders.leader() != node) {
@@ -51,7 +58,7 @@ final class LeaderKill implements AutoCloseable {
             "Node %d leads %.1f s later. Nothing that was placed is lost."
                 .formatted(leaders.leader(), millisSince(killed) / 1e3));
       }
-      TimeUnit.MILLISECONDS.sleep(Math.max(0, DEAD_MILLIS - millisSince(killed)));
+      TimeUnit.MILLISECONDS.sleep(Math.max(0, deadMillis - millisSince(killed)));
     } catch (InterruptedException runIsOver) {
       // It is started again at once.
     }

@@ -5,7 +5,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.scheduler.cluster.Placement;
 
-/** Observes a scheduler, on the scheduler's thread. Must not block. */
+/** Observes a scheduler, on the scheduler's thread. The scheduler waits for each call. */
 public interface SchedulerListener {
   /** The placement is in the store, committed at {@code order}. */
   default void onPlaced(Placement placement, OrderId order) {}
