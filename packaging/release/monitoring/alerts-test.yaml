@@ -1,0 +1,43 @@
+# Run with: promtool test rules alerts-test.yaml
+rule_files: [alerts.yaml]
+evaluation_interval: 30s
+tests:
+  - name: a healthy store with one election and one restart
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ordinal",instance="a"}', values: 1+0x30}
+      - {series: 'ordinal_leader_node{job="ordinal",instance="a"}', values: 1+0x10 2+0x20}
+      - {series: 'ordinal_leader_changes_total{job="ordinal",instance="a"}', values: 1+0x10 2+0x20}
+      - {series: 'process_start_time_seconds{job="ordinal",instance="a"}', values: 5+0x20 1200+0x10}
+      - {series: 'ordinal_quota_used_bytes{job="ordinal",instance="a"}', values: 70+0x30}
+      - {series: 'ordinal_quota_bytes{job="ordinal",instance="a"}', values: 100+0x30}
+      - {series: 'ordinal_log_write_seconds_sum{job="ordinal",instance="a"}', values: 0+1x30}
+      - {series: 'ordinal_log_write_seconds_count{job="ordinal",instance="a"}', values: 0+1000x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+
+  - name: a store in every kind of trouble
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ordinal",instance="a"}', values: 0+0x30}
+      - {series: 'ordinal_leader_node{job="ordinal",instance="b"}', values: 0+0x30}
+      - {series: 'ordinal_member_silence_seconds{job="ordinal",instance="b",member="1"}', values: 0+60x30}
+      - {series: 'ordinal_member_apply_lag_slots{job="ordinal",instance="b",member="3"}', values: 0+500x30}
+      - {series: 'process_start_time_seconds{job="ordinal",instance="b"}', values: 0+60x30}
+      - {series: 'ordinal_store_full{job="ordinal",instance="b"}', values: 1+0x30}
+      - {series: 'ordinal_disk_free_bytes{job="ordinal",instance="b",part="log"}', values: 1000+0x30}
+      - {series: 'ordinal_quota_used_bytes{job="ordinal",instance="b"}', values: 90+0x30}
+      - {series: 'ordinal_quota_bytes{job="ordinal",instance="b"}', values: 100+0x30}
+      - {series: 'ordinal_leader_changes_total{job="ordinal",instance="b"}', values: 0+1x30}
+      - {series: 'ordinal_not_logged_total{job="ordinal",instance="b",reason="overloaded"}', values: 0+9x30}
+      - {series: 'ordinal_log_write_seconds_sum{job="ordinal",instance="b"}', values: 0+20x30}
+      - {series: 'ordinal_log_write_seconds_count{job="ordinal",instance="b"}', values: 0+1000x30}
+      - {series: 'ordinal_certificate_remaining_seconds{job="ordinal",instance="b",use="peers"}', values: 86400-60x30}
+      - {series: 'ordinal_nodes_waiting{job="ordinal",instance="b"}', values: 1+0x30}
+      - {series: 'ordinal_backup_age_seconds{job="ordinal",instance="b"}', values: 100000+60x30}
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{severity="critical"}', value: 6}
+          - {labels: '{severity="warning"}', value: 8}

@@ -1,0 +1,97 @@
+# Prometheus alert rules for the replicas of a store, scraped by a job called "ordinal".
+# `critical` should page somebody; `warning` can wait for working hours. `manual` is a page under docs/operate/.
+groups:
+  - name: ordinal
+    rules:
+      - alert: OrdinalReplicaDown
+        expr: up{job="ordinal"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is down, so the store survives one failure less."
+          manual: troubleshooting.md#a-replica-is-down-or-keeps-restarting
+      - alert: OrdinalNoLeader
+        expr: ordinal_leader_node == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader. If all replicas say so, nothing commits."
+          manual: troubleshooting.md#nothing-commits
+      - alert: OrdinalMemberSilent
+        expr: ordinal_member_silence_seconds > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The leader {{ $labels.instance }} does not hear member {{ $labels.member }}."
+          manual: troubleshooting.md#a-replica-is-down-or-keeps-restarting
+      - alert: OrdinalReplicaKeepsRestarting
+        expr: changes(process_start_time_seconds{job="ordinal"}[15m]) > 2
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} restarted {{ $value }} times in 15 minutes."
+          manual: restarts.md#exit-codes
+      - alert: OrdinalStoreFull
+        expr: max by (job) (ordinal_store_full) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: The store is full, and refuses writes that add data.
+          manual: disk.md#make-room
+      - alert: OrdinalDiskNearlyFull
+        expr: min without (part) (ordinal_disk_free_bytes) < 2^30
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B of free disk space."
+          manual: disk.md#when-another-program-fills-a-disk
+      - alert: OrdinalStoreNearlyFull
+        expr: max by (job) (ordinal_quota_used_bytes / (ordinal_quota_bytes > 0)) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The store uses {{ $value | humanizePercentage }} of its quota."
+          manual: disk.md#make-room
+      - alert: OrdinalLeaderChangesOften
+        expr: max by (job) (increase(ordinal_leader_changes_total[1h])) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: The leader changed more than three times in an hour. A network, disk or processor stalls.
+          manual: troubleshooting.md#the-leader-changes-often
+      - alert: OrdinalMemberLags
+        expr: ordinal_member_apply_lag_slots > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Member {{ $labels.member }} answers, but is {{ $value }} slots behind."
+          manual: troubleshooting.md#commits-are-slow
+      - alert: OrdinalOverloaded
+        expr: rate(ordinal_not_logged_total{reason="overloaded"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader {{ $labels.instance }} is overloaded, and refuses writes."
+          manual: troubleshooting.md#commits-are-slow
+      - alert: OrdinalSlowDisk
+        expr: rate(ordinal_log_write_seconds_sum[5m]) / rate(ordinal_log_write_seconds_count[5m]) > 0.01
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A log write takes {{ $value | humanizeDuration }} on {{ $labels.instance }}, which slows commits."
+          manual: troubleshooting.md#commits-are-slow
+      - alert: OrdinalCertificateExpires
+        expr: ordinal_certificate_remaining_seconds < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate for {{ $labels.use }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+          manual: tls.md#renew-and-rotate
+      - alert: OrdinalNodeWaits
+        expr: max by (job) (ordinal_nodes_waiting) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: A node asks to join. Admit it, or stop it.
+          manual: admission.md
+      - alert: OrdinalBackupIsOld
+        expr: min by (job) (ordinal_backup_age_seconds) > 25 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup is {{ $value | humanizeDuration }} old."
+          manual: backup.md
