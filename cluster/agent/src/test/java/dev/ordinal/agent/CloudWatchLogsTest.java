@@ -150,4 +150,37 @@ class CloudWatchLogsTest {
       throws Exception {
     assertThat(call(operation, fields).toString()).contains("__type", reason);
   }
+
+  @Test
+  void aLaterPageSaysThatAnAgentHasLeft() throws Exception {
+    String search = "'logGroupName': 'app', 'limit': 15";
+    String token = call("FilterLogEvents", search).path("nextToken").asString();
+    cluster.stopAgent();
+    try {
+      assertThat(
+              call("FilterLogEvents", search + ", 'nextToken': '%s'".formatted(token)).toString())
+          .contains("is not connected");
+    } finally {
+      cluster.startAgent();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Logs_20140328.DescribeLogGroups",
+        "AmazonEC2ContainerServiceV20141113.ListClusters"
+      })
+  void aWebPageCannotCallAManagerWithoutKeys(String target) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(cluster.endpoint())
+            .header("X-Amz-Target", target)
+            .header("Origin", "http://site.example")
+            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+            .build();
+    HttpResponse<String> answer =
+        cluster.http().send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(answer.statusCode()).isEqualTo(403);
+    assertThat(answer.body()).contains("Origin");
+  }
 }

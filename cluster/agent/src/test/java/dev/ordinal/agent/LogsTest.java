@@ -151,6 +151,26 @@ class LogsTest {
   }
 
   @Test
+  void outputThatLacksAContainerEndsWithAFailure() throws Exception {
+    cluster.ecs().call("CreateCluster", "{'clusterName': 'partly'}");
+    SimulatedRuntime runtime = new SimulatedRuntime(ContainerLifetime.lasting(Duration.ZERO));
+    try (Agent _ = cluster.ready("partly", runtime, Optional.empty());
+        FakeInstance _ = new FakeInstance(cluster.manager().port(), "partly", "")) {
+      definePlain();
+      cluster
+          .ecs()
+          .call(
+              "RunTask",
+              """
+              {'cluster': 'partly', 'taskDefinition': 'plain', 'group': 'job:both', 'count': 2,
+               'placementConstraints': [{'type': 'distinctInstance'}]}
+              """);
+      assertThatThrownBy(() -> cluster.read(LogQuery.of("partly", "both")))
+          .hasMessageContaining("1 of 2 containers");
+    }
+  }
+
+  @Test
   void anOldAgentIsNamed() {
     cluster.ecs().call("CreateCluster", "{'clusterName': 'old'}");
     try (FakeInstance _ = new FakeInstance(cluster.manager().port(), "old", "")) {
@@ -159,13 +179,17 @@ class LogsTest {
     }
   }
 
-  private static String runPlain(String name) {
+  private static void definePlain() {
     String container = "{'name': 'web', 'image': 'nginx', 'memory': 8}";
     cluster
         .ecs()
         .call(
             "RegisterTaskDefinition",
             "{'family': 'plain', 'containerDefinitions': [%s]}".formatted(container));
+  }
+
+  private static String runPlain(String name) {
+    definePlain();
     return cluster.ecs().run("{'cluster': '%s', 'taskDefinition': 'plain'}".formatted(name));
   }
 

@@ -154,8 +154,9 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
   }
 
   /**
-   * Drops output until all fits: first the old files of the container with the most, so that one
-   * that floods pays for it; then whole ended tasks, the oldest first; then even a current file.
+   * Drops output until all fits: first old files of the container with the most, so that one that
+   * floods pays for it; then whole ended tasks, the oldest first; then even a container's two
+   * newest files.
    */
   void enforceTotal() {
     boolean hasDropped = true;
@@ -165,7 +166,7 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
   }
 
   private synchronized boolean dropSome() {
-    Optional<ContainerLog.Usage> rotated = largest(2);
+    Optional<ContainerLog.Usage> rotated = largest(3);
     Optional<String> ended =
         logs().entrySet().stream()
             .filter(task -> !isWritten(task.getValue()))
@@ -175,7 +176,7 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
       delete(ended.get());
       return true;
     }
-    Optional<ContainerLog.Usage> chosen = rotated.or(() -> largest(1));
+    Optional<ContainerLog.Usage> chosen = rotated.or(() -> largest(2)).or(() -> largest(1));
     chosen.ifPresent(usage -> usage.log().dropOldest());
     return chosen.isPresent();
   }

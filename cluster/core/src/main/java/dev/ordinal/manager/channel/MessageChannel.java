@@ -43,6 +43,9 @@ public final class MessageChannel implements AutoCloseable {
   /** Completes without this object's lock held, as it runs the listeners. */
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
+  /** Completes when the channel is closed and holds no message. */
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
   private int creditBytes = WINDOW_BYTES;
 
   /** Received, and not yet credited to the sender. */
@@ -99,6 +102,7 @@ public final class MessageChannel implements AutoCloseable {
       }
       return Optional.empty();
     }
+    releaseIfDone();
     consumedBytes += cost(message);
     if (consumedBytes >= CREDIT_BYTES_MIN && failure == null) {
       wire.accept(ChannelFrame.CREDIT.encode(id, Ints.toByteArray(consumedBytes)));
@@ -140,10 +144,28 @@ public final class MessageChannel implements AutoCloseable {
     end(reason.isEmpty() ? "The channel has failed." : reason, true);
   }
 
-  /** Ends both directions. The other end still receives what was sent. */
+  /** Ends both directions, and drops unread messages. The other end still gets what was sent. */
   @Override
   public void close() {
     end("", true);
+    synchronized (this) {
+      inbox.clear();
+      releaseIfDone();
+    }
+  }
+
+  /**
+   * Runs {@code listener} once the channel is closed and all its messages are read or dropped. It
+   * must not block, or use the channel.
+   */
+  public void onReleased(Runnable listener) {
+    var _ = released.thenRun(listener);
+  }
+
+  private synchronized void releaseIfDone() {
+    if (failure != null && inbox.isEmpty()) {
+      released.complete(true);
+    }
   }
 
   public synchronized boolean isOpen() {
@@ -243,6 +265,7 @@ public final class MessageChannel implements AutoCloseable {
         inbox.clear();
         wire.accept(ChannelFrame.CLOSE.encode(id, failure.getBytes(StandardCharsets.UTF_8)));
       }
+      releaseIfDone();
       notifyAll();
     }
     closed.complete(true);

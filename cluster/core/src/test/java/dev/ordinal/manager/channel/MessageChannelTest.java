@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class MessageChannelTest {
@@ -142,5 +146,26 @@ class MessageChannelTest {
     assertThatThrownBy(channel::receive).hasMessage("gone");
     assertThatThrownBy(() -> channel.send(LARGE)).hasMessage("gone");
     assertThatThrownBy(() -> link.open("echo")).hasMessage("gone");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aChannelThatTheOtherEndHasClosedIsReleasedWithItsLastMessage(boolean reads)
+      throws Exception {
+    MessageChannel channel = new Link(MessageChannelTest::serve).open("echo");
+    CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    AtomicBoolean released = new AtomicBoolean();
+    channel.onClosed(() -> closed.complete(true));
+    channel.onReleased(() -> released.set(true));
+    channel.finish();
+    closed.join();
+    assertThat(released).isFalse();
+
+    if (reads) {
+      assertThat(channel.receive()).isPresent();
+    } else {
+      channel.close();
+    }
+    assertThat(released).isTrue();
   }
 }

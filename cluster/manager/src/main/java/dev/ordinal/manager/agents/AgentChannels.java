@@ -64,7 +64,7 @@ public final class AgentChannels {
     try {
       MessageChannel channel =
           route(AgentSessions.name(cluster, instance), ChannelRequest.of(kind, body));
-      channel.onClosed(free::release);
+      channel.onReleased(free::release); // Unread messages take memory after the agent has closed.
       return channel;
     } catch (ChannelException | InterruptedException | RuntimeException e) {
       free.release();

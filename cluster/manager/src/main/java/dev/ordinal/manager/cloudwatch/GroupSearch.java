@@ -9,6 +9,7 @@ import dev.ordinal.manager.logs.LogSource;
 import dev.ordinal.manager.logs.OutputRequest;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.output.AgentOutput;
+import dev.ordinal.manager.output.AgentRound;
 import dev.ordinal.manager.output.ContainerRef;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +37,7 @@ final class GroupSearch {
   /** How far the clocks of an agent and a manager may differ before lines are missed. */
   private static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
-  private final AgentChannels agents;
+  private final AgentRound agents;
   private final Request request;
   private final Predicate<String> pattern;
   private final int limit;
@@ -46,6 +48,9 @@ final class GroupSearch {
 
   /** The last key that this page covers; null: it covers all. */
   private @Nullable EventKey horizon;
+
+  /** Says that this page lacks a stream which began on an earlier page; null: it lacks none. */
+  private @Nullable Event gap;
 
   record Request(
       @Nullable String logGroupName,
@@ -71,7 +76,7 @@ final class GroupSearch {
       throw EcsException.invalid(
           "Give up to %d logStreamNames or a logStreamNamePrefix, not both.", NAMES_MAX);
     }
-    this.agents = agents;
+    this.agents = new AgentRound(agents);
     this.request = request;
     this.pattern = FilterPattern.parse(Objects.requireNonNullElse(request.filterPattern(), ""));
     this.limit = LogRequests.limit(request.limit(), LogRequests.EVENTS_MAX);
@@ -97,8 +102,14 @@ final class GroupSearch {
         search(stream);
       }
     }
+    if (gap != null && matches.size() == limit && limit > 1) {
+      endPageAt(Objects.requireNonNull(matches.lowerKey(matches.lastKey())));
+    }
     return new Events(
-        matches.entrySet().stream().map(each -> event(each.getKey(), each.getValue())).toList(),
+        Stream.concat(
+                Stream.ofNullable(gap),
+                matches.entrySet().stream().map(each -> event(each.getKey(), each.getValue())))
+            .toList(),
         List.of(),
         horizon == null ? null : horizon.token());
   }
@@ -113,7 +124,7 @@ final class GroupSearch {
     ContainerRef container = stream.container();
     long id = EventKey.stream(container);
     OutputRequest asked = container.request(times, OutputRequest.Range.ALL, null);
-    try (AgentOutput output = AgentOutput.open(agents, container.task(), asked)) {
+    try (AgentOutput output = agents.open(container.task(), asked)) {
       long scanned = 0;
       for (Optional<LogEntry> next = output.next(); next.isPresent(); next = output.next()) {
         LogEntry entry = next.get();
@@ -132,7 +143,13 @@ final class GroupSearch {
       }
     } catch (ChannelException unavailable) {
       LogEntry notice = container.notice(Instant.EPOCH, unavailable.getMessage());
-      boolean _ = offer(keyOfNotice(stream), stream, notice);
+      EventKey key = keyOfNotice(stream);
+      if (key.compareTo(after) > 0) {
+        boolean _ = offer(key, stream, notice);
+      } else {
+        EventKey here = new EventKey(after.time(), id, 0);
+        gap = event(here, new Match(stream.name(), LogRequests.message(notice)));
+      }
     }
   }
 

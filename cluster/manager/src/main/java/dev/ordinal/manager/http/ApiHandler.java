@@ -57,6 +57,11 @@ final class ApiHandler {
     return request.method().equals("POST") || webhooks.isMeant(request);
   }
 
+  /** Whether requests need no signature. */
+  boolean isOpen() {
+    return authorizer.secrets().isEmpty();
+  }
+
   Answer answer(SignedRequest request) {
     String requestId = UUID.randomUUID().toString();
     String target = request.header("x-amz-target");

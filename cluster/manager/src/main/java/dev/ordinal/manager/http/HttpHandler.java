@@ -13,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
@@ -33,6 +34,10 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
   private static final String ADVICE =
       "This is a cluster manager: use the AWS CLI with --endpoint-url, an agent, /events or"
           + " /webhooks.";
+  private static final String NO_WEB_PAGES =
+      "A web page cannot call a manager without access keys. Send the request without the header"
+          + " Origin.";
+
   private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
   private final ApiHandler api;
@@ -83,7 +88,11 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
     }
     SignedRequest request = request(message);
     boolean keepAlive = HttpUtil.isKeepAlive(message);
-    if (api.isMeant(request)) {
+    if (message.headers().contains(HttpHeaderNames.ORIGIN)
+        && api.isMeant(request)
+        && api.isOpen()) {
+      send(context, text(HttpResponseStatus.FORBIDDEN, NO_WEB_PAGES), false);
+    } else if (api.isMeant(request)) {
       workers.execute(() -> {
         ApiHandler.Answer answer = api.answer(request);
         send(context, answer.response(), keepAlive, answer.undelivered());

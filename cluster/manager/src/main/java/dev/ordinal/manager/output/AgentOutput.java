@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -26,10 +27,16 @@ public final class AgentOutput implements AutoCloseable {
   private final LogReader reader;
   private final String instance;
   private final boolean follows;
+  private final Map<String, ChannelException> unreachable;
   private OptionalLong start = OptionalLong.empty();
   private long position;
 
-  private AgentOutput(MessageChannel channel, String instance, OutputRequest request) {
+  private AgentOutput(
+      MessageChannel channel,
+      String instance,
+      OutputRequest request,
+      Map<String, ChannelException> unreachable) {
+    this.unreachable = unreachable;
     this.channel = channel;
     this.reader = new LogReader(channel);
     this.instance = instance;
@@ -40,9 +47,21 @@ public final class AgentOutput implements AutoCloseable {
   /** Sends {@code request} to the agent of a task. */
   public static AgentOutput open(AgentChannels agents, Task task, OutputRequest request)
       throws ChannelException, InterruptedException {
+    return new AgentRound(agents).open(task, request);
+  }
+
+  /**
+   * @param unreachable the failures of agents by instance, shared within an {@link AgentRound}
+   */
+  static AgentOutput open(
+      AgentChannels agents,
+      Task task,
+      OutputRequest request,
+      Map<String, ChannelException> unreachable)
+      throws ChannelException, InterruptedException {
     MessageChannel channel =
         agents.open(task.clusterName(), task.instanceId(), LogQuery.KIND, request);
-    return new AgentOutput(channel, task.instanceId(), request);
+    return new AgentOutput(channel, task.instanceId(), request, unreachable);
   }
 
   /** The next entry; empty: there are no more. */
@@ -73,10 +92,12 @@ public final class AgentOutput implements AutoCloseable {
   }
 
   private Optional<LogEntry> read() throws ChannelException, InterruptedException {
-    if (!follows && !reader.isReady() && !channel.await(PATIENCE)) {
-      throw new ChannelException(
+    Duration patience = unreachable.containsKey(instance) ? Duration.ZERO : PATIENCE;
+    if (!follows && !reader.isReady() && !channel.await(patience)) {
+      String why =
           "The agent of instance %s has not answered for %d s."
-              .formatted(instance, PATIENCE.toSeconds()));
+              .formatted(instance, PATIENCE.toSeconds());
+      throw unreachable.computeIfAbsent(instance, _ -> new ChannelException(why));
     }
     Optional<LogEntry> entry = reader.next();
     entry.ifPresent(read -> position = Math.max(position, read.position()));

@@ -1,11 +1,14 @@
 package dev.ordinal.manager.output;
 
+import com.google.common.collect.Comparators;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.OutputRequest;
+import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Follows one container until its task has stopped: before its start, over its restarts, and while
@@ -13,6 +16,7 @@ import java.util.List;
  */
 final class LogFollower implements Runnable {
   private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration QUIET_PAUSE_MAX = Duration.ofSeconds(15);
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
 
   private final LogsService site;
@@ -42,25 +46,37 @@ final class LogFollower implements Runnable {
   @Override
   public void run() {
     try {
+      Duration quiet = PAUSE;
       while (out.isOpen()) {
-        boolean isLast = hasStopped();
+        Optional<Task.Progress> progress = progress();
+        long before = request.positions().from();
         copy();
-        if (isLast) {
+        if (progress.map(Task.Progress::isStopped).orElse(true)) {
           return;
         }
-        Thread.sleep(told.isEmpty() ? PAUSE : FAILURE_PAUSE);
+        // A container that has yet to start, or has exited, may stay so for weeks.
+        boolean hasMoved = request.positions().from() > before;
+        quiet = hasMoved ? PAUSE : Comparators.min(quiet.multipliedBy(2), QUIET_PAUSE_MAX);
+        awaitChange(progress, told.isEmpty() ? quiet : FAILURE_PAUSE);
       }
     } catch (ChannelException | InterruptedException callerHasLeft) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private boolean hasStopped() {
+  /** Waits until the task's progress is no longer {@code known}, for about {@code max} at most. */
+  private void awaitChange(Optional<Task.Progress> known, Duration max)
+      throws InterruptedException {
+    for (long left = max.dividedBy(PAUSE); left > 0 && progress().equals(known); left--) {
+      Thread.sleep(PAUSE);
+    }
+  }
+
+  private Optional<Task.Progress> progress() {
     return site.store()
         .latest()
         .task(container.task().clusterName(), container.task().id())
-        .map(task -> task.value().progress().isStopped())
-        .orElse(true);
+        .map(task -> task.value().progress());
   }
 
   /** Copies until the container exits, or its agent fails. */

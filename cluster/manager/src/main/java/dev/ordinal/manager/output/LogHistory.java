@@ -17,7 +17,7 @@ import java.util.Queue;
 
 /** Merges what some containers have written so far, by time. */
 final class LogHistory implements AutoCloseable {
-  private final AgentChannels agents;
+  private final AgentRound agents;
   private final Map<ContainerRef, AgentOutput> outputs = new LinkedHashMap<>();
   private final Map<ContainerRef, String> failures = new LinkedHashMap<>();
   private final Queue<Head> heads =
@@ -28,7 +28,7 @@ final class LogHistory implements AutoCloseable {
   private record Head(LogEntry entry, int rank, ContainerRef container, AgentOutput output) {}
 
   LogHistory(AgentChannels agents) {
-    this.agents = agents;
+    this.agents = new AgentRound(agents);
   }
 
   /** The request for the history of one container. */
@@ -45,8 +45,7 @@ final class LogHistory implements AutoCloseable {
       throws ChannelException, InterruptedException {
     for (ContainerRef container : containers) {
       try {
-        outputs.put(
-            container, AgentOutput.open(agents, container.task(), request(container, query)));
+        outputs.put(container, agents.open(container.task(), request(container, query)));
       } catch (ChannelException e) {
         failures.put(container, String.valueOf(e.getMessage()));
       }

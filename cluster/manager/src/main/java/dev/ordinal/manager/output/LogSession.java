@@ -118,6 +118,11 @@ final class LogSession implements AutoCloseable {
       for (Map.Entry<ContainerRef, String> failure : failures.entrySet()) {
         out.send(List.of(failure.getKey().notice(Instant.now(), failure.getValue())));
       }
+      if (!query.follow() && !failures.isEmpty()) {
+        throw new ChannelException(
+            "The output is incomplete: %d of %d containers could not be read."
+                .formatted(failures.size(), containers.size()));
+      }
       for (ContainerRef container : containers) {
         if (query.follow() && !container.task().progress().isStopped()) {
           OutputRequest request = LogHistory.request(container, query);
