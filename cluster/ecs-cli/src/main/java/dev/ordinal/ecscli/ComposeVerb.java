@@ -1,5 +1,7 @@
 package dev.ordinal.ecscli;
 
+import com.google.common.base.Suppliers;
+import dev.ordinal.ecscli.compose.ComposeContext;
 import dev.ordinal.ecscli.compose.ComposeOptions;
 import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.Definition;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,25 +79,48 @@ final class ComposeVerb {
   }
 
   int run(Target target, Work<Project> work) throws IOException, InterruptedException {
-    ComposeProject project = project();
+    Supplier<ComposeProject> files = Suppliers.memoize(this::project);
+    Optional<String> given = ComposeProject.givenName(options(), context());
+    String projectName = given.orElseGet(() -> nameIn(files));
+    Optional<String> former = given.isPresent() ? Optional.empty() : files.get().replacedName();
     try (ClusterApi api = target.connect()) {
-      work.on(new Project(project.name(), project, api, target.out(), target.err()));
+      Project project = new Project(projectName, files, api, target.out(), target.err());
+      if (former.isPresent()) {
+        project.checkNotRenamed(former.get());
+      }
+      work.on(project);
     }
     return 0;
   }
 
+  private static String nameIn(Supplier<ComposeProject> files) {
+    try {
+      return files.get().name();
+    } catch (IllegalArgumentException wrong) {
+      throw new IllegalArgumentException(
+          wrong.getMessage() + "; with --project-name, tasks can be listed and stopped anyway",
+          wrong);
+    }
+  }
+
   private ComposeProject project() {
+    return new ComposeProject(options(), context());
+  }
+
+  private static ComposeContext context() {
+    return ProjectFiles.context(Path.of(""), System.getenv());
+  }
+
+  private ComposeOptions options() {
     // Without --file, the project also looks for the other usual names, and for an override file.
     boolean isNamed = command.commandLine().getParseResult().hasMatchedOption("--file");
-    var options =
-        new ComposeOptions(
-            isNamed ? files : List.of(),
-            envFiles,
-            profiles,
-            Optional.ofNullable(name),
-            Optional.ofNullable(ecsParams),
-            Optional.ofNullable(taskRoleArn));
-    return new ComposeProject(options, ProjectFiles.context(Path.of(""), System.getenv()));
+    return new ComposeOptions(
+        isNamed ? files : List.of(),
+        envFiles,
+        profiles,
+        Optional.ofNullable(name),
+        Optional.ofNullable(ecsParams),
+        Optional.ofNullable(taskRoleArn));
   }
 
   @Command(name = "config", description = "Prints the task definition as JSON. Needs no manager.")
@@ -118,7 +144,9 @@ final class ComposeVerb {
     return run(target, project -> new ProjectTasks(project).up());
   }
 
-  @Command(name = "run", description = "Starts one more task, with other commands.")
+  @Command(
+      name = "run",
+      description = "Starts one more task with other commands, and waits for their end.")
   int runOnce(
       @Mixin Target target,
       @Parameters(

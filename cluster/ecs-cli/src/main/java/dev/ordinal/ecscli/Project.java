@@ -5,12 +5,14 @@ import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.ComposeTask;
 import dev.ordinal.ecscli.compose.Definition;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.placement.NoEffect;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param files are read only when needed, as tasks can be listed and stopped without them
  */
 record Project(
-    String name, ComposeProject files, ClusterApi api, PrintWriter out, PrintWriter err) {
+    String name, Supplier<ComposeProject> files, ClusterApi api, PrintWriter out, PrintWriter err) {
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
 
   /**
@@ -29,8 +31,15 @@ record Project(
    *
    * @param definition {@code FAMILY:REVISION}
    * @param request the fields of {@code RunTask} and {@code CreateService} that the files decide
+   * @param essential the names of its essential containers
    */
-  record Registered(String definition, Map<String, Object> request) {}
+  record Registered(String definition, Map<String, Object> request, List<String> essential) {
+    /** Whether the request says how to place or connect tasks. */
+    boolean hasRunParameters() {
+      return request.values().stream()
+          .anyMatch(value -> !value.equals(definition) && !value.equals(List.of()));
+    }
+  }
 
   /** Reads the files, and prints what has no effect or another one than in Docker Compose. */
   static ComposeTask read(ComposeProject files, PrintWriter err) {
@@ -44,11 +53,9 @@ record Project(
 
   /** Registers a task definition, unless the newest one says the same as the files. */
   Registered register() throws InterruptedException {
-    ComposeTask task = read(files, err);
+    ComposeTask task = read(files.get(), err);
     Optional<JsonNode> newest = newest(name);
-    if (newest.isEmpty()) {
-      tellFormerName();
-    }
+
     JsonNode used =
         newest.isPresent()
                 && MAPPER.treeToValue(newest.get(), Definition.class).equals(task.definition())
@@ -59,7 +66,12 @@ record Project(
     out.printf("Using ECS task definition TaskDefinition=%s%n", definition);
     Map<String, Object> request = new TreeMap<>(task.runParameters());
     request.put("taskDefinition", definition);
-    return new Registered(definition, request);
+    List<String> essential =
+        task.definition().containerDefinitions().stream()
+            .filter(ContainerDefinition::isEssential)
+            .map(ContainerDefinition::name)
+            .toList();
+    return new Registered(definition, request, essential);
   }
 
   private Optional<JsonNode> newest(String family) throws InterruptedException {
@@ -72,15 +84,17 @@ record Project(
     return Optional.of(api.call("DescribeTaskDefinition", named).path("taskDefinition"));
   }
 
-  /** A project that gets a name in its files leaves its tasks and volumes under the old one. */
-  private void tellFormerName() throws InterruptedException {
-    Optional<String> former = files.replacedName();
-    if (former.isPresent() && newest(former.get()).isPresent()) {
-      err.println(
-          Printable.line(
-              ("note: the files name this project %s, but a project %s exists too; to use its"
-                      + " tasks and volumes, give --project-name %2$s")
-                  .formatted(name, former.get())));
+  /**
+   * Refuses to guess which project is meant. One that gets a name in its files would leave its
+   * tasks and volumes behind under the name of its folder.
+   */
+  void checkNotRenamed(String former) throws InterruptedException {
+    if (newest(name).isEmpty() && newest(former).isPresent()) {
+      throw new IllegalArgumentException(
+          ("the files name this project %1$s, but only a project %2$s exists, named after the"
+                  + " folder; give --project-name %2$s to keep its tasks and volumes, or"
+                  + " --project-name %1$s to create a new project")
+              .formatted(name, former));
     }
   }
 

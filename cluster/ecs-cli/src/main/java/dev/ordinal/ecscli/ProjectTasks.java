@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -27,6 +28,9 @@ record ProjectTasks(Project project) {
   /** The time for tasks to start or stop. It includes pulling their images. */
   private static final Duration PATIENCE = Duration.ofMinutes(30);
 
+  /** Marks the tasks of {@code run}, which {@code up} and {@code scale} leave alone. */
+  private static final String ONE_OFF = "ecs-cli-compose-run";
+
   private String group() {
     return "task:" + project.name();
   }
@@ -39,6 +43,12 @@ record ProjectTasks(Project project) {
     return mine(project.api().tasks("RUNNING", Map.of("family", project.name()))).toList();
   }
 
+  private List<JsonNode> replicas() throws InterruptedException {
+    return running().stream()
+        .filter(task -> !task.path("startedBy").asString("").equals(ONE_OFF))
+        .toList();
+  }
+
   List<String> table() throws InterruptedException {
     TaskTable all = TaskTable.of(project.api(), Map.of("family", project.name()));
     return new TaskTable(mine(all.tasks()).toList()).lines();
@@ -47,9 +57,9 @@ record ProjectTasks(Project project) {
   /** Starts a task if there is none; otherwise replaces those of older definitions. */
   void up() throws InterruptedException {
     Project.Registered registered = project.register();
-    List<JsonNode> running = running();
+    List<JsonNode> running = replicas();
     if (running.isEmpty()) {
-      run(registered.request(), 1);
+      run(registered, 1);
       return;
     }
     project
@@ -67,17 +77,21 @@ record ProjectTasks(Project project) {
     }
     for (List<JsonNode> some : Lists.partition(outdated, CHUNK)) {
       stop(some);
-      run(registered.request(), some.size());
+      run(registered, some.size());
     }
-    awaitStart(running.stream().filter(isCurrent.and(task -> has(task, "PENDING"))).toList());
+    if (outdated.isEmpty() && registered.hasRunParameters()) {
+      project.err().println("note: run_params apply only to new tasks; these keep running");
+    }
+    awaitStart(
+        running.stream().filter(isCurrent.and(task -> has(task, "PENDING"))).toList(), registered);
   }
 
   void scale(int count) throws InterruptedException {
-    List<JsonNode> running = running();
+    List<JsonNode> running = replicas();
     if (count < running.size()) {
       stop(running.subList(count, running.size()));
     } else if (count > running.size()) {
-      run(project.register().request(), count - running.size());
+      run(project.register(), count - running.size());
     } else {
       project.out().printf("Tasks are already running countOfRunningTasks=%d%n", count);
     }
@@ -92,16 +106,29 @@ record ProjectTasks(Project project) {
   }
 
   /**
-   * Starts one more task.
+   * Starts one more task, and waits until {@code commands} have ended.
    *
    * @param commands replace those of the containers with these names
    */
   void runOnce(Map<String, List<String>> commands) throws InterruptedException {
-    Map<String, Object> request = new TreeMap<>(project.register().request());
+    Project.Registered registered = project.register();
+    Map<String, Object> request = new TreeMap<>(registered.request());
+    request.put("startedBy", ONE_OFF);
     List<Map<String, Object>> overrides = new ArrayList<>();
     commands.forEach((name, command) -> overrides.add(Map.of("name", name, "command", command)));
     request.put("overrides", Map.of("containerOverrides", overrides));
-    run(request, 1);
+    List<JsonNode> started = launch(request, 1);
+    if (commands.isEmpty()) {
+      awaitStart(started, registered);
+      return;
+    }
+    Set<String> names = commands.keySet();
+    for (JsonNode task : await(started, "done", each -> new TaskEnd(each).haveStopped(names))) {
+      tell(task);
+      if (!new TaskEnd(task).haveSucceeded(names)) {
+        throw EcsException.client("%s", new TaskEnd(task).explanation());
+      }
+    }
   }
 
   private static String arn(JsonNode task) {
@@ -112,7 +139,12 @@ record ProjectTasks(Project project) {
     return task.path("lastStatus").asString().equals(status);
   }
 
-  private void run(Map<String, Object> request, int count) throws InterruptedException {
+  private void run(Project.Registered registered, int count) throws InterruptedException {
+    awaitStart(launch(registered.request(), count), registered);
+  }
+
+  private List<JsonNode> launch(Map<String, Object> request, int count)
+      throws InterruptedException {
     List<JsonNode> started = new ArrayList<>();
     List<String> reasons = new ArrayList<>();
     for (int left = count; left > 0 && reasons.isEmpty(); left -= CHUNK) {
@@ -127,7 +159,6 @@ record ProjectTasks(Project project) {
         project.out().println(Printable.line("Couldn't run containers reason=" + reason)));
     project.tellNoEffect(started);
     started.forEach(task -> announce(task, "Starting"));
-    awaitStart(started);
     if (!reasons.isEmpty()) {
       throw EcsException.client(
           "no room for %d of %d tasks: %s; './ordinal cluster explain %s' says more",
@@ -136,22 +167,26 @@ record ProjectTasks(Project project) {
           String.join(", ", distinct),
           String.valueOf(request.get("taskDefinition")));
     }
+    return started;
   }
 
-  /** Waits until {@code tasks} run, and fails if one has stopped with an error by then. */
-  private void awaitStart(List<JsonNode> tasks) throws InterruptedException {
-    if (tasks.isEmpty()) {
-      return;
-    }
-    List<JsonNode> seen = await(tasks, "RUNNING");
+  /** Waits until {@code tasks} run, and fails if one has failed by then. */
+  private void awaitStart(List<JsonNode> tasks, Project.Registered registered)
+      throws InterruptedException {
+    Predicate<JsonNode> isSettled =
+        task ->
+            has(task, "STOPPED")
+                || (has(task, "RUNNING")
+                    && task.path("desiredStatus").asString().equals("RUNNING"));
+    List<JsonNode> seen = await(tasks, "running", isSettled);
     if (seen.stream().anyMatch(task -> has(task, "RUNNING"))) {
       Thread.sleep(FIRST_MOMENTS);
-      seen = await(seen, "RUNNING");
+      seen = await(seen, "running", isSettled);
     }
     seen.forEach(this::tell);
     for (JsonNode task : seen) {
       TaskEnd end = new TaskEnd(task);
-      if (has(task, "STOPPED") && !end.isSuccess()) {
+      if (end.isFailure(registered.essential())) {
         throw EcsException.client("%s", end.explanation());
       }
     }
@@ -162,28 +197,31 @@ record ProjectTasks(Project project) {
       var _ = project.api().inCluster("StopTask", Map.of("task", arn(task)));
       announce(task, "Stopping");
     }
-    await(tasks, "STOPPED").forEach(this::tell);
+    await(tasks, "stopped", task -> has(task, "STOPPED")).forEach(this::tell);
   }
 
   /**
-   * Waits until each of {@code tasks} stays in {@code status} or has stopped; returns them then.
+   * Waits until each of {@code tasks} is there, and returns them as they are then.
+   *
+   * @param state what {@code isThere} means, for messages
    */
-  private List<JsonNode> await(List<JsonNode> tasks, String status) throws InterruptedException {
+  private List<JsonNode> await(List<JsonNode> tasks, String state, Predicate<JsonNode> isThere)
+      throws InterruptedException {
     long begin = System.nanoTime();
-    Predicate<JsonNode> isThere =
-        task ->
-            has(task, "STOPPED")
-                || (has(task, status) && task.path("desiredStatus").asString().equals(status));
     while (true) {
       List<JsonNode> now =
           project.api().describeTasks(tasks.stream().map(ProjectTasks::arn).toList());
       Optional<JsonNode> late = now.stream().filter(isThere.negate()).findFirst();
-      if (late.isEmpty()) {
+      if (now.size() < tasks.size()) {
+        throw EcsException.client(
+            "the manager no longer knows %d of %d tasks; 'compose ps' shows the others",
+            tasks.size() - now.size(), tasks.size());
+      } else if (late.isEmpty()) {
         return now;
       } else if (System.nanoTime() - begin > PATIENCE.toNanos()) {
         throw EcsException.client(
             "task %s is not %s after %d minutes; './ordinal cluster why %1$s' says more",
-            TaskTable.name(late.get(), "taskArn"), status, PATIENCE.toMinutes());
+            TaskTable.name(late.get(), "taskArn"), state, PATIENCE.toMinutes());
       }
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }

@@ -113,8 +113,7 @@ class ComposeCommandsTest {
   @Test
   void aCommandSaysSoIfNothingHasToChange() throws IOException {
     Site site =
-        Site.of(
-            "twice", "mem_limit: 8m\nrestart: always\nhealthcheck: {test: 'true'}\ntmpfs: /run");
+        Site.of("twice", "mem_limit: 8m\ninit: true\nhealthcheck: {test: 'true'}\ntmpfs: /run");
     assertThat(site.compose("up"))
         .startsWith("0\n")
         .contains("Starting container...", "Started container...", "ignored by the instance: ");
@@ -169,10 +168,39 @@ class ComposeCommandsTest {
   }
 
   @Test
-  void runReplacesACommand() throws IOException {
+  void runReturnsTheResultOfItsCommand() throws IOException {
     Site site = Site.of("once", "mem_limit: 8m\ncommand: /no/such/program");
     assertThat(site.compose("run", "web", "sh -c 'exit 0'")).startsWith("0\n");
+    assertThat(site.compose("run", "web", "sh -c 'exit 7'")).startsWith("1\n").contains("with 7");
     assertThat(site.compose("run", "web")).startsWith("2\n").contains("pairs of a container");
+  }
+
+  @Test
+  void aTaskOfRunIsNoReplicaButIsStopped() throws IOException {
+    Site site = Site.of("extra", "mem_limit: 8m");
+    assertThat(site.compose("run")).startsWith("0\n");
+    assertThat(site.compose("scale", "0")).contains("countOfRunningTasks=0");
+    assertThat(site.compose("stop")).contains("Stopped container...");
+  }
+
+  @Test
+  void aProjectIsNotRenamedByItsFilesWithoutAsking() throws IOException {
+    Site site = Site.of("folder", "mem_limit: 8m");
+    assertThat(site.compose("create")).startsWith("0\n");
+    Files.writeString(site.file(), "name: named\n" + Files.readString(site.file()));
+    for (String verb : List.of("up", "ps", "down")) {
+      assertThat(site.compose(verb)).startsWith("2\n").contains("--project-name folder");
+    }
+    assertThat(site.compose("--project-name", "named", "create")).startsWith("0\n");
+    assertThat(site.compose("create")).contains("TaskDefinition=named:1");
+  }
+
+  @Test
+  void aNamedProjectCanBeStoppedWithBrokenFiles() throws IOException {
+    Site site = Site.of("broken", "[");
+    Files.writeString(site.file().resolveSibling(".env"), "A='");
+    assertThat(site.compose("stop")).startsWith("2\n").contains("with --project-name");
+    assertThat(site.compose("--project-name", "broken", "stop")).startsWith("0\n");
   }
 
   @Test

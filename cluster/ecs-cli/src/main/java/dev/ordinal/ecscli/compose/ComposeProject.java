@@ -34,6 +34,7 @@ public final class ComposeProject {
   private static final String NAME = "COMPOSE_PROJECT_NAME";
 
   private final ComposeOptions options;
+  private final Optional<String> givenName;
   private final SourceFiles files;
   private final Interpolation interpolation = new Interpolation();
   private final Map<String, String> variables;
@@ -47,6 +48,7 @@ public final class ComposeProject {
   /** Reads the variables, and finds the Compose files. They need not exist yet. */
   public ComposeProject(ComposeOptions options, ComposeContext context) {
     this.options = options;
+    givenName = givenName(options, context);
     files = new SourceFiles(context.files());
     variables = new TreeMap<>(context.variables());
     current = new Folder(context.folder(), variables.getOrDefault("HOME", "~"));
@@ -99,20 +101,27 @@ public final class ComposeProject {
     return found.stream().limit(1).toList();
   }
 
-  /** The name from the command line, the variables, the files or the folder, in this order. */
-  public String name() {
+  /** The name from the command line or the shell. No file is read for it. */
+  public static Optional<String> givenName(ComposeOptions options, ComposeContext context) {
     return options
         .projectName()
         .filter(name -> !name.isEmpty())
+        .or(() ->
+            Optional.ofNullable(context.variables().get(NAME)).filter(name -> !name.isEmpty()));
+  }
+
+  /** The given name, or that of {@code .env}, the Compose files or the folder, in this order. */
+  public String name() {
+    return givenName
         .or(() -> Optional.ofNullable(variables.get(NAME)).filter(name -> !name.isEmpty()))
         .or(this::declaredName)
         .orElseGet(this::folderName);
   }
 
-  /** The name of the folder, if the files or the variables give the project another one. */
+  /** The name of the folder, if the files give the project another one. */
   public Optional<String> replacedName() {
     return Optional.of(folderName())
-        .filter(name -> options.projectName().isEmpty() && !name.isEmpty() && !name.equals(name()));
+        .filter(name -> givenName.isEmpty() && !name.isEmpty() && !name.equals(name()));
   }
 
   private String folderName() {
@@ -163,11 +172,7 @@ public final class ComposeProject {
     List<String> profiles = orVariable(options.profiles(), "COMPOSE_PROFILES", ',');
     ObjectNode model = new ModelLoader(files, interpolation, known).load(paths, folder, profiles);
     ObjectNode parameters = ecsParams(known);
-    if (!interpolation.unset().isEmpty()) {
-      notes.add(
-          "these variables are not set, and are empty: "
-              + String.join(", ", interpolation.unset()));
-    }
+    notes.addAll(interpolation.notes());
     return new TaskReader(name, model, parameters, notes).read(options.taskRoleArn());
   }
 

@@ -20,13 +20,15 @@ final class EnvFile {
           "(?:export\\h++)?(?<name>[\\p{L}\\p{N}_.\\[\\]-]++)\\h*+(?:(?<sign>[=:])\\h*+|\\n|\\z)");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\"\\\\])");
 
+  private final String path;
   private final String text;
   private final Interpolation interpolation;
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Lookup known;
   private int at;
 
-  private EnvFile(String text, Interpolation interpolation, Lookup outer) {
+  private EnvFile(String path, String text, Interpolation interpolation, Lookup outer) {
+    this.path = path;
     this.text = text;
     this.interpolation = interpolation;
     this.known = outer.or(Lookup.of(values));
@@ -38,8 +40,9 @@ final class EnvFile {
    * @param outer has the values for references and for names without a value; the file's earlier
    *     lines are asked after it
    */
-  static Map<String, String> read(String text, Interpolation interpolation, Lookup outer) {
-    return new EnvFile(text, interpolation, outer).read();
+  static Map<String, String> read(
+      String path, String text, Interpolation interpolation, Lookup outer) {
+    return Place.at(path, () -> new EnvFile(path, text, interpolation, outer).read());
   }
 
   /** The variables of several files, of which later ones override earlier ones. */
@@ -48,7 +51,7 @@ final class EnvFile {
     Map<String, String> all = new TreeMap<>();
     for (String path : paths) {
       String text = files.text(path);
-      all.putAll(Place.at(path, () -> read(text, interpolation, outer.or(Lookup.of(all)))));
+      all.putAll(read(path, text, interpolation, outer.or(Lookup.of(all))));
     }
     return all;
   }
@@ -95,7 +98,7 @@ final class EnvFile {
       values.put(name, quoted('\''));
     } else {
       String value = text.startsWith("\"", at) ? unescaped(quoted('"')) : unquoted();
-      values.put(name, interpolation.in(value, known));
+      values.put(name, interpolation.inSecret(name + " in " + path, value, known));
     }
   }
 

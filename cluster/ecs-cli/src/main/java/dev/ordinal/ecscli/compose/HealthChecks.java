@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads the health check of a service, and fits it into the narrower ranges of ECS. */
 final class HealthChecks {
-  /** Docker's default interval and timeout. */
+  /** Docker's default interval and timeout. Zero selects a default too. */
   private static final int USUAL_SECONDS = 30;
 
   private static final int USUAL_RETRIES = 3;
@@ -31,9 +31,12 @@ final class HealthChecks {
     if (isDisabled || command.isEmpty() || command.getFirst().equals("NONE")) {
       return Optional.empty();
     }
-    int interval = first(both, "interval", HealthChecks::seconds).orElse(USUAL_SECONDS);
-    int timeout = first(both, "timeout", HealthChecks::seconds).orElse(USUAL_SECONDS);
-    int retries = first(both, "retries", Amounts::integer).orElse(USUAL_RETRIES);
+    int interval =
+        first(both, "interval", HealthChecks::seconds).filter(n -> n != 0).orElse(USUAL_SECONDS);
+    int timeout =
+        first(both, "timeout", HealthChecks::seconds).filter(n -> n != 0).orElse(USUAL_SECONDS);
+    int retries =
+        first(both, "retries", Amounts::integer).filter(n -> n != 0).orElse(USUAL_RETRIES);
     int start = first(both, "start_period", HealthChecks::seconds).orElse(0);
     HealthCheck asked = new HealthCheck(command, interval, timeout, retries, start);
     HealthCheck fitted = fitted(asked, start);

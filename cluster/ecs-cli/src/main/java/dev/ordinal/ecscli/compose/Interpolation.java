@@ -1,9 +1,12 @@
 package dev.ordinal.ecscli.compose;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,12 +45,25 @@ final class Interpolation {
     }
   }
 
-  private final SortedSet<String> unset = new TreeSet<>();
+  /** The variables for one text, and what to do with the name of one that is not set. */
+  private record Scope(Lookup values, Consumer<String> whenUnset) {}
+
+  private final Set<String> unset = new TreeSet<>();
+  private final Set<String> shortened = new TreeSet<>();
   private long characters;
 
-  /** The variables that were replaced by nothing because they are not set. */
-  SortedSet<String> unset() {
-    return unset;
+  /** Says where variables were replaced by nothing, because they are not set. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    if (!unset.isEmpty()) {
+      notes.add("these variables are not set, and are empty: " + String.join(", ", unset));
+    }
+    if (!shortened.isEmpty()) {
+      notes.add(
+          "a $ names a variable that is not set in the value of %s; single quotes keep a $"
+              .formatted(String.join(", ", shortened)));
+    }
+    return notes;
   }
 
   /** A copy of {@code node} with the variables in its texts replaced. Keys stay as they are. */
@@ -65,10 +81,18 @@ final class Interpolation {
   }
 
   String in(String text, Lookup values) {
-    return in(text, values, 0);
+    return in(text, new Scope(values, unset::add), 0);
   }
 
-  private String in(String text, Lookup values, int depth) {
+  /**
+   * The same for a value that may be a password with a dollar sign. The notes name {@code place},
+   * because the variable's name would be a part of the password.
+   */
+  String inSecret(String place, String text, Lookup values) {
+    return in(text, new Scope(values, _ -> shortened.add(place)), 0);
+  }
+
+  private String in(String text, Scope scope, int depth) {
     if (depth > DEPTH_MAX) {
       throw new IllegalArgumentException(
           "variables can be nested %d deep, these are deeper".formatted(DEPTH_MAX));
@@ -80,10 +104,10 @@ final class Interpolation {
       result.append(text, next, at);
       if (text.startsWith("${", at)) {
         next = closingBrace(text, at) + 1;
-        result.append(counted(braced(text.substring(at + 2, next - 1), values, depth)));
+        result.append(counted(braced(text.substring(at + 2, next - 1), scope, depth)));
       } else if (name.region(at + 1, text.length()).lookingAt()) {
         next = name.end();
-        result.append(counted(value(name.group(), values)));
+        result.append(counted(value(name.group(), scope)));
       } else {
         next = at + (text.startsWith("$$", at) ? 2 : 1);
         result.append('$');
@@ -113,28 +137,27 @@ final class Interpolation {
     throw new IllegalArgumentException("a ${ is not closed; write $$ for a dollar sign");
   }
 
-  private String value(String name, Lookup values) {
-    Optional<String> value = values.get(name);
+  private static String value(String name, Scope scope) {
+    Optional<String> value = scope.values().get(name);
     if (value.isEmpty()) {
-      unset.add(name);
+      scope.whenUnset().accept(name);
     }
     return value.orElse("");
   }
 
-  private String braced(String inside, Lookup values, int depth) {
+  private String braced(String inside, Scope scope, int depth) {
     Matcher parts = BRACED.matcher(inside);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "expected ${NAME} or ${NAME:-default}, not ${%s}; write $$ for a dollar sign"
-              .formatted(Forms.brief(inside)));
+          "expected ${NAME} or ${NAME:-default} after ${; write $$ for a dollar sign");
     }
     String name = parts.group("name");
     if (parts.group("sign") == null) {
-      return value(name, values);
+      return value(name, scope);
     }
     Optional<String> value =
-        values.get(name).filter(set -> parts.group("colon") == null || !set.isEmpty());
-    Supplier<String> text = () -> in(parts.group("text"), values, depth + 1);
+        scope.values().get(name).filter(set -> parts.group("colon") == null || !set.isEmpty());
+    Supplier<String> text = () -> in(parts.group("text"), scope, depth + 1);
     return switch (parts.group("sign")) {
       case "-" -> value.orElseGet(text);
       case "+" -> value.isPresent() ? text.get() : "";

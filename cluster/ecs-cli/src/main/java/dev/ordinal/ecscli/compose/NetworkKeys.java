@@ -42,19 +42,19 @@ record NetworkKeys(Section service, String mode, Fields container) {
       container.set("extraHosts", service.list("extra_hosts").stream().map(this::host).toList());
     }
     if (mode.equals("bridge")) {
-      bridge(name, hasPeers, labels);
+      bridge(name, labels);
     } else if (hasPeers && !mode.equals("none")) {
       service.note("networks", "in the mode %s the others reach it as localhost".formatted(mode));
     }
     container.set("dockerLabels", Optional.of(labels).filter(all -> !all.isEmpty()));
   }
 
-  private void bridge(String name, boolean hasPeers, SortedMap<String, String> labels) {
+  private void bridge(String name, SortedMap<String, String> labels) {
     container.set("links", service.list("links").stream().map(NetworkKeys::link).toList());
     if (service.peek("network_mode").equals(StringNode.valueOf("none"))) {
       service.accept("network_mode");
       container.put("disableNetworking", true);
-    } else if (hasPeers) {
+    } else {
       Set<String> aliases = new LinkedHashSet<>(List.of(name));
       service.text("container_name").ifPresent(aliases::add);
       service.text("hostname").ifPresent(aliases::add);
@@ -80,28 +80,34 @@ record NetworkKeys(Section service, String mode, Fields container) {
 
   private void ports(SortedMap<String, String> labels) {
     Set<PortMapping> mappings = new LinkedHashSet<>();
-    Map<String, String> addresses = new LinkedHashMap<>();
+    Map<String, Set<String>> asked = new LinkedHashMap<>();
     for (Section port : service.sections("ports")) {
       PortMapping mapping = mapping(port);
-      String key = mapping.containerPort() + "/" + mapping.protocol();
-      String address =
-          mode.equals("host")
-              ? ANY_ADDRESS
-              : port.get("host_ip", NetworkKeys::address).orElse(ANY_ADDRESS);
-      String first = addresses.computeIfAbsent(key, _ -> address);
-      if (first.equals(address)) {
-        mappings.add(mapping);
-      } else {
-        port.note(
-            "host_ip", "%s is published on %s only, not on %s".formatted(key, first, address));
-      }
+      mappings.add(mapping);
+      Optional<String> address =
+          mode.equals("host") ? Optional.empty() : port.get("host_ip", NetworkKeys::address);
+      asked
+          .computeIfAbsent(
+              mapping.containerPort() + "/" + mapping.protocol(), _ -> new LinkedHashSet<>())
+          .add(address.orElse(ANY_ADDRESS));
     }
     container.set("portMappings", List.copyOf(mappings));
-    addresses.values().removeIf(ANY_ADDRESS::equals);
+    Map<String, String> addresses = new LinkedHashMap<>();
+    asked.forEach((port, all) -> oneAddress(port, all).ifPresent(one -> addresses.put(port, one)));
     if (!addresses.isEmpty()) {
       labels.put(
           DockerLabels.HOST_ADDRESSES, Joiner.on(',').withKeyValueSeparator('=').join(addresses));
     }
+  }
+
+  /** A container's port has one address. A specific one wins, so that nothing is exposed. */
+  private Optional<String> oneAddress(String port, Set<String> asked) {
+    Optional<String> one = asked.stream().filter(each -> !each.equals(ANY_ADDRESS)).findFirst();
+    if (asked.size() > 1) {
+      service.note(
+          "ports", "all mappings of %s use the address %s".formatted(port, one.orElseThrow()));
+    }
+    return one;
   }
 
   private static String address(JsonNode given) {

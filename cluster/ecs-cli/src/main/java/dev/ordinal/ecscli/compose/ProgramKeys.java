@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  */
 record ProgramKeys(Section service, Section parameters, Fields container) {
   /** The least that ECS allows: a container that ends sooner is not restarted. */
-  private static final int RESTART_PERIOD_SECONDS = 60;
+  static final int RESTART_PERIOD_SECONDS = 60;
 
   /** The name of a service's container. ECS allows no dots there. */
   static String containerName(String service) {
@@ -35,8 +35,9 @@ record ProgramKeys(Section service, Section parameters, Fields container) {
     container.set("pseudoTerminal", service.get("tty", Forms::flag));
     container.set("stopTimeout", service.get("stop_grace_period", Amounts::seconds));
     container.set("restartPolicy", restartPolicy());
-    container.set("environment", service.get("environment", ProgramKeys::variables));
-    container.set("secrets", secrets(parameters, "secrets"));
+    List<Secret> secrets = secrets(parameters, "secrets");
+    container.set("environment", service.get("environment", all -> variables(all, secrets)));
+    container.set("secrets", secrets);
     container.set("logConfiguration", logging());
     container.set(
         "repositoryCredentials",
@@ -73,9 +74,11 @@ record ProgramKeys(Section service, Section parameters, Fields container) {
     return words;
   }
 
-  private static List<KeyValuePair> variables(JsonNode environment) {
+  /** A secret overrides the variable of its name. */
+  private static List<KeyValuePair> variables(JsonNode environment, List<Secret> secrets) {
     return environment
         .propertyStream()
+        .filter(each -> secrets.stream().noneMatch(secret -> secret.name().equals(each.getKey())))
         .map(each -> new KeyValuePair(each.getKey(), each.getValue().asString()))
         .toList();
   }

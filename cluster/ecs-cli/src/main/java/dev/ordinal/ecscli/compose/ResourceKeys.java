@@ -23,18 +23,21 @@ record ResourceKeys(Section service, Section parameters, Fields container, Field
     Section reservations = resources.section("reservations");
     Optional<Integer> reserved = memory("mem_reservation", reservations);
     Optional<Integer> limit = memory("mem_limit", limits);
+    limit.ifPresent(this::swap);
     if (limit.isEmpty() && reserved.isEmpty() && taskMemory.isEmpty()) {
       limit = Optional.of(MEMORY_MIB);
     }
     container.set("memory", limit);
     container.set("memoryReservation", reserved);
-    limit.ifPresent(this::swap);
+
     linux.set("sharedMemorySize", service.get("shm_size", Amounts::mib));
-    container.set("cpu", cpuLimit(service));
-    container.set("cpu", cpuLimit(limits));
-    container.set("cpu", service.get("cpu_shares", Amounts::integer));
-    container.set("cpu", reservations.get("cpus", Amounts::cpuUnits));
-    container.set("cpu", parameters.get("cpu_shares", Amounts::integer));
+    container.set(
+        "cpu",
+        parameters
+            .get("cpu_shares", Amounts::integer)
+            .or(() -> reservations.get("cpus", Amounts::cpuUnits))
+            .or(() -> service.get("cpu_shares", Amounts::integer))
+            .or(() -> cpuLimit(limits)));
     Optional<Integer> gpus = gpus(reservations);
     container.set(
         "resourceRequirements",
@@ -66,8 +69,13 @@ record ResourceKeys(Section service, Section parameters, Fields container, Field
   /** Compose counts memory and swap together, ECS the swap alone. It has no unlimited swap. */
   private void swap(int memory) {
     JsonNode given = service.peek("memswap_limit");
-    if (given.isString() && !List.of("-1", "0").contains(given.asString())) {
-      linux.set("maxSwap", service.get("memswap_limit", Amounts::mib).map(all -> all - memory));
+    if (given.isString() && !given.asString().equals("-1")) {
+      int all = service.get("memswap_limit", Amounts::mib).orElseThrow();
+      if (all < memory) {
+        service.note("memswap_limit", "it has no effect, because it is below the memory limit");
+        return;
+      }
+      linux.put("maxSwap", all - memory);
       linux.set("swappiness", service.get("mem_swappiness", Amounts::integer));
     }
   }

@@ -47,7 +47,7 @@ record ServiceEnvironment(SourceFiles files, Interpolation interpolation, Lookup
     boolean isRequired = file.optional("required").map(Forms::flag).orElse(true);
     String text = isRequired ? files.text(path) : files.find(path).orElse("");
     return switch (file.optional("format").map(Forms::text).orElse("")) {
-      case "" -> Place.at(path, () -> EnvFile.read(text, interpolation, known));
+      case "" -> EnvFile.read(path, text, interpolation, known);
       case "raw" -> EnvFile.readRaw(text, known);
       default -> throw Forms.expected("the format raw", file.path("format"));
     };

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -59,10 +60,15 @@ final class TaskReader {
     Optional<Integer> memory = size.get("mem_limit", TaskReader::taskMemory);
     task.set("cpu", size.get("cpu_limit", TaskReader::taskCpu).map(String::valueOf));
     task.set("memory", memory.map(String::valueOf));
-    task.put("containerDefinitions", containers(mode.orElse("bridge"), memory));
+    List<ContainerDefinition> containers = containers(mode.orElse("bridge"), memory);
+    noteRestarts(containers);
+    task.put("containerDefinitions", containers);
     task.put("volumes", volumes.all());
     task.put("placementConstraints", rules(parameters, "placement_constraints", "expression"));
-    SortedMap<String, Object> run = runParameters(parametersFile.section("run_params"));
+    SortedMap<String, Object> run =
+        parametersFile.keys().isEmpty()
+            ? new TreeMap<>()
+            : runParameters(parametersFile.section("run_params"));
     List<String> ignored =
         Stream.of(List.of(file), services.values(), List.of(parametersFile))
             .flatMap(sections -> sections.stream().flatMap(Section::ignored))
@@ -115,6 +121,20 @@ final class TaskReader {
     return containers;
   }
 
+  private void noteRestarts(List<ContainerDefinition> containers) {
+    List<String> names =
+        containers.stream()
+            .filter(each -> each.restartPolicy() != null)
+            .map(ContainerDefinition::name)
+            .toList();
+    if (!names.isEmpty()) {
+      notes.add(
+          "restart of %s: a container that ends in its first %d seconds is not restarted"
+              .formatted(String.join(", ", names), ProgramKeys.RESTART_PERIOD_SECONDS));
+    }
+  }
+
+  /** Empty lists of rules are included, so that an update removes the rules of a service. */
   private static SortedMap<String, Object> runParameters(Section run) {
     Section given = run.section("network_configuration").section("awsvpc_configuration");
     Fields awsvpc = new Fields();
@@ -126,8 +146,8 @@ final class TaskReader {
     Fields request = new Fields();
     request.set("networkConfiguration", network);
     Section placement = run.section("task_placement");
-    request.set("placementStrategy", rules(placement, "strategy", "field"));
-    request.set("placementConstraints", rules(placement, "constraints", "expression"));
+    request.put("placementStrategy", rules(placement, "strategy", "field"));
+    request.put("placementConstraints", rules(placement, "constraints", "expression"));
     return request.asMap();
   }
 

@@ -108,10 +108,17 @@ final class Volumes {
             .or(() -> isOldSyntax ? volume.section("external").text("name") : Optional.empty())
             .filter(given -> !given.isEmpty())
             .orElse(isExternal ? name : project + "_" + name);
+    if (!file.section("volumes").keys().contains(name)) {
+      file.section("volumes").note(name, "it is not declared; using the volume " + inDocker);
+    }
     boolean isPlain =
         volume.text("driver").orElse("local").equals("local")
             && volume.peek("driver_opts").isEmpty()
             && volume.peek("labels").isEmpty();
+    if (isPlain && isExternal) {
+      // Requiring it would need an attribute that agents of release 0.2.0 lack.
+      volume.note("external", "an instance that lacks %s creates it, empty".formatted(inDocker));
+    }
     return isPlain
         ? new Volume(name, new Volume.Host(inDocker))
         : docker(inDocker, volume, "shared", !isExternal);

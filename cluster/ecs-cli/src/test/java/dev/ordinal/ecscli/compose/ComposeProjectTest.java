@@ -67,6 +67,19 @@ class ComposeProjectTest {
   }
 
   @Test
+  void noMessageHasAPartOfAPassword() {
+    Site site = Site.withKeys("env_file: a.env");
+    assertThat(site.file("a.env", "PW=pa$word9").read().notes())
+        .singleElement()
+        .asString()
+        .contains("PW in /srv/site/a.env", "single quotes")
+        .doesNotContain("word9");
+    assertThatThrownBy(site.file("a.env", "PW=pa${word 9}")::read)
+        .hasMessageContaining("a.env: line 1")
+        .hasMessageNotContaining("word");
+  }
+
+  @Test
   void profilesSelectServices() {
     Site site = Site.of("services: {web: {image: any, profiles: [a, b]}}");
     assertThatThrownBy(site::read).hasMessageContaining("choose one with --profile");

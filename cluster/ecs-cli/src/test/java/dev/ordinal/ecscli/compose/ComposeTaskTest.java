@@ -33,11 +33,13 @@ class ComposeTaskTest {
 
   /** In the words of ECS, without what everybody has; ' stands for ". */
   private static void assertContainer(String keys, String expected) {
-    assertThat(container(keys))
-        .isEqualTo(
-            MAPPER.readValue(
-                "{'name': 'web', 'image': 'any', %s}".formatted(expected).replace('\'', '"'),
-                ContainerDefinition.class));
+    String usual = "'name': 'web', 'image': 'any'";
+    String alias =
+        expected.contains("dockerLabels")
+            ? ""
+            : ", 'dockerLabels': {'ordinal.network-aliases': 'web'}";
+    String json = "{%s%s, %s}".formatted(usual, alias, expected).replace('\'', '"');
+    assertThat(container(keys)).isEqualTo(MAPPER.readValue(json, ContainerDefinition.class));
   }
 
   @Test
@@ -159,7 +161,8 @@ class ComposeTaskTest {
         'ulimits': [{'name': 'nofile', 'softLimit': 10, 'hardLimit': 20},
                     {'name': 'nproc', 'softLimit': 30, 'hardLimit': 30}],
         'logConfiguration': {'logDriver': 'syslog', 'options': {'tag': 'web'}},
-        'dockerLabels': {'team': 'site'}, 'memoryReservation': 32
+        'dockerLabels': {'team': 'site', 'ordinal.network-aliases': 'web,web1'},
+        'memoryReservation': 32
         """);
   }
 
@@ -357,9 +360,56 @@ class ComposeTaskTest {
     assertThat(json(task.runParameters()))
         .isEqualTo(
             "{'networkConfiguration':{'awsvpcConfiguration':{'subnets':['a']}},"
+                + "'placementConstraints':[],"
                 + "'placementStrategy':[{'field':'memory','type':'binpack'}]}");
     assertThat(task.ignored())
         .containsExactly("task_definition.services.gone of the ECS parameters");
+  }
+
+  @Test
+  void whatDiffersFromDockerComposeHasANote() {
+    ComposeTask task =
+        read(
+            """
+            services:
+              web:
+                image: any
+                restart: always
+                ports: ["9090:80", "127.0.0.1:8080:80"]
+                volumes: ["typo:/a", "outside:/b"]
+            volumes: {outside: {external: true}}
+            """);
+    assertThat(task.notes())
+        .containsExactly(
+            "ports of service web: all mappings of 80/tcp use the address 127.0.0.1",
+            "volumes.typo: it is not declared; using the volume site_typo",
+            "volumes.outside.external: an instance that lacks outside creates it, empty",
+            "restart of web: a container that ends in its first 60 seconds is not restarted");
+    assertThat(json(task.definition()))
+        .contains("'hostPort':9090", "'hostPort':8080", "80/tcp=127");
+  }
+
+  @Test
+  void limitsThatEcsLacksAreNamedAndReserveNothing() {
+    Site site = Site.withKeys("cpus: 4\nmemswap_limit: 256m");
+    assertThat(site.read().ignored())
+        .containsExactly("cpus of service web", "memswap_limit of service web");
+    assertThat(site.container().cpu()).isZero();
+    assertThat(site.container().linuxParameters()).isNull();
+  }
+
+  @Test
+  void zeroInAHealthCheckMeansTheDefault() {
+    assertThat(container("healthcheck: {test: [CMD, ok], timeout: 0s, retries: 0}").healthCheck())
+        .isEqualTo(new HealthCheck(List.of("CMD", "ok"), 30, 30, 3, 0));
+  }
+
+  @Test
+  void aSecretReplacesTheVariableOfItsName() {
+    String secret = "task_definition: {services: {web: {secrets: [{name: A, value_from: a}]}}}";
+    assertThat(
+            Site.withKeys("environment: [A=1, B=2]").file("ecs-params.yml", secret).environment())
+        .containsOnlyKeys("B");
   }
 
   @Test
