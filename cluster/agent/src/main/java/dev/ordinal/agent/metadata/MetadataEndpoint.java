@@ -34,6 +34,11 @@ public final class MetadataEndpoint implements AutoCloseable {
 
   private static final int PORTS = 100;
 
+  /** For each address. Any container can connect, and must not use up the agent's files or heap. */
+  static final int CONNECTIONS_MAX = 128;
+
+  private static final long HELD_BYTES_MAX = 2 << 20;
+
   private final Optional<Path> file;
   private final ResourceTags tags;
   private final Map<InetAddress, HttpListener> listeners = new HashMap<>();
@@ -100,13 +105,18 @@ public final class MetadataEndpoint implements AutoCloseable {
     if (listener == null) {
       OptionalInt before = known.port(address);
       listener = listen(address, before);
+      try {
+        known.save(address, listener.port());
+      } catch (IOException unsaved) {
+        listener.close(); // Its URIs would be invalid after a restart.
+        throw unsaved;
+      }
       listeners.put(address, listener);
       if (before.isPresent() && before.getAsInt() != listener.port()) {
         LOG.atWarn()
             .addKeyValue("port", before.getAsInt())
             .log("the port of the metadata endpoint is taken; running containers cannot reach it");
       }
-      known.save(address, listener.port());
     }
     return listener;
   }
@@ -121,9 +131,10 @@ public final class MetadataEndpoint implements AutoCloseable {
     IntStream ports = IntStream.range(PORT_MIN, PORT_MIN + PORTS);
     for (int port : IntStream.concat(preferred.stream(), ports).toArray()) {
       try {
-        return HttpListener.start(
+        return HttpListener.startSmall(
             new InetSocketAddress(address, port),
-            _ -> {}, // Tasks have no certificates.
+            CONNECTIONS_MAX,
+            HELD_BYTES_MAX,
             workers -> () -> new MetadataHandler(callers, workers));
       } catch (EcsException taken) {
         LOG.atDebug().setCause(taken).log("trying the next port");

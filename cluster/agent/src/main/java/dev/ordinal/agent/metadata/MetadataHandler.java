@@ -66,7 +66,7 @@ final class MetadataHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         .orElseGet(() ->
             HttpListener.text(
                 HttpResponseStatus.SERVICE_UNAVAILABLE,
-                "The container runtime or the manager does not answer. Try again."));
+                "The task has too many open requests, or its runtime is slow. Try again."));
   }
 
   private static Optional<Callable<JsonNode>> query(Caller caller, String path) {

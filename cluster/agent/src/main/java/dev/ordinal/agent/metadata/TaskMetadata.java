@@ -33,10 +33,14 @@ public final class TaskMetadata implements AutoCloseable {
   /** Further queries wait, so that one task cannot flood the engine or the manager. */
   private static final int QUERIES_MAX = 4;
 
+  /** Further ones are refused, so that one task cannot hold all connections of the endpoint. */
+  private static final int ADMITTED_MAX = 16;
+
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
   private final MetadataEndpoint endpoint;
   private final Semaphore turns = new Semaphore(QUERIES_MAX, true);
+  private final Semaphore places = new Semaphore(ADMITTED_MAX);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private volatile TaskReport latest;
   private volatile TaskStatus desired;
@@ -83,8 +87,11 @@ public final class TaskMetadata implements AutoCloseable {
     return task.arn();
   }
 
-  /** Runs a query in its turn; empty: it has failed, or taken too long. */
+  /** Runs a query in its turn; empty: it has failed or taken too long, or too many wait. */
   Optional<JsonNode> ask(Callable<JsonNode> query) {
+    if (!places.tryAcquire()) {
+      return Optional.empty();
+    }
     try {
       Future<JsonNode> answer = threads.submit(() -> inTurn(query));
       try {
@@ -96,6 +103,8 @@ public final class TaskMetadata implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
       LOG.atDebug().addKeyValue("task", arn()).setCause(e).log("metadata is not available");
+    } finally {
+      places.release();
     }
     return Optional.empty();
   }

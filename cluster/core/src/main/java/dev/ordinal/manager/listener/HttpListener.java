@@ -81,9 +81,10 @@ public final class HttpListener implements AutoCloseable {
   private HttpListener(
       InetSocketAddress address,
       Consumer<Channel> tls,
-      Function<Executor, Supplier<ChannelHandler>> doors) {
+      Function<Executor, Supplier<ChannelHandler>> doors,
+      ConnectionLimits.Bounds bounds) {
     Supplier<ChannelHandler> door = doors.apply(workers);
-    ConnectionLimits limits = new ConnectionLimits(bounds());
+    ConnectionLimits limits = new ConnectionLimits(bounds);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
@@ -150,7 +151,25 @@ public final class HttpListener implements AutoCloseable {
       InetSocketAddress address,
       Consumer<Channel> tls,
       Function<Executor, Supplier<ChannelHandler>> doors) {
-    return new HttpListener(address, tls, doors);
+    return new HttpListener(address, tls, doors, bounds());
+  }
+
+  /**
+   * The same without TLS and with small limits, for a process whose main work needs its files and
+   * its heap.
+   *
+   * @param heldBytesMax for all unanswered requests and unread answers together
+   */
+  public static HttpListener startSmall(
+      InetSocketAddress address,
+      int connectionsMax,
+      long heldBytesMax,
+      Function<Executor, Supplier<ChannelHandler>> doors) {
+    return new HttpListener(
+        address,
+        _ -> {},
+        doors,
+        new ConnectionLimits.Bounds(connectionsMax, heldBytesMax, WORKED_BYTES_MAX));
   }
 
   /**
