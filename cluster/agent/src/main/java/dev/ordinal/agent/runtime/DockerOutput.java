@@ -23,11 +23,21 @@ final class DockerOutput {
   private static final int ATTEMPTS_MAX = 3;
   private static final long PAUSE_MILLIS = 200;
 
+  /** Of the pause, while a log stays unreadable. */
+  private static final int DOUBLINGS_MAX = 5;
+
   private final Engine engine;
   private final String id;
+  private final Instant created;
   private final boolean hasTerminal;
   private final OutputBatch batch = new OutputBatch();
   private final Backlog backlog = new Backlog();
+  private long lines;
+
+  /** The latest time that this copier has stored. The pieces of a long line share one. */
+  private Instant newest = Instant.EPOCH;
+
+  private int linesAtNewest;
 
   /**
    * @param described the engine's description of the container
@@ -35,6 +45,7 @@ final class DockerOutput {
   DockerOutput(Engine engine, JsonNode described) {
     this.engine = engine;
     this.id = described.path("Id").asString();
+    this.created = Instant.parse(described.path("Created").asString());
     this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
   }
 
@@ -55,24 +66,53 @@ final class DockerOutput {
     try {
       // The stream also ends if the engine restarts, and Docker may end it before the last line of
       // an exiting container. So the last request must begin after the exit.
-      for (int breaks = 0; breaks < ATTEMPTS_MAX; ) {
+      int failures = 0;
+      while (true) {
         boolean hasExited = !isRunning();
-        Optional<Instant> last = log.lastTime();
-        boolean isWhole = engine.send(request(last), answer -> read(answer.getBody(), last, log));
-        if (hasExited) {
-          breaks = isWhole ? ATTEMPTS_MAX : breaks + 1;
+        long linesBefore = lines;
+        Optional<String> failure = fetch(log);
+        failures = failure.isEmpty() || lines > linesBefore ? 0 : failures + 1;
+        if (failure.isPresent() && failures == ATTEMPTS_MAX) {
+          notice(log, "Docker's log cannot be read beyond this point: " + failure.get());
+        }
+        if (hasExited && (failure.isEmpty() || failures >= ATTEMPTS_MAX)) {
+          return;
         } else if (isRunning()) {
-          TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+          TimeUnit.MILLISECONDS.sleep(
+              PAUSE_MILLIS << Math.clamp(failures - ATTEMPTS_MAX, 0, DOUBLINGS_MAX));
         }
       }
-    } catch (Engine.Refused refused) {
-      if (!refused.is(Engine.NOT_FOUND) && !refused.is(Engine.CONFLICT)) {
-        log.append(
-            batch.addNotice(Instant.now(), "Docker gives no output: " + refused.getMessage()));
+    } catch (Engine.Refused forGood) {
+      if (forGood.is(Engine.NOT_IMPLEMENTED)) {
+        notice(log, "Docker gives no output: " + forGood.getMessage());
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Follows the log once, and returns why it broke off; empty: it has ended normally.
+   *
+   * @throws Engine.Refused if the container is removed, or its log driver cannot be read
+   */
+  private Optional<String> fetch(ContainerLog log) throws Engine.Refused, InterruptedException {
+    Optional<Instant> last = log.lastTime();
+    try {
+      return engine.send(request(last), answer -> read(answer.getBody(), last, log));
+    } catch (Engine.Refused refused) {
+      if (refused.is(Engine.NOT_FOUND)
+          || refused.is(Engine.CONFLICT)
+          || refused.is(Engine.NOT_IMPLEMENTED)) {
+        throw refused;
+      }
+      return Optional.of(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  /** A later time than that of the last line would make the next request skip unread ones. */
+  private void notice(ContainerLog log, String text) {
+    log.append(batch.addNotice(log.lastTime().orElse(created), text));
   }
 
   private boolean isRunning() throws InterruptedException {
@@ -92,32 +132,45 @@ final class DockerOutput {
         .build();
   }
 
-  /** Returns false if the stream broke off. */
-  private boolean read(InputStream body, Optional<Instant> last, ContainerLog log) {
-    DockerLogStream lines = new DockerLogStream(body, hasTerminal, () -> log.append(batch));
+  /** Returns why the stream broke off; empty: it has ended normally. */
+  private Optional<String> read(InputStream body, Optional<Instant> last, ContainerLog log) {
+    DockerLogStream stream = new DockerLogStream(body, hasTerminal, () -> log.append(batch));
     try {
-      Optional<DockerLogStream.Line> next = lines.next();
-      if (last.isPresent() && next.filter(line -> line.time().isAfter(last.get())).isPresent()) {
+      Optional<DockerLogStream.Line> next = stream.next();
+      if (last.filter(created::isBefore).isPresent()
+          && next.filter(line -> line.time().isAfter(last.get())).isPresent()) {
         batch.addNotice(
             last.get(),
             "Output may be missing here: Docker has rotated its log before the agent read it.");
       }
-      while (last.isPresent()
-          && next.filter(line -> !line.time().isAfter(last.get())).isPresent()) {
-        next = lines.next();
+      // How many lines an earlier agent has stored with the last time is unknown.
+      int repeated = last.equals(Optional.of(newest)) ? linesAtNewest : Integer.MAX_VALUE;
+      for (; last.isPresent() && next.isPresent(); next = stream.next()) {
+        int order = next.get().time().compareTo(last.get());
+        if (order > 0 || (order == 0 && repeated-- == 0)) {
+          break;
+        }
       }
-      for (; next.isPresent(); next = lines.next()) {
+      for (; next.isPresent(); next = stream.next()) {
         add(next.get(), log);
       }
-      return true;
+      return Optional.empty();
     } catch (IOException | RuntimeException broken) {
-      return false; // The engine would repeat this request, with its outdated beginning.
+      // The engine would repeat this request, with its outdated beginning.
+      return Optional.of(String.valueOf(broken.getMessage()));
     } finally {
       log.append(batch);
     }
   }
 
   private void add(DockerLogStream.Line line, ContainerLog log) {
+    lines++;
+    if (line.time().isAfter(newest)) {
+      newest = line.time();
+      linesAtNewest = 1;
+    } else if (line.time().equals(newest)) {
+      linesAtNewest++;
+    }
     if (backlog.hasGapBefore(line.time(), line.bytes().length, Instant.now())) {
       batch.addNotice(
           line.time(),

@@ -32,17 +32,26 @@ import tools.jackson.databind.json.JsonMapper;
 final class Engine implements AutoCloseable {
   static final int NOT_FOUND = 404;
   static final int CONFLICT = 409;
+  static final int NOT_IMPLEMENTED = 501;
 
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
   private static final int ERROR_MIN = 400;
 
-  private final DefaultDockerClientConfig config =
-      DefaultDockerClientConfig.createDefaultConfigBuilder().build();
-  private final DockerHttpClient http =
-      new ZerodepDockerHttpClient.Builder()
-          .dockerHost(config.getDockerHost())
-          .sslConfig(config.getSSLConfig())
-          .build();
+  private final DefaultDockerClientConfig config;
+  private final DockerHttpClient http;
+
+  Engine() {
+    this(DefaultDockerClientConfig.createDefaultConfigBuilder().build());
+  }
+
+  Engine(DefaultDockerClientConfig config) {
+    this.config = config;
+    this.http =
+        new ZerodepDockerHttpClient.Builder()
+            .dockerHost(config.getDockerHost())
+            .sslConfig(config.getSSLConfig())
+            .build();
+  }
 
   /** The engine has answered with an error. */
   static final class Refused extends Exception {
