@@ -40,6 +40,10 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
   }
 
   private ChannelHandler admit(SignedRequest request) {
+    if (!request.header("origin").isEmpty()) {
+      // Browsers let any page open a websocket to any address, also to loopback.
+      throw EcsException.client("A web page cannot connect as an agent.");
+    }
     authorizer.admit(request, true);
     if (request.uri().startsWith(AgentPaths.TELEMETRY)) {
       return new TelemetrySocket(reports);

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.client.Printable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -131,6 +132,10 @@ final class ChannelGate {
 
   private void refuse(ChannelHandlerContext context, String why) {
     refused.increment();
+    LOG.atInfo()
+        .addKeyValue("from", context.channel().remoteAddress())
+        .addKeyValue("reason", Printable.of(ErrorText.of(why)))
+        .log("channel refused");
     FullHttpResponse response = HttpListener.text(HttpResponseStatus.BAD_REQUEST, why);
     response
         .headers()
