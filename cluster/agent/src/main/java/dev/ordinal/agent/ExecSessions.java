@@ -92,7 +92,9 @@ final class ExecSessions implements ChannelService, AutoCloseable {
         case ExecMessage.Input(var bytes) -> command.write(bytes.toByteArray());
         case ExecMessage.InputEnd _ -> command.endInput();
         case ExecMessage.Resize(var size) -> command.resize(size);
-        case ExecMessage.Started _,
+        case ExecMessage.Challenge _,
+            ExecMessage.Proof _,
+            ExecMessage.Started _,
             ExecMessage.Output _,
             ExecMessage.ErrorOutput _,
             ExecMessage.Exit _ ->

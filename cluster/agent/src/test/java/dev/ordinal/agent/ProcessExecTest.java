@@ -10,12 +10,15 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.ByteString;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
 import dev.ordinal.agent.testing.OneInstance;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.exec.ExecSession;
 import dev.ordinal.manager.program.Signer;
@@ -23,6 +26,7 @@ import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.testing.EcsClient;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -84,23 +88,65 @@ class ProcessExecTest extends ExecContract {
       ExecRequest request = shell(task, "app", "echo far\n");
       assertThatThrownBy(() -> ExecSession.start(unsigned, request))
           .isInstanceOf(IOException.class);
-      ManagerChannels signed =
-          new ManagerChannels(
-              unsigned.http(),
-              unsigned.managers(),
-              Optional.of(new Signer("ann", "secret", "us-east-1")));
+      ManagerChannels signed = signed(other);
       assertThat(finish(ExecSession.start(signed, request), "").output()).isEqualTo("far\n");
       assertThatThrownBy(() -> ExecSession.start(signed, shell(task, "none", "true")))
           .isInstanceOf(IOException.class);
+      ExecRequest missing = new ExecRequest("default", task, "app", List.of("nosuch"), null);
+      assertThatThrownBy(() -> ExecSession.start(signed, missing)).isInstanceOf(IOException.class);
+      until(() ->
+          List.copyOf(lines.list).stream()
+              .anyMatch(line -> String.valueOf(line.getKeyValuePairs()).contains("exit code 0")));
     } finally {
       log.detachAppender(lines);
     }
     assertThat(List.copyOf(lines.list))
         .map(line -> line.getMessage() + line.getKeyValuePairs())
         .noneMatch(line -> line.contains("\n"))
-        .anySatisfy(
-            line -> assertThat(line).contains("exec started", "ann", "127.0.0.1", task, "echo far"))
-        .anySatisfy(line -> assertThat(line).contains("exec refused", "ann", "no container"));
+        .anySatisfy(line ->
+            assertThat(line).contains("exec admitted", "ann", "127.0.0.1", task, "echo far"))
+        .anySatisfy(line -> assertThat(line).contains("exec refused", "ann", "no container"))
+        .anySatisfy(line -> assertThat(line).contains("exec ended", "not an executable file"));
+  }
+
+  private ManagerChannels signed(Manager manager) {
+    ManagerChannels plain = cluster.channels(manager.port());
+    return new ManagerChannels(
+        plain.http(), plain.managers(), Optional.of(new Signer("ann", "secret", "us-east-1")));
+  }
+
+  @Test
+  void aValidHandshakeWithoutAFreshProofOfTheKeyRunsNothing() throws Exception {
+    ExecRequest request = shell(task, "app", "cat");
+    try (Manager other = cluster.manager().another(Map.of("ann", "secret"));
+        MessageChannel first = signed(other).open(ExecRequest.KIND, request);
+        MessageChannel second = signed(other).open(ExecRequest.KIND, request)) {
+      assertThat(ExecMessage.parse(first.receive().orElseThrow()))
+          .isInstanceOf(ExecMessage.Challenge.class)
+          .isNotEqualTo(ExecMessage.parse(second.receive().orElseThrow()));
+      first.send(new ExecMessage.Proof(ByteString.copyFrom(new byte[32])).toBytes());
+      second.send(new ExecMessage.InputEnd().toBytes());
+      assertThatThrownBy(first::receive).hasMessageContaining("has not signed the challenge");
+      assertThatThrownBy(second::receive).hasMessageContaining("has not signed the challenge");
+    }
+  }
+
+  @Test
+  void aWebPageCanBeNeitherACallerNorAnAgent() throws Exception {
+    String instance = cluster.describe(task).path("containerInstanceArn").asString();
+    ManagerChannels manager = cluster.channels(cluster.manager().port());
+    for (String path :
+        List.of(
+            "/channels?request=0",
+            "/acs/ws?ordinalChannels=1&clusterArn=default&containerInstanceArn=" + instance)) {
+      HttpRequest request =
+          HttpRequest.newBuilder(manager.managers().getFirst().resolve(path))
+              .version(HttpClient.Version.HTTP_1_1)
+              .header("Origin", "https://example.com")
+              .build();
+      assertThat(manager.http().send(request, HttpResponse.BodyHandlers.ofString()).body())
+          .contains("A web page cannot");
+    }
   }
 
   @Test

@@ -72,7 +72,7 @@ public final class Manager implements AutoCloseable {
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(LogQuery.KIND, new LogsService(store, agents));
-    channels.put(ExecRequest.KIND, new ExecService(store, agents));
+    channels.put(ExecRequest.KIND, new ExecService(store, agents, settings.secrets()));
     AgentServices services = new AgentServices(agents, channels);
     this.server =
         HttpHandler.listen(settings.address(), site, services, client.access(), settings.secrets());

@@ -15,6 +15,12 @@ public sealed interface ExecMessage {
   /** The most bytes of input or output in one message. */
   int DATA_BYTES_MAX = 32 << 10;
 
+  /** From a manager with access keys, before all else: random bytes to sign. */
+  record Challenge(ByteString nonce) implements ExecMessage {}
+
+  /** From the caller: its answer to the {@link Challenge}. */
+  record Proof(ByteString signature) implements ExecMessage {}
+
   /** From the caller: standard input. */
   record Input(ByteString bytes) implements ExecMessage {}
 
@@ -38,6 +44,8 @@ public sealed interface ExecMessage {
 
   default byte[] toBytes() {
     return switch (this) {
+      case Challenge(var nonce) -> typed('c', nonce);
+      case Proof(var signature) -> typed('p', signature);
       case Input(var bytes) -> typed('i', bytes);
       case InputEnd _ -> typed('z', ByteString.EMPTY);
       case Resize(TerminalSize(int columns, int rows)) ->
@@ -66,6 +74,8 @@ public sealed interface ExecMessage {
     ByteBuffer body = ByteBuffer.wrap(message);
     try {
       return switch (body.get()) {
+        case 'c' -> new Challenge(ByteString.copyFrom(body));
+        case 'p' -> new Proof(ByteString.copyFrom(body));
         case 'i' -> new Input(ByteString.copyFrom(body));
         case 'z' -> new InputEnd();
         case 'r' -> new Resize(new TerminalSize(body.getInt(), body.getInt()));

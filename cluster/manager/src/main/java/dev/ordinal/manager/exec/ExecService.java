@@ -7,6 +7,7 @@ import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.inspect.TaskSelection;
@@ -15,6 +16,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -24,8 +26,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Decides whether a caller may run a command, writes the audit lines, and connects the agent. */
-public record ExecService(ClusterStore store, AgentChannels agents) implements CallerService {
+public final class ExecService implements CallerService {
   private static final Logger LOG = LoggerFactory.getLogger(ExecService.class);
+
+  private final ClusterStore store;
+  private final AgentChannels agents;
+  private final Map<String, String> secrets;
+
+  /**
+   * @param secrets by access key ID
+   */
+  public ExecService(ClusterStore store, AgentChannels agents, Map<String, String> secrets) {
+    this.store = store;
+    this.agents = agents;
+    this.secrets = Map.copyOf(secrets);
+  }
 
   @Override
   public void serve(Caller caller, JsonNode body, MessageChannel channel)
@@ -34,9 +49,13 @@ public record ExecService(ClusterStore store, AgentChannels agents) implements C
     ExecTarget target;
     try {
       admit(caller);
-      TaskSelection named = TaskSelection.of(store.latest(), asked.cluster(), asked.task());
+      if (caller.accessKey().isPresent()) {
+        KeyProof.demand(
+            channel, Objects.requireNonNull(secrets.get(caller.accessKey().get())), asked);
+      }
+      TaskSelection named = TaskSelection.of(store.current(), asked.cluster(), asked.task());
       target = ExecTarget.of(named, asked.container());
-    } catch (EcsException refusal) {
+    } catch (EcsException | ChannelException refusal) {
       audit(caller, asked)
           .addKeyValue("reason", Printable.of(String.valueOf(refusal.getMessage())))
           .log("exec refused");
@@ -52,14 +71,19 @@ public record ExecService(ClusterStore store, AgentChannels agents) implements C
             asked.terminal());
     UUID session = UUID.randomUUID();
     long begun = System.nanoTime();
-    audit(caller, request).addKeyValue("session", session).log("exec started");
+    audit(caller, request).addKeyValue("session", session).log("exec admitted");
+    String outcome = "The manager is shutting down.";
     try (MessageChannel agent =
         agents.open(task.clusterName(), task.instanceId(), ExecRequest.KIND, request)) {
-      channel.relay(agent);
+      outcome = "exit code " + new ExecRelay(caller, channel, agent).run();
+    } catch (IOException | RuntimeException failure) {
+      outcome = String.valueOf(failure.getMessage());
+      throw failure;
     } finally {
       LOG.atInfo()
           .addKeyValue("session", session)
           .addKeyValue("seconds", Duration.ofNanos(System.nanoTime() - begun).toSeconds())
+          .addKeyValue("outcome", Printable.of(outcome))
           .log("exec ended");
     }
   }

@@ -36,7 +36,12 @@ public final class ExecSession implements AutoCloseable {
       throws IOException, InterruptedException {
     MessageChannel channel = managers.open(ExecRequest.KIND, request);
     try {
-      if (next(channel) instanceof ExecMessage.Started(String place)) {
+      ExecMessage first = next(channel);
+      if (first instanceof ExecMessage.Challenge(var nonce) && managers.signer().isPresent()) {
+        channel.send(KeyProof.of(managers.signer().get().secret(), nonce, request).toBytes());
+        first = next(channel);
+      }
+      if (first instanceof ExecMessage.Started(String place)) {
         return new ExecSession(channel, place);
       }
       throw new IOException("The agent has answered without starting the command.");
@@ -118,7 +123,9 @@ public final class ExecSession implements AutoCloseable {
         case ExecMessage.Exit(int code) -> {
           return code;
         }
-        case ExecMessage.Started _,
+        case ExecMessage.Challenge _,
+            ExecMessage.Proof _,
+            ExecMessage.Started _,
             ExecMessage.Input _,
             ExecMessage.InputEnd _,
             ExecMessage.Resize _ ->
