@@ -1,14 +1,20 @@
 package dev.ordinal.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.cli.OrdinalMain;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -74,13 +80,44 @@ class DemoTest {
             placements));
   }
 
+  @Tag("long")
+  @Test
+  void aWatchedDemoServesItsConsoleUntilItIsStopped() throws Exception {
+    Path output = folder.resolve("output");
+    Process demo =
+        command("--watch", "--tasks", "40", "--replicas", "1")
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .until(() -> !demo.isAlive() || Files.readString(output).contains("stays open"));
+      String said = Files.readString(output);
+      assertThat(said).contains("4 schedulers placed 40 tasks").doesNotContain("Exception");
+      URI console = URI.create(said.replaceAll("(?s).*The console is at (\\S+)#.*", "$1"));
+      HttpRequest page = HttpRequest.newBuilder(console).build();
+      assertThat(http.send(page, HttpResponse.BodyHandlers.ofString()).body())
+          .contains("<title>Ordinal");
+    } finally {
+      demo.destroy();
+    }
+    assertThat(demo.waitFor()).isZero();
+  }
+
   private JsonNode demo(String... options) throws IOException, InterruptedException {
+    ProcessBuilder process = command(options);
+    process.command().add("--json");
+    return JSON.readTree(run(process));
+  }
+
+  private ProcessBuilder command(String... options) throws IOException {
     List<String> command = new ArrayList<>(QuickStart.of(OrdinalMain.class, "-Xmx1g").words());
-    command.addAll(List.of("demo", "--json"));
+    command.add("demo");
     command.addAll(List.of(options));
     ProcessBuilder process = new ProcessBuilder(command);
     process.environment().put("ORDINAL_LAUNCHER", launcher().toString());
-    return JSON.readTree(run(process));
+    return process;
   }
 
   /** What the demo starts its replicas with; stands in for the script at the root. */
