@@ -51,7 +51,7 @@ final class GrpcReference {
 
   private static Stream<GrpcReference> files() throws IOException {
     return FileDescriptorSet.parseFrom(Files.readAllBytes(DESCRIPTORS)).getFileList().stream()
-        .filter(file -> file.getPackage().matches("ordinal\\.(store|admin)\\.v1"))
+        .filter(file -> file.getPackage().matches("ordinal\\.(store|admin|backup)\\.v1"))
         .sorted(Comparator.comparing(FileDescriptorProto::getName).reversed())
         .map(GrpcReference::new);
   }
@@ -162,7 +162,7 @@ final class GrpcReference {
   }
 
   private static String link(String type) {
-    String name = type.replaceFirst("^\\.ordinal\\.(store|admin)\\.v1\\.", "");
+    String name = type.replaceFirst("^\\.ordinal\\.(store|admin|backup)\\.v1\\.", "");
     return name.equals(type)
         ? type.substring(1)
         : "[%s](#%s)".formatted(name, name.toLowerCase(Locale.ROOT).replace(".", ""));
