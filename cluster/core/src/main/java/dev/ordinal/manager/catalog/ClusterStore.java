@@ -29,6 +29,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Amount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ public final class ClusterStore implements AutoCloseable {
   /** The lock of the manager that posts events to webhooks. */
   public static final Key DELIVERY = Keys.POSTER.key();
 
-  /** The label of a transaction that starts tasks: the name of the scheduler. */
+  /** The label that names the scheduler of a transaction. */
   public static final String SCHEDULER_LABEL = "scheduler";
 
   /** Longer than a mirror needs to leave a silent replica: 15 s. */
@@ -62,26 +63,42 @@ public final class ClusterStore implements AutoCloseable {
 
   private final OrdinalClient client;
   private final Mirror mirror;
-  private final Documents documents = new Documents();
+  private final Documents documents;
   private final InstanceIndex instances;
   private final LaunchTally tally = new LaunchTally();
+  private final boolean closesClient;
 
-  /** The name of the client if this object has made it, and so closes it; otherwise null. */
-  private final @Nullable String name;
+  /** The labels of its changes and launches. */
+  private volatile Map<String, String> labels = Map.of();
 
   /**
    * @param client is not closed by this class
    */
   public ClusterStore(OrdinalClient client) {
-    this(client, null);
+    this(client, false);
   }
 
-  private ClusterStore(OrdinalClient client, @Nullable String name) {
+  private ClusterStore(OrdinalClient client, boolean closesClient) {
     this.client = client;
-    this.name = name;
+    this.closesClient = closesClient;
+    this.documents = new Documents();
     this.mirror = client.mirror(List.of(Keys.ROOT));
     this.instances = new InstanceIndex(documents, mirror.view());
     mirror.listen(instances);
+  }
+
+  private ClusterStore(ClusterStore base, Map<String, String> labels) {
+    this.client = base.client;
+    this.closesClient = false;
+    this.documents = base.documents;
+    this.mirror = base.mirror;
+    this.instances = base.instances;
+    this.labels = labels;
+  }
+
+  /** The same clusters, whose changes get a label in the journal. Close only the original. */
+  public ClusterStore labelling(String name, String value) {
+    return new ClusterStore(this, Map.of(name, value));
   }
 
   /**
@@ -98,7 +115,7 @@ public final class ClusterStore implements AutoCloseable {
   private static ClusterStore connect(
       List<String> addresses, String name, Function<ClusterStore, Catalog> read) {
     ClusterStore store =
-        new ClusterStore(OrdinalClient.builder(addresses).name(name).build(), name);
+        new ClusterStore(OrdinalClient.builder(addresses).name(name).build(), true);
     try {
       Catalog _ = read.apply(store);
       return store;
@@ -297,7 +314,13 @@ public final class ClusterStore implements AutoCloseable {
   public <T> T change(Function<Draft, T> body) {
     Transacted<T> done;
     try {
-      done = client.transact(mirror, view -> body.apply(new Draft(view, documents)));
+      done =
+          client.transact(
+              mirror,
+              view -> {
+                labels.forEach(view::label);
+                return body.apply(new Draft(view, documents));
+              });
     } catch (OrdinalException failure) {
       throw failed(failure);
     }
@@ -415,9 +438,7 @@ public final class ClusterStore implements AutoCloseable {
   private Transaction transaction(
       Catalog seen, List<Group> before, List<Launch> launches, List<Group> after, Policy policy) {
     Transaction.Builder transaction = Transaction.reading(seen.view()).policy(policy);
-    if (name != null) {
-      transaction.label(SCHEDULER_LABEL, name);
-    }
+    labels.forEach(transaction::label);
     before.forEach(transaction::group);
     Gpus.assigned(seen, launches).forEach(launch -> transaction.group(launch.group(seen)));
     after.forEach(transaction::group);
@@ -447,8 +468,9 @@ public final class ClusterStore implements AutoCloseable {
     return tally.figures(scheduler, cluster);
   }
 
-  /** Creates the publisher of a scheduler's figures. */
+  /** Creates the publisher of a scheduler's figures, and labels its transactions from now on. */
   public Announcement announcement(String scheduler) {
+    labels = Map.of(SCHEDULER_LABEL, scheduler);
     return new Announcement(client, scheduler);
   }
 
@@ -468,7 +490,7 @@ public final class ClusterStore implements AutoCloseable {
   @Override
   public void close() {
     mirror.close();
-    if (name != null) {
+    if (closesClient) {
       client.close();
     }
   }
