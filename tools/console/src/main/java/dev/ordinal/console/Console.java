@@ -13,6 +13,7 @@ import dev.ordinal.console.source.Sources;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.Signer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A running console: the web server for one store. */
 public final class Console implements AutoCloseable {
@@ -49,7 +51,7 @@ public final class Console implements AutoCloseable {
       List<String> store,
       InetSocketAddress listen,
       Optional<Login> login,
-      Optional<ManagerChannels> managers,
+      Optional<Managers> managers,
       boolean keepsMirrors) {
     public Settings {
       boolean isProtected = login.flatMap(Login::tls).isPresent();
@@ -69,13 +71,25 @@ public final class Console implements AutoCloseable {
    */
   public record Login(Optional<TlsCredentials> tls, Set<String> hosts) {}
 
+  /** Cluster managers, and the access key for them. */
+  public record Managers(List<URI> urls, Optional<Signer> signer) {
+    private boolean signs() {
+      return signer.isPresent();
+    }
+
+    private ManagerChannels channels() {
+      return new ManagerChannels(HttpTls.client(), urls, signer);
+    }
+  }
+
   private Console(Settings settings) {
     Optional<TlsCredentials> tls = settings.login().flatMap(Login::tls);
     SiteGuard guard = new SiteGuard(hosts(settings));
     this.sources = new Sources(settings.store(), settings.keepsMirrors());
-    this.logins = new Logins(settings.store(), settings.login().isPresent());
+    this.logins = new Logins(settings.store(), mode(settings));
     ConsoleRoutes routes =
-        new ConsoleRoutes(guard, logins, sources, new LiveLogs(settings.managers()));
+        new ConsoleRoutes(
+            guard, logins, sources, new LiveLogs(settings.managers().map(Managers::channels)));
     try {
       this.listener =
           HttpListener.start(
@@ -90,7 +104,8 @@ public final class Console implements AutoCloseable {
     this.url =
         (tls.isPresent() ? "https" : HttpTls.scheme())
             + "://"
-            + HostAndPort.fromParts(settings.listen().getHostString(), listener.port());
+            + HostAndPort.fromParts(settings.listen().getHostString(), listener.port())
+            + logins.linkSuffix();
   }
 
   /**
@@ -109,16 +124,29 @@ public final class Console implements AutoCloseable {
    * @param managers the URLs of cluster managers that need no access key
    */
   public static Console local(List<String> store, int port, URI... managers) {
-    Optional<ManagerChannels> channels =
+    Optional<Managers> channels =
         managers.length == 0
             ? Optional.empty()
-            : Optional.of(
-                new ManagerChannels(HttpTls.client(), List.of(managers), Optional.empty()));
+            : Optional.of(new Managers(List.of(managers), Optional.empty()));
     try {
       return start(new Settings(store, loopback(port), Optional.empty(), channels, false));
     } catch (EcsException inUse) {
       return start(new Settings(store, loopback(0), Optional.empty(), channels, false));
     }
+  }
+
+  /** A console with credentials must not lend them to everybody on its machine. */
+  private static Logins.Mode mode(Settings settings) {
+    if (settings.login().isPresent()) {
+      return Logins.Mode.LOGIN;
+    }
+    boolean hasToken =
+        Stream.of(System.getProperty("ordinal.token.file"), System.getenv("ORDINAL_TOKEN_FILE"))
+            .anyMatch(file -> file != null && !file.isBlank());
+    boolean hasCertificate = Encryption.ofProcess().credentials() != null;
+    boolean hasCredentials =
+        hasToken || hasCertificate || settings.managers().filter(Managers::signs).isPresent();
+    return hasCredentials ? Logins.Mode.LINK : Logins.Mode.OPEN;
   }
 
   private static InetSocketAddress loopback(int port) {
@@ -151,7 +179,7 @@ public final class Console implements AutoCloseable {
     }
   }
 
-  /** The address of the first page. */
+  /** The address of the first page. Without a login but with credentials, it has a secret. */
   public String url() {
     return url;
   }

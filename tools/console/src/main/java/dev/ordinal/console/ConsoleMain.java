@@ -1,8 +1,6 @@
 package dev.ordinal.console;
 
 import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.Signer;
@@ -88,13 +86,6 @@ public final class ConsoleMain extends Verb {
   public Integer call() throws InterruptedException {
     Console console =
         Console.start(new Console.Settings(store.addresses(), listen, login(), managers(), true));
-    if (!login) {
-      err()
-          .println(
-              "everybody on this machine may use it with this program's rights: no --login was"
-                  + " given");
-      err().flush();
-    }
     return serve("ready at " + console.url(), console::close);
   }
 
@@ -109,7 +100,7 @@ public final class ConsoleMain extends Verb {
         : Optional.empty();
   }
 
-  private Optional<ManagerChannels> managers() {
+  private Optional<Console.Managers> managers() {
     if (accessKey.size() > 1 || (managers.isEmpty() && !accessKey.isEmpty())) {
       throw new IllegalArgumentException("--access-key can be given once, and needs --manager");
     }
@@ -119,6 +110,6 @@ public final class ConsoleMain extends Verb {
             .findFirst();
     return managers.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ManagerChannels(HttpTls.client(), managers, signer));
+        : Optional.of(new Console.Managers(managers, signer));
   }
 }

@@ -145,6 +145,9 @@ class ConsolePagesTest {
 
     act("'action': 'scale', 'id': 'shop', 'count': 4");
 
+    assertThat(visitor.view("journal?label=console=anonymous").toString())
+        .contains("ecs/services/default/shop");
+
     assertThat(
             ecs.call("DescribeServices", "{'services': ['shop']}")
                 .at("/services/0/desiredCount")

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -129,8 +130,8 @@ class LoginTest {
   private static Visitor loggedIn(String identity) {
     Visitor visitor = stranger();
     var response = visitor.post("login", "{'token': '%s'}".formatted(token(identity)));
-    assertThat(response.headers().firstValue("Set-Cookie").orElse(response.body()))
-        .contains("HttpOnly", "SameSite=Strict", "Secure");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    assertThat(response.headers().allValues("Set-Cookie")).as("other ports would get it").isEmpty();
     return visitor;
   }
 
@@ -166,7 +167,7 @@ class LoginTest {
         var response = stranger.post("login", "{'token': '%s'}".formatted(token));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(401);
       }
-      assertThat(stranger.cookie()).isEmpty();
+      assertThat(stranger.session()).isEmpty();
     }
   }
 
@@ -236,13 +237,42 @@ class LoginTest {
   }
 
   @Test
-  void aCookieIsWorthlessAfterTheLogout() {
+  void aSessionIsWorthlessAfterTheLogout() {
     try (Visitor ann = loggedIn("ann");
         Visitor thief = stranger()) {
-      String cookie = ann.cookie();
-      assertThat(thief.get("/api/data", "Cookie", cookie).statusCode()).isEqualTo(200);
+      String session = ann.session();
+      assertThat(thief.get("/api/data", "Ordinal-Session", session).statusCode()).isEqualTo(200);
       ann.post("logout", "{}");
-      assertThat(thief.get("/api/data", "Cookie", cookie).statusCode()).isEqualTo(401);
+      assertThat(thief.get("/api/data", "Ordinal-Session", session).statusCode()).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aConsoleWithCredentialsAndNoLoginNeedsItsPrintedLink() {
+    System.setProperty("ordinal.token.file", folder.resolve("boss.jwt").toString());
+    try (Console local = Console.local(store.addresses(), 0);
+        Visitor visitor = new Visitor(local)) {
+      String secret = local.url().substring(local.url().indexOf('=') + 1);
+      assertThat(visitor.status("data")).isEqualTo(401);
+      assertThat(visitor.get("/api/data", "Ordinal-Session", "guess").statusCode()).isEqualTo(401);
+      assertThat(visitor.get("/api/data", "Ordinal-Session", secret).body()).contains("payroll/");
+    } finally {
+      System.clearProperty("ordinal.token.file");
+    }
+  }
+
+  @Test
+  void aSubscriberDoesNotSeeWhatAKeyHeldBefore() {
+    grant("follower", "news/", Right.SUBSCRIBE);
+    boss.commit(Transaction.blind().put(Key.of("news/a"), Value.of("draft")).build()).orThrow();
+    OrderId order =
+        boss.commit(Transaction.blind().put(Key.of("news/a"), Value.of("final")).build())
+            .orThrow()
+            .order();
+    try (Visitor follower = loggedIn("follower")) {
+      assertThat(follower.view("transaction?order=" + order.value()).toString())
+          .contains("CHANGED", "final")
+          .doesNotContain("draft");
     }
   }
 

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes the requests of the console's pages, and keeps its cookie as a browser does. */
+/** Makes the requests of the console's pages, and keeps its session as a browser does. */
 final class Visitor implements AutoCloseable {
   private final HttpClient http;
   private final String url;
-  private String cookie = "";
+  private String session = "";
 
   Visitor(Console console) {
     this(console, HttpClient.newBuilder());
@@ -24,7 +24,7 @@ final class Visitor implements AutoCloseable {
 
   Visitor(Console console, HttpClient.Builder http) {
     this.http = http.version(HttpClient.Version.HTTP_1_1).build();
-    this.url = console.url();
+    this.url = console.url().replaceFirst("/\\?.*", "");
   }
 
   /** The view of {@code /api/REQUEST}, which must succeed. */
@@ -53,7 +53,7 @@ final class Visitor implements AutoCloseable {
         request("/api/" + name, headers)
             .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
     HttpResponse<String> response = send(request, BodyHandlers.ofString());
-    response.headers().firstValue("Set-Cookie").ifPresent(value -> cookie = value.split(";", 2)[0]);
+    session = JsonMapper.shared().readTree(response.body()).path("session").asString(session);
     return response;
   }
 
@@ -62,14 +62,14 @@ final class Visitor implements AutoCloseable {
     return send(request("/api/" + request), BodyHandlers.ofLines());
   }
 
-  String cookie() {
-    return cookie;
+  String session() {
+    return session;
   }
 
   private HttpRequest.Builder request(String path, String... headers) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
-    if (!cookie.isEmpty()) {
-      request.header("Cookie", cookie);
+    if (!session.isEmpty()) {
+      request.header("Ordinal-Session", session);
     }
     return headers.length == 0 ? request : request.headers(headers);
   }

@@ -2,6 +2,8 @@ package dev.ordinal.console.access;
 
 /** A request that the console does not carry out. Its message is for the viewer. */
 public final class Denied extends RuntimeException {
+  private static final int NAME_LENGTH_MAX = 40;
+
   private final Reason reason;
 
   /** Why not. */
@@ -25,8 +27,11 @@ public final class Denied extends RuntimeException {
     return reason;
   }
 
-  /** Says that {@code thing}, such as "service web", does not exist. */
-  public static Denied missing(String thing) {
-    return new Denied(Reason.NOT_FOUND, "There is no %s at this moment.".formatted(thing));
+  /** Says that a thing does not exist. Its name comes from a link, so it is cut and quoted. */
+  public static Denied missing(String kind, String name) {
+    String shown =
+        name.length() > NAME_LENGTH_MAX ? name.substring(0, NAME_LENGTH_MAX) + "…" : name;
+    return new Denied(
+        Reason.NOT_FOUND, "There is no %s '%s' at this moment.".formatted(kind, shown));
   }
 }

@@ -31,8 +31,10 @@ final class TokenSessions implements AutoCloseable {
   private static final int ID_BYTES = 32;
   private static final Duration IDLE_MAX = Duration.ofHours(1);
 
+  private static final SecureRandom RANDOM = new SecureRandom();
+
   private final List<String> store;
-  private final SecureRandom random = new SecureRandom();
+
   private final Semaphore logins = new Semaphore(LOGINS_MAX);
   private final Cache<String, Session> sessions =
       Caffeine.newBuilder()
@@ -80,11 +82,16 @@ final class TokenSessions implements AutoCloseable {
       session.close();
       throw refused;
     }
-    byte[] bytes = new byte[ID_BYTES];
-    random.nextBytes(bytes);
-    String id = HexFormat.of().formatHex(bytes);
+    String id = newId();
     sessions.put(id, session);
     return id;
+  }
+
+  /** A secret that nobody can guess. */
+  static String newId() {
+    byte[] bytes = new byte[ID_BYTES];
+    RANDOM.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
   }
 
   /** A client takes its token from a file, and keeps it when the file is gone. */
@@ -100,8 +107,12 @@ final class TokenSessions implements AutoCloseable {
                 .readTimeout(Logins.TIMEOUT)
                 .build();
         return new Session(client, new KnownRules(client), folder);
-      } finally {
+      } catch (RuntimeException failure) {
         Files.delete(file);
+        Files.delete(folder);
+        throw failure;
+      } finally {
+        Files.deleteIfExists(file);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -135,8 +146,8 @@ final class TokenSessions implements AutoCloseable {
         || rules.identity().equals(Viewer.ANYBODY)) {
       throw new Denied(
           Denied.Reason.NOT_LOGGED_IN,
-          "A login by token needs access control. An administrator turns it on with `ordinal"
-              + " access on`.");
+          "A login by token needs access control. An administrator turns it on with 'ordinal"
+              + " access on'.");
     }
     return Viewer.of(rules.identity(), rules.rules());
   }

@@ -91,7 +91,7 @@ public record Viewer(String identity, List<Grant> grants) {
   public Denied lacks(Right right, Optional<Key> prefix) {
     return new Denied(
         Denied.Reason.FORBIDDEN,
-        "%s lacks the right %s on %s. An administrator can give it with `ordinal access grant`."
+        "%s lacks the right %s on %s. An administrator can give it with 'ordinal access grant'."
             .formatted(
                 isAnonymous() ? "An anonymous caller" : identity,
                 right.name().toLowerCase(Locale.ROOT),

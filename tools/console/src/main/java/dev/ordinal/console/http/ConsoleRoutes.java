@@ -54,11 +54,9 @@ public final class ConsoleRoutes {
   /**
    * Whether the viewer is let in.
    *
-   * @param login whether this console has a login
    * @param pulse null if the viewer must log in; then {@code message} says why
    */
-  private record Entry(
-      boolean login, boolean session, @Nullable Object pulse, @Nullable String message) {}
+  private record Entry(Logins.Mode mode, @Nullable Object pulse, @Nullable String message) {}
 
   public ConsoleRoutes(SiteGuard guard, Logins logins, Sources sources, LiveLogs logs) {
     this.guard = guard;
@@ -148,33 +146,33 @@ public final class ConsoleRoutes {
   private Entry entry(Logins.Proof proof) {
     try {
       Object pulse = pages.answer("pulse", request(proof, Map.of()));
-      return new Entry(logins.isRequired(), proof.session().isPresent(), pulse, null);
+      return new Entry(logins.mode(), pulse, null);
     } catch (Denied denied) {
-      boolean hasTried = proof.session().isPresent() || proof.certified().isPresent();
-      return new Entry(true, false, null, hasTried ? denied.getMessage() : null);
+      boolean hasTried =
+          logins.mode() == Logins.Mode.LINK
+              || proof.session().isPresent()
+              || proof.certified().isPresent();
+      return new Entry(logins.mode(), null, hasTried ? denied.getMessage() : null);
     }
   }
 
   private FullHttpResponse change(String name, Call call) {
     Logins.Proof proof = Proofs.of(call.connection(), call.headers());
     Map<String, String> fields = fields(call.body());
-    FullHttpResponse done = Replies.view(Map.of());
+
     switch (name) {
       case "login" -> {
         String session = logins.logIn(fields.getOrDefault("token", "").strip());
         logins.logOut(proof);
-        done.headers().set(HttpHeaderNames.SET_COOKIE, Proofs.cookie(call.connection(), session));
+        return Replies.view(Map.of("session", session));
       }
-      case "logout" -> {
-        logins.logOut(proof);
-        done.headers().set(HttpHeaderNames.SET_COOKIE, Proofs.cookie(call.connection(), ""));
-      }
+      case "logout" -> logins.logOut(proof);
       case "act" -> actions.act(request(proof, fields));
       default ->
           throw new Denied(
               Denied.Reason.NOT_FOUND, "The console has no action '%s'.".formatted(name));
     }
-    return done;
+    return Replies.view(Map.of());
   }
 
   private PageRequest request(Logins.Proof proof, Map<String, String> parameters) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What the streams carry. Both ask for the viewer again every second, so a stream ends when its
- * session or its right does.
+ * What the streams carry. Both ask for the viewer again before each event, so nothing is sent after
+ * a session or a right has ended.
  */
 record LiveFeeds(PageTable pages, LiveLogs logs) {
   private static final Duration BEAT = Duration.ofSeconds(1);

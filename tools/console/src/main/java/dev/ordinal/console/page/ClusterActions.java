@@ -31,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 public record ClusterActions(Sources sources) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterActions.class);
 
+  /** The label of an action's transaction. Its caller is the console, so this names the viewer. */
+  private static final String LABEL = "console";
+
   private record Action(Consequences consequences, String operation, Map<String, Object> body) {}
 
   /** What the action would do. */
@@ -46,17 +49,25 @@ public record ClusterActions(Sources sources) {
         mirror.store().latest().cluster(request.required("cluster")).orElseThrow().clusterArn();
     // No action creates a cluster, so the limit of instances has no effect.
     ApiContext context =
-        new ApiContext(mirror.store(), Realm.of(arn).orElseThrow(), InstantSource.system(), 1);
+        new ApiContext(
+            mirror.store().labelling(LABEL, label(request.viewer())),
+            Realm.of(arn).orElseThrow(),
+            InstantSource.system(),
+            1);
     String body = JsonMapper.shared().writeValueAsString(action.body());
-    String _ =
-        new EcsApi(context)
-            .answer(action.operation(), body, new ApiRequest(UUID.randomUUID().toString(), "", 0));
     LOG.warn(
-        "audit: {} used the console for {} {}",
+        "audit: {} asks the console for {} {}",
         Printable.of(request.viewer().identity()),
         action.operation(),
         Printable.line(body));
+    String _ =
+        new EcsApi(context)
+            .answer(action.operation(), body, new ApiRequest(UUID.randomUUID().toString(), "", 0));
     mirror.showOwnChanges();
+  }
+
+  private static String label(Viewer viewer) {
+    return viewer.isAnonymous() ? "anonymous" : viewer.identity();
   }
 
   private Action action(PageRequest request) {
@@ -93,7 +104,7 @@ public record ClusterActions(Sources sources) {
   }
 
   private static Action stop(Catalog catalog, String cluster, String id, Viewer viewer) {
-    Task task = catalog.task(cluster, id).orElseThrow(() -> Denied.missing("task " + id)).value();
+    Task task = catalog.task(cluster, id).orElseThrow(() -> Denied.missing("task", id)).value();
     String reason =
         "Stopped in the console" + (viewer.isAnonymous() ? "" : " by " + viewer.identity());
     return new Action(
@@ -106,7 +117,7 @@ public record ClusterActions(Sources sources) {
     return scene
         .catalog()
         .instanceState(cluster, id)
-        .orElseThrow(() -> Denied.missing("instance " + id));
+        .orElseThrow(() -> Denied.missing("instance", id));
   }
 
   private static Map<String, Object> state(String cluster, String id, String status) {

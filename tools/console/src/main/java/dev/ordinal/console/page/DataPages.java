@@ -38,6 +38,9 @@ record DataPages(Sources sources) {
   /** The most changed keys that a comparison holds. */
   private static final int COMPARED_MAX = 50_000;
 
+  /** The most transactions that a comparison reads. */
+  private static final int DISTANCE_MAX = 500_000;
+
   /**
    * A key with its versions, the newest first.
    *
@@ -85,6 +88,12 @@ record DataPages(Sources sources) {
 
   /** The keys that were written between two moments, and whether they exist at either. */
   private SortedMap<Key, Boolean> changedKeys(OrderId one, OrderId other, List<Key> prefixes) {
+    if (Math.abs(one.value() - other.value()) > DISTANCE_MAX) {
+      throw new Denied(
+          Denied.Reason.INVALID,
+          "The moments are over %d transactions apart. Choose closer ones."
+              .formatted(DISTANCE_MAX));
+    }
     Set<Key> existed = new HashSet<>();
     SortedMap<Key, Boolean> keys = new TreeMap<>();
     new JournalRange(one.isBefore(other) ? one : other, one.max(other), prefixes)

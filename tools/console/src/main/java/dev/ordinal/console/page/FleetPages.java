@@ -47,12 +47,12 @@ record FleetPages(Sources sources) {
       return demo(request)
           .at(request.at())
           .detail(id, request.offset())
-          .orElseThrow(() -> Denied.missing("node " + id));
+          .orElseThrow(() -> Denied.missing("node", id));
     }
     String cluster = request.readableCluster();
     Catalog catalog = sources.clusters().at(request.at()).catalog();
     return InstanceViews.detail(catalog, cluster, id, request.offset())
-        .orElseThrow(() -> Denied.missing("instance " + id));
+        .orElseThrow(() -> Denied.missing("instance", id));
   }
 
   private List<Tile> tiles(PageRequest request, OptionalLong order) {

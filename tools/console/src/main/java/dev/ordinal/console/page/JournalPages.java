@@ -11,6 +11,7 @@ import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Authors;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Authorship;
@@ -97,20 +98,25 @@ record JournalPages(Sources sources) {
                 order,
                 Authorship.of(each.getKey(), each.getValue())
                     .shownTo(request.viewer().isAdministrator()),
-                changes(each.getKey())))
+                changes(each.getKey(), request.viewer())))
         .findFirst()
-        .orElseThrow(() -> Denied.missing("transaction %d that you may see".formatted(order)));
+        .orElseThrow(() -> Denied.missing("transaction", Long.toString(order)));
   }
 
-  private Comparison changes(JournalRecord record) {
+  /** What a key held before needs the right to read it: a subscription may never have shown it. */
+  private Comparison changes(JournalRecord record, Viewer viewer) {
     List<Change> shown = record.changes().stream().limit(Comparison.ENTRIES_MAX).toList();
+    List<Key> readable =
+        shown.stream().map(Change::key).filter(key -> viewer.may(Right.READ, key)).toList();
     Snapshot before = sources.snapshot(OptionalLong.of(record.order().value() - 1));
-    Map<Key, Content> old = DataPages.contents(before, shown.stream().map(Change::key).toList());
+    Map<Key, Content> old = DataPages.contents(before, readable);
     return new Comparison(
         record.changes().size(),
         shown.stream()
-            .filter(change -> !change.isDeletion() || old.containsKey(change.key()))
-            .map(change -> Comparison.ofKey(change.key(), old.get(change.key()), change.content()))
+            .map(change ->
+                old.containsKey(change.key())
+                    ? Comparison.ofKey(change.key(), old.get(change.key()), change.content())
+                    : Comparison.ofChange(change))
             .toList());
   }
 }

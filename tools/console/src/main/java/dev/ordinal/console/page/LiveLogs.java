@@ -46,8 +46,8 @@ public record LiveLogs(Optional<ManagerChannels> managers) {
         managers.orElseThrow(() ->
             new Denied(
                 Denied.Reason.NOT_FOUND,
-                "Logs come through a cluster manager. Start `ordinal console` with `--manager"
-                    + " URL`."));
+                "Logs come through a cluster manager. Start 'ordinal console' with '--manager"
+                    + " URL'."));
     return LogReader.open(channels, query);
   }
 }

@@ -97,6 +97,9 @@ record StorePages(Sources sources) {
   Overview overview(PageRequest request) {
     StoreSample sample = sources.monitor().last();
     List<Trouble> troubles = new ArrayList<>(Trouble.ofStore(sample));
+    if (sources.clustersIfLoaded().isEmpty() && !clusters(request.viewer()).isEmpty()) {
+      troubles.add(Trouble.ofUnloadedClusters(sources.clustersFailure()));
+    }
     List<ClusterLine> clusters = new ArrayList<>();
     for (Scene scene : sources.clustersIfLoaded().map(ClusterMirror::latest).stream().toList()) {
       for (String name : clusters(request.viewer())) {

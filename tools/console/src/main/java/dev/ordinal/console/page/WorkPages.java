@@ -47,7 +47,7 @@ record WorkPages(Sources sources) {
     return scene.services(cluster).stream()
         .filter(line -> line.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> Denied.missing("service " + name));
+        .orElseThrow(() -> Denied.missing("service", name));
   }
 
   TaskIndex.Found tasks(PageRequest request) {
@@ -66,7 +66,7 @@ record WorkPages(Sources sources) {
     String cluster = request.readableCluster();
     String id = request.required("id");
     return TaskDetail.of(scene(request).catalog(), cluster, id)
-        .orElseThrow(() -> Denied.missing("task " + id));
+        .orElseThrow(() -> Denied.missing("task", id));
   }
 
   Paged<JobLine> jobs(PageRequest request) {
@@ -82,7 +82,7 @@ record WorkPages(Sources sources) {
         .on(Job.SHELF, name)
         .filter(job -> job.wish().cluster().equals(cluster))
         .map(JobLine::of)
-        .orElseThrow(() -> Denied.missing("job " + name));
+        .orElseThrow(() -> Denied.missing("job", name));
   }
 
   /** Only of the present. */

@@ -2,24 +2,32 @@ package dev.ordinal.console.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.console.access.Denied;
 import dev.ordinal.manager.catalog.ClusterStore;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** One mirror of the clusters, their latest prepared scene, and a few past ones. */
 public final class ClusterMirror implements AutoCloseable {
   private static final int PAST_MAX = 6;
+  private static final int READERS_MAX = 4;
 
   private final ClusterStore store;
   private final Cache<Long, Scene> past =
-      Caffeine.newBuilder().maximumSize(PAST_MAX).expireAfterAccess(Duration.ofMinutes(2)).build();
+      Caffeine.newBuilder()
+          .maximumSize(PAST_MAX)
+          .scheduler(Scheduler.systemScheduler())
+          .expireAfterAccess(Duration.ofMinutes(2))
+          .build();
 
-  /** Past scenes are read one at a time, which bounds their memory. */
-  private final Object readingPast = new Object();
+  /** Bounds the memory of past scenes in the making, and the requests that wait for them. */
+  private final Semaphore readingPast = new Semaphore(READERS_MAX);
 
   private final AtomicBoolean changed = new AtomicBoolean();
   private final AtomicReference<Scene> latest;
@@ -53,8 +61,13 @@ public final class ClusterMirror implements AutoCloseable {
     if (known != null) {
       return known;
     }
-    synchronized (readingPast) {
+    if (!readingPast.tryAcquire()) {
+      throw new Denied(Denied.Reason.UNAVAILABLE, "The console is busy reading other moments.");
+    }
+    try {
       return past.get(order.getAsLong(), at -> new Scene(store.at(at)));
+    } finally {
+      readingPast.release();
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.console.source;
 
+import com.google.common.base.Throwables;
 import dev.ordinal.console.access.Denied;
 import java.time.Duration;
 import java.util.Objects;
@@ -21,6 +22,7 @@ final class OnDemand<T> {
   private final Supplier<T> open;
   private final Consumer<T> close;
   private @Nullable CompletableFuture<T> loading;
+  private volatile @Nullable String failure;
 
   OnDemand(Supplier<T> open, Consumer<T> close) {
     this.open = open;
@@ -33,6 +35,9 @@ final class OnDemand<T> {
       loading =
           CompletableFuture.supplyAsync(
               open, work -> Thread.ofPlatform().daemon().name("console-load").start(work));
+      var _ =
+          loading.whenComplete(
+              (_, why) -> failure = why == null ? null : Throwables.getRootCause(why).getMessage());
     }
     return loading;
   }
@@ -55,6 +60,11 @@ final class OnDemand<T> {
     return loading != null && loading.state() == Future.State.SUCCESS
         ? Optional.of(loading.resultNow())
         : Optional.empty();
+  }
+
+  /** Why the last load failed; empty if it did not. */
+  Optional<String> failure() {
+    return Optional.ofNullable(failure);
   }
 
   synchronized void drop() {

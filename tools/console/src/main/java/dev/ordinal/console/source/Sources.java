@@ -114,6 +114,11 @@ public final class Sources implements AutoCloseable {
     return clusters.get();
   }
 
+  /** Why the clusters could not be loaded; empty if nothing has failed. */
+  public Optional<String> clustersFailure() {
+    return clusters.failure();
+  }
+
   public Optional<ClusterMirror> clustersIfLoaded() {
     return clusters.ifLoaded();
   }
@@ -122,7 +127,7 @@ public final class Sources implements AutoCloseable {
   public DemoMirror demo() {
     if (!contents.demo()) {
       throw new Denied(
-          Denied.Reason.NOT_FOUND, "This store has no cluster. `ordinal cloud up` starts one.");
+          Denied.Reason.NOT_FOUND, "This store has no cluster. 'ordinal cloud up' starts one.");
     }
     return demo.get();
   }

@@ -20,8 +20,12 @@ public record Authorship(
     Map<String, String> labels = new LinkedHashMap<>();
     record
         .labels()
-        .forEach(
-            (name, value) -> labels.put(name, Redaction.isSecret(name) ? Redaction.HIDDEN : value));
+        .forEach((name, value) ->
+            labels.put(
+                name,
+                Redaction.isSecretName(name) || Redaction.hasSecret(value)
+                    ? Redaction.HIDDEN
+                    : value));
     return new Authorship(
         stamp.time().map(Instant::toEpochMilli).orElse(null),
         stamp.caller().orElse(null),

@@ -1,18 +1,23 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Value;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The difference between two moments.
@@ -24,8 +29,6 @@ public record Comparison(int total, List<Entry> entries) {
   /** The most entries that a page shows. */
   public static final int ENTRIES_MAX = 200;
 
-  private static final int FIELDS_MAX = 12;
-
   /** What happened to a thing. */
   public enum Kind {
     ADDED,
@@ -33,85 +36,93 @@ public record Comparison(int total, List<Entry> entries) {
     CHANGED
   }
 
-  /** One thing that differs. */
-  public record Entry(String id, String name, Kind kind, List<Field> fields) {}
+  /**
+   * One thing that differs.
+   *
+   * @param more whether other fields differ too
+   */
+  public record Entry(String id, String name, Kind kind, List<Field> fields, boolean more) {
+    private static Entry of(String id, String name, JsonNode before, JsonNode after) {
+      List<Field> fields = FieldChanges.between(before, after);
+      int shown = Math.min(fields.size(), FieldChanges.FIELDS_MAX);
+      Kind kind =
+          after.isMissingNode() ? Kind.REMOVED : before.isMissingNode() ? Kind.ADDED : Kind.CHANGED;
+      return new Entry(id, name, kind, fields.subList(0, shown), fields.size() > shown);
+    }
+  }
 
   /** One fact that differs; null: it is absent at that moment. */
   public record Field(String name, @Nullable String before, @Nullable String after) {}
 
-  /** A thing at one moment, as named facts in the order in which they are shown. */
-  record Facts(String name, Map<String, String> values) {}
-
-  /** Compares things by ID. */
-  static Comparison of(Map<String, Facts> before, Map<String, Facts> after) {
-    SortedSet<String> ids = new TreeSet<>(before.keySet());
-    ids.addAll(after.keySet());
-    ids.removeIf(id -> Objects.equals(before.get(id), after.get(id)));
+  /**
+   * Compares two lists. Equal things are not looked at further.
+   *
+   * @param facts what is shown of a thing, by name and in order
+   */
+  static <T> Comparison of(
+      List<T> before,
+      List<T> after,
+      Function<T, String> id,
+      Function<T, String> name,
+      Function<T, Map<String, String>> facts) {
+    Map<String, T> old = before.stream().collect(Collectors.toMap(id, each -> each));
+    Map<String, T> now = after.stream().collect(Collectors.toMap(id, each -> each));
+    Function<Optional<T>, JsonNode> tree =
+        thing ->
+            thing
+                .map(facts)
+                .<JsonNode>map(JsonMapper.shared()::valueToTree)
+                .orElse(MissingNode.getInstance());
+    List<String> differing =
+        Stream.concat(old.keySet().stream(), now.keySet().stream())
+            .filter(each -> !Objects.equals(old.get(each), now.get(each)))
+            .distinct()
+            .filter(each -> !find(old, each).map(facts).equals(find(now, each).map(facts)))
+            .sorted()
+            .toList();
     return new Comparison(
-        ids.size(),
-        ids.stream()
+        differing.size(),
+        differing.stream()
             .limit(ENTRIES_MAX)
-            .map(id -> entry(id, before.get(id), after.get(id)))
+            .map(each ->
+                Entry.of(
+                    each,
+                    find(now, each).or(() -> find(old, each)).map(name).orElseThrow(),
+                    tree.apply(find(old, each)),
+                    tree.apply(find(now, each))))
             .toList());
+  }
+
+  private static <T> Optional<T> find(Map<String, T> things, String id) {
+    return Optional.ofNullable(things.get(id));
   }
 
   /** Compares the contents of a key; null: it does not exist. */
   public static Entry ofKey(Key key, @Nullable Content before, @Nullable Content after) {
-    return entry(
-        KeyNames.of(key),
-        before == null ? null : facts(key, before),
-        after == null ? null : facts(key, after));
+    return Entry.of(KeyNames.of(key), KeyNames.of(key), tree(key, before), tree(key, after));
   }
 
-  private static Entry entry(String id, @Nullable Facts before, @Nullable Facts after) {
-    Map<String, String> old = before == null ? Map.of() : before.values();
-    Map<String, String> now = after == null ? Map.of() : after.values();
-    List<Field> fields =
-        Stream.concat(now.keySet().stream(), old.keySet().stream())
-            .distinct()
-            .filter(name -> !Objects.equals(old.get(name), now.get(name)))
-            .limit(FIELDS_MAX)
-            .map(name ->
-                new Field(brief(name), briefOrNull(old.get(name)), briefOrNull(now.get(name))))
-            .toList();
-    if (after == null) {
-      return new Entry(id, Objects.requireNonNull(before).name(), Kind.REMOVED, fields);
-    }
-    return new Entry(id, after.name(), before == null ? Kind.ADDED : Kind.CHANGED, fields);
+  /** A change for a viewer who may not read what the key held before. */
+  public static Entry ofChange(Change change) {
+    Entry entry = ofKey(change.key(), null, change.content());
+    boolean isRewrite = !change.isDeletion() && !change.priorOrder().equals(OrderId.NONE);
+    return isRewrite
+        ? new Entry(entry.id(), entry.name(), Kind.CHANGED, entry.fields(), entry.more())
+        : entry;
   }
 
-  private static @Nullable String briefOrNull(@Nullable String text) {
-    return text == null ? null : brief(text);
-  }
-
-  private static String brief(String text) {
-    return text.length() > ShownContent.BRIEF ? text.substring(0, ShownContent.BRIEF) + "…" : text;
-  }
-
-  private static Facts facts(Key key, Content content) {
-    Map<String, String> values = new LinkedHashMap<>();
-    ShownContent shown = ShownContent.of(key, content, ShownContent.WHOLE);
-    if (content instanceof Value value && shown.form() == ShownContent.Form.JSON) {
-      flatten("", ShownContent.document(value).orElseThrow(), values);
-    } else {
-      values.put("value", shown.text());
-    }
-    if (content instanceof Counter counter) {
-      values.put("bounds", counter.low() + " to " + counter.high());
-    }
-    return new Facts(KeyNames.of(key), values);
-  }
-
-  private static void flatten(String path, JsonNode node, Map<String, String> values) {
-    if (node.isObject()) {
-      String start = path.isEmpty() ? "" : path + ".";
-      node.properties().forEach(field -> flatten(start + field.getKey(), field.getValue(), values));
-    } else if (node.isArray()) {
-      for (int i = 0; i < node.size(); i++) {
-        flatten(path + "[" + i + "]", node.get(i), values);
-      }
-    } else {
-      values.put(path, node.isString() ? node.asString() : node.toString());
-    }
+  private static JsonNode tree(Key key, @Nullable Content content) {
+    ObjectNode facts = JsonMapper.shared().createObjectNode();
+    return switch (content) {
+      case null -> MissingNode.getInstance();
+      case Counter counter ->
+          facts
+              .put("value", counter.value())
+              .put("bounds", counter.low() + " to " + counter.high());
+      case Value value ->
+          ShownContent.document(key, value)
+              .orElseGet(
+                  () -> facts.put("value", ShownContent.of(key, value, ShownContent.WHOLE).text()));
+    };
   }
 }

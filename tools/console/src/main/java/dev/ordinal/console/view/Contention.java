@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record Contention(
     List<Competitor> schedulers, int sampled, List<Duel> duels, List<ContestedKey> keys) {
-  private static final int LINES_MAX = 12;
+  private static final int LINES_MAX = 6;
 
   /**
    * A scheduler; its copies count together.

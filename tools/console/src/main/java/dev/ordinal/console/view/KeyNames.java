@@ -2,8 +2,9 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Printable;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,15 +25,15 @@ public final class KeyNames {
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ByteBuffer bytes = ByteBuffer.allocate(name.getBytes(StandardCharsets.UTF_8).length);
     Matcher escapes = ESCAPE.matcher(name);
     int done = 0;
     while (escapes.find()) {
-      bytes.writeBytes(name.substring(done, escapes.start()).getBytes(StandardCharsets.UTF_8));
-      bytes.write(HexFormat.fromHexDigits(escapes.group(1)));
+      bytes.put(name.substring(done, escapes.start()).getBytes(StandardCharsets.UTF_8));
+      bytes.put((byte) HexFormat.fromHexDigits(escapes.group(1)));
       done = escapes.end();
     }
-    bytes.writeBytes(name.substring(done).getBytes(StandardCharsets.UTF_8));
-    return Optional.of(Key.of(bytes.toByteArray()));
+    bytes.put(name.substring(done).getBytes(StandardCharsets.UTF_8));
+    return Optional.of(Key.of(Arrays.copyOf(bytes.array(), bytes.position())));
   }
 }

@@ -5,9 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
-/** Keeps secrets off all pages. Every stored value passes through here before it is shown. */
+/**
+ * Keeps secrets off all pages. Every stored value passes through here before it is shown. It knows
+ * where Ordinal keeps secrets; in the keys of users, it can only go by names and forms.
+ */
 final class Redaction {
   static final String HIDDEN = "(hidden)";
 
@@ -18,13 +23,19 @@ final class Redaction {
   /** The names under it are those of services and definitions, and say nothing about a value. */
   private static final String CLUSTERS = "ecs/";
 
-  private static final Pattern SECRET_NAME =
+  private static final String WORDS =
+      "secret|passw(or)?d|credential|token|(private|api|access)[-_. ]?key";
+  private static final Pattern SECRET_NAME = Pattern.compile(WORDS, Pattern.CASE_INSENSITIVE);
+
+  /** An assignment to a secret's name, a private key in PEM, or a URL with a password. */
+  private static final Pattern SECRET_TEXT =
       Pattern.compile(
-          "secret|passw(or)?d|credential|token|(private|api|access)[-_.]?key",
+          "(" + WORDS + ")\\w{0,40}[\"' ]{0,2}[=:]|private key-|://[^/@:\\s]*+:[^/@\\s]*+@",
           Pattern.CASE_INSENSITIVE);
 
-  /** A list of variables with {@code name} and {@code value}, as in a task definition. */
-  private static final String ENVIRONMENT = "environment";
+  /** The fields of task definitions and jobs in which users pass text to their programs. */
+  private static final List<String> FREE_TEXT =
+      List.of("environment", "command", "entryPoint", "dockerLabels", "driverOpts", "options");
 
   private Redaction() {}
 
@@ -32,32 +43,44 @@ final class Redaction {
   static boolean hidesAll(Key key) {
     String name = new String(key.toBytes(), StandardCharsets.ISO_8859_1);
     return SECRET_PREFIXES.stream().anyMatch(name::startsWith)
-        || (!name.startsWith(CLUSTERS) && isSecret(name));
+        || (!name.startsWith(CLUSTERS) && isSecretName(name));
   }
 
-  static boolean isSecret(String name) {
+  static boolean isSecretName(String name) {
     return SECRET_NAME.matcher(name).find();
+  }
+
+  static boolean hasSecret(String text) {
+    return SECRET_TEXT.matcher(text).find();
   }
 
   /** Replaces the secrets in a document, at any depth. */
   static void hideIn(JsonNode document) {
-    if (document instanceof ObjectNode object) {
-      for (String field : List.copyOf(object.propertyNames())) {
-        JsonNode value = object.get(field);
-        if (field.equals(ENVIRONMENT)) {
-          value.forEach(Redaction::hideValueOf);
-        }
-        if (isSecret(field) && !value.isNull() && !(value.isContainer() && value.isEmpty())) {
-          object.put(field, HIDDEN);
-        }
-      }
-    }
-    document.forEach(Redaction::hideIn);
+    hide(document, false);
   }
 
-  private static void hideValueOf(JsonNode variable) {
-    if (variable instanceof ObjectNode pair && pair.has("value")) {
-      pair.put("value", HIDDEN);
+  /**
+   * Returns the node, or what replaces it. {@code all} hides every value but the names of pairs.
+   */
+  private static JsonNode hide(JsonNode node, boolean all) {
+    if (node instanceof ObjectNode object) {
+      hideFields(object, all);
+    } else if (node instanceof ArrayNode array) {
+      for (int i = 0; i < array.size(); i++) {
+        array.set(i, hide(array.get(i), all));
+      }
+    } else if ((all && !node.isNull()) || (node.isString() && hasSecret(node.asString()))) {
+      return StringNode.valueOf(HIDDEN);
+    }
+    return node;
+  }
+
+  private static void hideFields(ObjectNode object, boolean all) {
+    boolean isPair = object.path("name").isString() && object.has("value");
+    boolean isSecretPair = isPair && isSecretName(object.get("name").asString());
+    for (String field : List.copyOf(object.propertyNames())) {
+      boolean isHidden = all || isSecretPair || FREE_TEXT.contains(field) || isSecretName(field);
+      object.set(field, hide(object.get(field), isHidden && !(isPair && field.equals("name"))));
     }
   }
 }

@@ -101,21 +101,17 @@ public final class ServiceViews {
 
   /** The difference between the services of two moments. */
   public static Comparison compare(List<Line> before, List<Line> after) {
-    return Comparison.of(facts(before), facts(after));
+    return Comparison.of(before, after, Line::name, Line::name, ServiceViews::facts);
   }
 
-  private static Map<String, Comparison.Facts> facts(List<Line> lines) {
-    return lines.stream().collect(Collectors.toMap(Line::name, ServiceViews::facts));
-  }
-
-  private static Comparison.Facts facts(Line line) {
+  private static Map<String, String> facts(Line line) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("state", line.state().name().toLowerCase(Locale.ROOT));
     values.put("definition", line.definition());
     values.put("desired", Integer.toString(line.desired()));
     values.put("running", Integer.toString(line.running()));
     values.put("pending", Integer.toString(line.pending()));
-    return new Comparison.Facts(line.name(), values);
+    return values;
   }
 
   private static Rollout rollout(

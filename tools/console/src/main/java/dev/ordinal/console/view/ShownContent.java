@@ -5,6 +5,7 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Printable;
 import dev.ordinal.client.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,33 +52,35 @@ public record ShownContent(
               false,
               Long.toString(low),
               Long.toString(high));
-      case Value value when Redaction.hidesAll(key) ->
-          cut(Form.HIDDEN, Redaction.HIDDEN, value, lengthMax);
       case Value value ->
-          document(value)
-              .map(json ->
-                  cut(
-                      Form.JSON,
-                      lengthMax > BRIEF ? json.toPrettyString() : json.toString(),
-                      value,
-                      lengthMax))
-              .orElseGet(() -> plain(value, lengthMax));
+          document(key, value)
+              .map(json -> cut(Form.JSON, written(json, lengthMax), value, lengthMax))
+              .orElseGet(() -> plain(key, value, lengthMax));
     };
   }
 
-  /** Text has no fields that could be hidden one by one, so a secret's name hides all of it. */
-  private static ShownContent plain(Value value, int lengthMax) {
-    byte[] shown = Arrays.copyOf(value.toBytes(), Math.min(value.size(), lengthMax + 1));
-    String text = Printable.of(shown);
-    return Redaction.isSecret(text)
-        ? cut(Form.HIDDEN, Redaction.HIDDEN, value, lengthMax)
-        : new ShownContent(
-            Form.TEXT,
-            text.substring(0, Math.min(text.length(), lengthMax)),
-            value.size(),
-            text.length() > lengthMax || shown.length < value.size(),
-            null,
-            null);
+  /** Indenting can make a deep document hundreds of times as long, so a large one stays compact. */
+  private static String written(JsonNode document, int lengthMax) {
+    String compact = document.toString();
+    return lengthMax > BRIEF && compact.length() <= lengthMax ? document.toPrettyString() : compact;
+  }
+
+  /** Text has no fields that could be hidden one by one, so one secret hides all of it. */
+  private static ShownContent plain(Key key, Value value, int lengthMax) {
+    byte[] bytes = value.toBytes();
+    if (Redaction.hidesAll(key)
+        || Redaction.hasSecret(new String(bytes, StandardCharsets.ISO_8859_1))) {
+      return cut(Form.HIDDEN, Redaction.HIDDEN, value, lengthMax);
+    }
+    String text = Printable.of(Arrays.copyOf(bytes, Math.min(bytes.length, lengthMax)));
+    boolean isCut = text.length() > lengthMax || bytes.length > lengthMax;
+    return new ShownContent(
+        Form.TEXT,
+        text.substring(0, Math.min(text.length(), lengthMax)),
+        bytes.length,
+        isCut,
+        null,
+        null);
   }
 
   private static ShownContent cut(Form form, String text, Value value, int lengthMax) {
@@ -86,8 +89,11 @@ public record ShownContent(
         form, isCut ? text.substring(0, lengthMax) : text, value.size(), isCut, null, null);
   }
 
-  /** The value as a JSON object or array without its secrets; empty if it is neither. */
-  static Optional<JsonNode> document(Value value) {
+  /** The value as a JSON object or array without its secrets; empty if it is neither, or hidden. */
+  static Optional<JsonNode> document(Key key, Value value) {
+    if (Redaction.hidesAll(key)) {
+      return Optional.empty();
+    }
     try {
       JsonNode document = JSON.readTree(value.toBytes());
       Redaction.hideIn(document);

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * An instance on the map of a cluster. Each resource has its capacity and the part in use: CPU in
@@ -38,14 +37,10 @@ public record Tile(
 
   /** The difference between the instances of two moments. */
   public static Comparison compare(List<Tile> before, List<Tile> after) {
-    return Comparison.of(facts(before), facts(after));
+    return Comparison.of(before, after, Tile::id, Tile::name, Tile::facts);
   }
 
-  private static Map<String, Comparison.Facts> facts(List<Tile> tiles) {
-    return tiles.stream().collect(Collectors.toMap(Tile::id, Tile::facts));
-  }
-
-  private Comparison.Facts facts() {
+  private Map<String, String> facts() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("state", state.name().toLowerCase(Locale.ROOT));
     values.put("tasks", Integer.toString(tasks));
@@ -54,6 +49,6 @@ public record Tile(
     if (gpu.total() > 0) {
       values.put("GPU", gpu.percent());
     }
-    return new Comparison.Facts(name, values);
+    return values;
   }
 }

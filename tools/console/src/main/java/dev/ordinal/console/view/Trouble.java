@@ -1,6 +1,9 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.client.BackupStatus;
+import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.StoreSpace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +20,9 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
   private static final long LAG_MAX = 100_000;
 
   private static final int SERVICES_MAX = 5;
+
+  /** A daily backup may be late, but should not be missed. */
+  private static final int BACKUP_DAYS_MAX = 2;
 
   /** How urgent it is. */
   public enum Severity {
@@ -42,6 +48,11 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
     }
     sample.replicas().forEach(replica -> ofReplica(replica, sample.order()).ifPresent(found::add));
     sample.health().flatMap(health -> ofSpace(health.space())).ifPresent(found::add);
+    sample
+        .health()
+        .flatMap(ReplicaHealth::lastBackup)
+        .flatMap(backup -> ofBackup(backup, sample.millis()))
+        .ifPresent(found::add);
     return found;
   }
 
@@ -68,6 +79,24 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
       case NEARLY_FULL -> Optional.of(warning("The store is nearly full", space.advice()));
       case OK, UNRECOGNIZED -> Optional.empty();
     };
+  }
+
+  /** Nothing is known of instances and services, so the overview must not call them well. */
+  public static Trouble ofUnloadedClusters(Optional<String> failure) {
+    return failure
+        .map(why -> warning("The console cannot load the clusters", why))
+        .orElseGet(
+            () -> warning("The console is loading the clusters", "Their state appears here soon."));
+  }
+
+  private static Optional<Trouble> ofBackup(BackupStatus backup, long nowMillis) {
+    long days = Duration.ofMillis(nowMillis - backup.time().toEpochMilli()).toDays();
+    return days < BACKUP_DAYS_MAX
+        ? Optional.empty()
+        : Optional.of(
+            warning(
+                "The last backup is %d days old".formatted(days),
+                "Check the job that runs `ordinal backup`."));
   }
 
   public static List<Trouble> ofCluster(

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of views that need no store. */
 class ViewsTest {
@@ -98,6 +100,44 @@ class ViewsTest {
         .isEqualTo(
             new ShownContent(
                 ShownContent.Form.TEXT, "x".repeat(ShownContent.BRIEF), 1_000, true, null, null));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-----BEGIN PRIVATE KEY----- hunter2", "postgres://app:hunter2@db/x",
+            "{'url':'postgres://app:hunter2@db/x'}",
+        "{'dsn':'host=db password=hunter2'}", "['DB_PASSWORD=hunter2']",
+            "{'name':'DB_PASSWORD','value':'hunter2'}",
+        "{'environment':{'A':'hunter2'}}", "{'environment':['A=hunter2']}",
+            "{'healthCheck':{'command':['-a','hunter2']}}",
+        "{'dockerLabels':{'a':'hunter2'}}", "{'secrets':{'db':['hunter2']}}",
+            "{'password': 'hunter2'"
+      })
+  void aSecretIsHiddenInItsUsualForms(String text) {
+    Value value = Value.of(text.replace('\'', '"'));
+    assertThat(ShownContent.of(Key.of("k"), value, ShownContent.WHOLE).text())
+        .doesNotContain("hunter2");
+    assertThat(Comparison.ofKey(Key.of("k"), null, value).toString()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void aHugeDocumentMakesASmallDifference() {
+    Value huge = Value.of("{\"%s\":[%s0]}".formatted("a".repeat(40_000), "0,".repeat(100_000)));
+    Comparison.Entry entry = Comparison.ofKey(Key.of("k"), null, huge);
+    assertThat(entry.more()).isTrue();
+    assertThat(entry.toString()).hasSizeLessThan(4_000);
+  }
+
+  @Test
+  void longTextsAreShownWhereTheyDiffer() {
+    Comparison.Field field =
+        Comparison.ofKey(
+                Key.of("k"), Value.of("x".repeat(500) + "1"), Value.of("x".repeat(500) + "2"))
+            .fields()
+            .getFirst();
+    assertThat(field.before()).endsWith("x1");
+    assertThat(field.after()).endsWith("x2");
   }
 
   @Test

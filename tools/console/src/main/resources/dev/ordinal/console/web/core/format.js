@@ -45,6 +45,9 @@ export const words = (constant) => constant[0] + constant.slice(1).toLowerCase()
 /** Enough of a generated ID to tell it from others. */
 export const shortId = (id) => (/^[\da-f-]{32,}$/.test(id) ? id.slice(0, 8) : id);
 
+/** A text with its generated IDs shortened. */
+export const shortIds = (text) => text.replaceAll(/\b([\da-f]{8})(-[\da-f]{4}){3}-[\da-f]{12}\b/g, '$1');
+
 /** The use of a resource, such as "1.5 of 4 cores". */
 export const USES = {
   cpu: ({ used, total }) => `${number(used / 1000)} of ${counted(total / 1000, 'core')}`,

@@ -1,6 +1,6 @@
 // The address holds all that a page shows, including its moment, so every view has a link.
-import { query } from '/core/api.js';
-import { shared } from '/core/state.js';
+import { query } from './api.js';
+import { shared } from './state.js';
 
 /** These parameters stay when the viewer goes to another page. */
 const KEPT = ['cluster', 'at', 'since'];

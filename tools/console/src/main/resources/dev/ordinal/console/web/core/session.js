@@ -1,17 +1,19 @@
 // Who the viewer is, and the pulse of the store, which the server pushes once a second.
-import { follow, get, post } from '/core/api.js';
-import { shared } from '/core/state.js';
+import { follow, get, keepSession, post } from './api.js';
+import { shared } from './state.js';
 
 const RETRY_MILLIS = 2000;
 
 /** `state` is starting, live, offline or locked. `beat` counts the pulses. */
-const session = shared({ state: 'starting', beat: 0 });
+const session = shared({ state: 'starting', beat: 0, isHidden: document.hidden });
 let closeStream = () => {};
 let retry;
 
 export const useSession = session.use;
 
 const update = (fields) => session.set({ ...session.get(), ...fields });
+
+const onPulse = (pulse) => update({ pulse, beat: session.get().beat + 1 });
 
 function stop() {
   closeStream();
@@ -26,13 +28,11 @@ function enterLater() {
 /** A hidden tab has no stream: it costs nothing, and leaves its connection to other tabs. */
 async function enter() {
   try {
-    const { login, session: hasCookie, pulse, message } = await get('entry');
+    const { mode, pulse, message } = await get('entry');
     stop();
-    update({ state: pulse ? 'live' : 'locked', login, hasCookie, pulse, message });
-    if (pulse && !document.hidden) {
-      const onPulse = (next) => update({ pulse: next, beat: session.get().beat + 1 });
-      closeStream = follow('live', {}, onPulse, enterLater);
-    }
+    update({ state: pulse ? 'live' : 'locked', mode, message });
+    onPulse(pulse);
+    if (pulse && !document.hidden) closeStream = follow('live', {}, onPulse, enterLater);
   } catch (problem) {
     update({ state: 'offline', message: problem.message });
     enterLater();
@@ -40,14 +40,30 @@ async function enter() {
 }
 
 export async function logIn(token) {
-  await post('login', { token });
+  keepSession((await post('login', { token })).session);
   await enter();
 }
 
 export async function logOut() {
   stop();
-  await post('logout').finally(enter);
+  await post('logout').finally(() => {
+    keepSession(null);
+    enter();
+  });
 }
 
-document.addEventListener('visibilitychange', () => (document.hidden ? stop() : enter()));
+/** Takes the secret out of the printed address, so that a link that is passed on lacks it. */
+function takeLinkSecret() {
+  const [, secret] = /^\?session=(\w+)/.exec(location.search) ?? [];
+  if (!secret) return;
+  keepSession(secret);
+  history.replaceState(null, '', `/${location.hash}`);
+}
+
+document.addEventListener('visibilitychange', () => {
+  update({ isHidden: document.hidden });
+  if (document.hidden) stop();
+  else enter();
+});
+takeLinkSecret();
 enter();

@@ -1,5 +1,5 @@
 // Light or dark: as the system says, unless the viewer has chosen.
-import { shared } from '/core/state.js';
+import { shared } from './state.js';
 
 const STORED = 'ordinal-theme';
 const system = matchMedia('(prefers-color-scheme: dark)');

@@ -1,15 +1,15 @@
 // The instances of a cluster, as a map of how full they are.
 import { useCallback, useMemo } from 'preact/hooks';
-import { USES, counted, number, percent, share, shortId, words } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { change, linkHere } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { InstancePanel } from '/pages/instance.js';
-import { Difference } from '/ui/difference.js';
-import { CellMap, pitchFor } from '/ui/map.js';
-import { Heading, badge, bar, card, choice, figure, meter, search, toneOf } from '/ui/parts.js';
-import { Empty, loaded, notice } from '/ui/states.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { USES, counted, number, percent, share, shortId, words } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { change, linkHere } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { InstancePanel } from './instance.js';
+import { Difference } from '../ui/difference.js';
+import { CellMap, pitchFor } from '../ui/map.js';
+import { Heading, badge, bar, card, choice, figure, meter, search, toneOf } from '../ui/parts.js';
+import { Empty, loaded, notice } from '../ui/states.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { a, div, h3, small, span, strong } = tags;
 
@@ -58,9 +58,9 @@ function fitNotice(definition, { fitting, counts }, all) {
 
 const legend = (hasFit) =>
   div({ class: 'legend' },
-    span('Empty', span({ class: 'ramp' }), 'Full'),
+    hasFit ? span(span({ class: 'swatch good' }), 'Fits') : span('Empty', span({ class: 'ramp' }), 'Full'),
     ['DRAINING', 'DISCONNECTED'].map((state) => span(span({ class: `swatch ${toneOf(state)}` }), words(state))),
-    hasFit && span('Faded: does not fit'));
+    hasFit && span(span({ class: 'swatch plain' }), 'Does not fit'));
 
 function Groups({ tiles, fit, by, params: { resource, text, instance } }) {
   const groups = useMemo(() => {
@@ -70,7 +70,7 @@ function Groups({ tiles, fit, by, params: { resource, text, instance } }) {
   const look = useCallback((tile) => ({
     fullness: fullnessOf(tile, resource),
     tone: tile.state === 'ACTIVE' ? undefined : toneOf(tile.state),
-    isDimmed: Boolean(fit?.obstacles[tile.id]),
+    fits: fit && !fit.obstacles[tile.id],
   }), [resource, fit]);
   const describe = (tile) => [
     strong(shortId(tile.name)),
@@ -99,11 +99,10 @@ function Fleet({ fleet: { tiles, definitions, fit }, page }) {
   const tools = [
     choice('Group by', [['zone', 'Zone'], ['type', 'Type']], by, (next) => change({ by: next })),
     tiles.length > CARDS_MAX
-      && choice('Fill by', [['', 'Fullest resource'], ...resources], params.resource ?? '', (resource) => change({ resource })),
-    definitions.length > 0 && choice('Check fit of', [['', 'No definition'], ...definitions.map((name) => [name, name])],
+      && choice('Fill by', [['', 'Fullest'], ...resources], params.resource ?? '', (resource) => change({ resource })),
+    definitions.length > 0 && choice('Fit of', [['', 'Nothing'], ...definitions.map((name) => [name, name])],
       params.fit ?? '', (next) => change({ fit: next })),
-    search('text', 'Search instances', params),
-  ];
+    ];
   return [
     summary,
     div({ class: params.instance ? 'split' : null },
@@ -120,7 +119,8 @@ export function ClusterPage(page) {
   const view = useView('fleet', { cluster, at, fit });
   const linkOf = ({ id, name }) => a({ class: 'mono', href: linkHere({ instance: id }) }, shortId(name));
   return [
-    h(Heading, { title: 'Cluster', about: `The instances of ${cluster ?? 'the demo'}, and how full they are.` }),
+    h(Heading, { title: 'Cluster', about: `The instances of the ${cluster ? `cluster ${cluster}` : 'demo'}, and how full they are.` },
+      search('text', 'Search instances', params)),
     h(TimeBar, { params, pulse, compares: true }),
     since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since }, thing: 'instance', linkOf }),
     loaded(view, (fleet) => (fleet.tiles.length > 0

@@ -1,15 +1,15 @@
 // The keys of the store, browsed like folders.
-import { NONE } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { change, link, linkHere } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { briefContent, orderLink } from '/ui/content.js';
-import { Difference } from '/ui/difference.js';
-import { icon } from '/ui/icons.js';
-import { Heading, card, dataTabs, keyLink } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { table } from '/ui/table.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { NONE } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { change, link, linkHere } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { briefContent, orderLink } from '../ui/content.js';
+import { Difference } from '../ui/difference.js';
+import { icon } from '../ui/icons.js';
+import { Heading, card, dataTabs, keyLink } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { table } from '../ui/table.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { a, button, div, input, nav, span } = tags;
 
@@ -50,7 +50,7 @@ function listing({ entries, next }, { prefix = '', first }) {
 
 export function DataPage({ params, pulse }) {
   const { at, since, prefix = '', first } = params;
-  const view = useView('data', { at, prefix, first });
+  const view = useView('data', { at, prefix, first }, 'commit');
   const tools = [
     crumbs(prefix),
     input({

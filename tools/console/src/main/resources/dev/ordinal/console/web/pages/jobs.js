@@ -1,13 +1,13 @@
-import { number, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { Logs } from '/ui/logs.js';
-import { Heading, badge, bar, card, facts } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { pager, table } from '/ui/table.js';
-import { TaskList } from '/ui/task-list.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { number, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { Logs } from '../ui/logs.js';
+import { Heading, badge, bar, card, facts } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { pager, table } from '../ui/table.js';
+import { TaskList } from '../ui/task-list.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { a, div, span } = tags;
 

@@ -1,19 +1,19 @@
 // Committed transactions: the list, and what one of them changed.
-import { counted, number, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { change, link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { author, labels, orderLink } from '/ui/content.js';
-import { changeList } from '/ui/difference.js';
-import { Heading, card, facts, search } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { table } from '/ui/table.js';
+import { counted, number, shortIds, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { change, link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { author, labels, orderLink } from '../ui/content.js';
+import { changeList } from '../ui/difference.js';
+import { Heading, card, facts, search } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { table } from '../ui/table.js';
 
 const { a, button, div, span } = tags;
 
 const changed = ({ keys, changes }) => (changes === 0
   ? span({ class: 'note' }, 'Nothing')
-  : div({ class: 'changed' }, span({ class: 'mono clip', title: keys.join('\n') }, keys[0]),
+  : div({ class: 'changed' }, span({ class: 'mono clip', title: keys.join('\n') }, shortIds(keys[0])),
     changes > 1 && span({ class: 'note' }, `and ${number(changes - 1)} more`)));
 
 const COLUMNS = [
@@ -37,7 +37,7 @@ function results({ lines, searched, older }, isSearch) {
 
 export function JournalPage({ params, pulse }) {
   const { key, label, through } = params;
-  const view = useView('journal', { key, label, through }, through ? 'never' : 'change');
+  const view = useView('journal', { key, label, through }, through ? 'never' : 'seldom');
   const pause = () => change({ through: String(view.data?.lines[0]?.order ?? pulse.order) });
   const tools = [
     button({ class: 'live', 'aria-pressed': String(!through), onClick: through ? () => change({ through: null }) : pause }, 'Live'),

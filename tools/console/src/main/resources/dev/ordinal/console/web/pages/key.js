@@ -1,15 +1,15 @@
 // One key: what it holds, who claims it, and its history.
-import { bytes, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { link, linkHere } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { folderOf } from '/pages/data.js';
-import { Claims } from '/pages/leases.js';
-import { author, counter, labels, orderLink } from '/ui/content.js';
-import { fieldChanges } from '/ui/difference.js';
-import { Heading, badge, card } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { bytes, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { link, linkHere } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { folderOf } from './data.js';
+import { Claims } from './leases.js';
+import { author, counter, labels, orderLink } from '../ui/content.js';
+import { fieldChanges } from '../ui/difference.js';
+import { Heading, badge, card } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { a, div, li, pre, span, ul } = tags;
 
@@ -39,7 +39,7 @@ function history({ versions, more }) {
 
 export function KeyPage({ params, pulse }) {
   const { at, name = '' } = params;
-  const view = useView('key', { at, key: name });
+  const view = useView('key', { at, key: name }, 'commit');
   const folder = folderOf(name);
   return [
     h(Heading, { title: name.slice(folder.length) || name, parent: [folder || 'All keys', link('/data', { prefix: folder })] },

@@ -1,9 +1,9 @@
-import { NONE, duration, exact, number } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { useView } from '/core/view.js';
-import { Heading, bar, card, dataTabs, keyLink } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { pager, table } from '/ui/table.js';
+import { NONE, duration, exact, number, shortIds } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { useView } from '../core/view.js';
+import { Heading, bar, card, dataTabs, keyLink } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { pager, table } from '../ui/table.js';
 
 const { div, span } = tags;
 
@@ -13,7 +13,7 @@ const some = (lines, count) => (count === 0 ? NONE : [
   count > lines.length && span({ class: 'note' }, `and ${number(count - lines.length)} more`),
 ]);
 
-const LEASE = ['Lease', (lease) => span({ class: 'mono' }, lease.id)];
+const LEASE = ['Lease', (lease) => span({ class: 'mono' }, lease.id), 'wide'];
 
 const ENDS = ['Ends in', ({ remainingMillis, ttlMillis }) =>
   div({ class: 'meter' }, span(duration(remainingMillis)), span({ class: 'note' }, `of ${duration(ttlMillis)}`),
@@ -22,7 +22,7 @@ const ENDS = ['Ends in', ({ remainingMillis, ttlMillis }) =>
 const COLUMNS = [
   LEASE,
   ENDS,
-  ['Keys', (lease) => some(lease.keys.map((key) => keyLink(key)), lease.keyCount), 'text'],
+  ['Keys', (lease) => some(lease.keys.map((key) => keyLink(key, shortIds(key))), lease.keyCount), 'text'],
   ['Claims', (lease) => some(lease.claims.map((claim) => [exact(claim.amount), ' on ', keyLink(claim.counter)]), lease.claimCount), 'text'],
 ];
 

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { prose, tags } from '/core/html.js';
-import { logIn } from '/core/session.js';
-import { notice } from '/ui/states.js';
+import { tags } from '../core/html.js';
+import { logIn } from '../core/session.js';
+import { notice } from '../ui/states.js';
 
 const { button, div, form, h1, img, input, label, main, p } = tags;
 
@@ -17,8 +17,8 @@ export function LoginPage({ session }) {
     form({ class: 'card stack', onSubmit: submit },
       img({ src: '/icon.svg', alt: '' }),
       h1(isOffline ? 'Ordinal' : 'Log in to Ordinal'),
-      message && div({ role: 'alert' }, notice('bad', isOffline ? 'Not available' : 'Not logged in', prose(message))),
-      !isOffline && [
+      message && div({ role: 'alert' }, notice('bad', isOffline ? 'Not available' : 'Not logged in', message)),
+      !isOffline && session.mode === 'LOGIN' && [
         label({ class: 'field' }, 'Token', input({ name: 'token', type: 'password', required: true, autocomplete: 'off' })),
         button({ class: 'primary' }, 'Log in'),
         p({ class: 'note' }, 'Paste a token that the store accepts, or install your client certificate in this '

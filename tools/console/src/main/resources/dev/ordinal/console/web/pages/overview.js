@@ -1,11 +1,11 @@
-import { NONE, USES, bytes, counted, duration, number, share } from '/core/format.js';
-import { h, prose, tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { RateChart } from '/ui/chart.js';
-import { Heading, badge, bar, card, figure, meter } from '/ui/parts.js';
-import { loaded, notice } from '/ui/states.js';
-import { table } from '/ui/table.js';
+import { NONE, USES, bytes, counted, duration, number, share } from '../core/format.js';
+import { h, prose, tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { RateChart } from '../ui/chart.js';
+import { Heading, badge, bar, card, figure, meter } from '../ui/parts.js';
+import { loaded, notice } from '../ui/states.js';
+import { table } from '../ui/table.js';
 
 const { a, div, small, span, strong } = tags;
 
@@ -52,10 +52,10 @@ function figures({ replicas, space, backupAgeMillis }, pulse) {
   return div({ class: 'grid four' },
     figure('Replicas', [up, small(`of ${replicas.length} up`)], pulse.leader ? `Replica ${pulse.leader} leads` : 'No leader'),
     figure('History', oldest ? [number(latest.order - oldest.order), small('transactions')] : NONE,
-      oldest?.time ? `Reaches back ${duration(latest.time - oldest.time)}` : 'Readable at any of them'),
+      oldest?.time ? `Reaches back ${duration(latest.time - oldest.time)}` : 'Since the first one'),
     disk(space),
     backupAgeMillis == null
-      ? figure('Last backup', 'None', prose('Make one with `ordinal backup`'))
+      ? figure('Last backup', 'None', prose('See `ordinal backup`'))
       : figure('Last backup', [duration(backupAgeMillis), small('ago')], 'As the store recorded it'));
 }
 

@@ -1,10 +1,10 @@
 // Who is in whose way: the attempts of schedulers, their conflicts, and who won them.
-import { NONE, counted, number, percent, words } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { useView } from '/core/view.js';
-import { Heading, bar, card, figure, keyLink } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { table } from '/ui/table.js';
+import { NONE, counted, number, percent, shortIds, words } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { useView } from '../core/view.js';
+import { Heading, bar, card, figure, keyLink } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { table } from '../ui/table.js';
 
 const { div, span, strong } = tags;
 
@@ -60,7 +60,7 @@ function conflicts({ schedulers, sampled, duels, keys }) {
   const about = `In the last ${counted(sampled, 'conflict')}`;
   return div({ class: 'grid three' },
     card({ title: 'Who beat whom', about }, ranking(duels.map(duel), 'busy')),
-    card({ title: 'Contested keys', about }, ranking(keys.map(({ key, count }) => [keyLink(key), count]), 'busy')),
+    card({ title: 'Contested keys', about }, ranking(keys.map(({ key, count }) => [keyLink(key, shortIds(key)), count]), 'busy')),
     card({ title: 'Conflicts by kind', about: 'Since the schedulers started' }, ranking(kinds(schedulers), 'warn')));
 }
 
@@ -74,11 +74,11 @@ function contention(data) {
       figure('Attempts', number(attempts), 'Tasks proposed to the store'),
       figure('Placed', number(sum(schedulers.map((each) => each.placed))), 'Accepted and committed'),
       figure('Conflicts', number(lost), `${percent(attempts ? lost / attempts : 0)} of attempts, planned again`)),
-    card({ flush: true }, table('Schedulers', columns(Math.max(...schedulers.map((each) => each.attempts))), schedulers)),
     lost > 0
       ? conflicts(data)
       : card({}, h(Empty, { title: 'No conflicts so far' },
         'When two schedulers want the same room, this page shows who won. `./ordinal demo --watch` shows such a race.')),
+    card({ flush: true }, table('Schedulers', columns(Math.max(...schedulers.map((each) => each.attempts))), schedulers)),
   ];
 }
 

@@ -1,14 +1,14 @@
-import { number, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { Action } from '/ui/action.js';
-import { Diagnosis } from '/ui/diagnosis.js';
-import { Logs } from '/ui/logs.js';
-import { Heading, badge, bar, card } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { TaskList } from '/ui/task-list.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { number, shortIds, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { Action } from '../ui/action.js';
+import { Diagnosis } from '../ui/diagnosis.js';
+import { Logs } from '../ui/logs.js';
+import { Heading, badge, bar, card } from '../ui/parts.js';
+import { Empty, loaded } from '../ui/states.js';
+import { TaskList } from '../ui/task-list.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { div, li, p, span, strong, ul } = tags;
 
@@ -31,7 +31,7 @@ function deployment({ id, definition, primary, status, desired, tasks, unhealthy
 const eventList = (events) => (events.length === 0
   ? h(Empty, { title: 'No events yet' }, 'If none come, check that `./ordinal scheduler` runs.')
   : ul({ class: 'events', tabIndex: 0, 'aria-label': 'Events' }, events.map((event) =>
-    li({ key: event.id }, span({ class: 'note' }, time(event.createdAt)), span(event.message)))));
+    li({ key: event.id }, span({ class: 'note' }, time(event.createdAt)), span(shortIds(event.message))))));
 
 export function ServicePage(page) {
   const { cluster, params, pulse } = page;

@@ -1,15 +1,15 @@
-import { NONE, shortId, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { Action } from '/ui/action.js';
-import { Diagnosis } from '/ui/diagnosis.js';
-import { Logs } from '/ui/logs.js';
-import { Heading, badge, card, facts, keyLink } from '/ui/parts.js';
-import { loaded } from '/ui/states.js';
-import { table } from '/ui/table.js';
-import { TaskList, groupLink, health, instanceLink } from '/ui/task-list.js';
-import { TimeBar } from '/ui/time-bar.js';
+import { NONE, shortId, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { Action } from '../ui/action.js';
+import { Diagnosis } from '../ui/diagnosis.js';
+import { Logs } from '../ui/logs.js';
+import { Heading, badge, card, facts, keyLink } from '../ui/parts.js';
+import { loaded } from '../ui/states.js';
+import { table } from '../ui/table.js';
+import { TaskList, groupLink, health, instanceLink } from '../ui/task-list.js';
+import { TimeBar } from '../ui/time-bar.js';
 
 const { span, strong } = tags;
 

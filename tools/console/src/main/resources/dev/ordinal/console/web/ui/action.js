@@ -1,9 +1,9 @@
 // A button that asks first, and says what its action will do.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { post } from '/core/api.js';
-import { h, prose, tags } from '/core/html.js';
-import { useView } from '/core/view.js';
-import { loaded, notice } from '/ui/states.js';
+import { post } from '../core/api.js';
+import { h, tags } from '../core/html.js';
+import { useView } from '../core/view.js';
+import { loaded, notice } from './states.js';
 
 const { button, dialog, div, form, h2, input, label, li, ul } = tags;
 
@@ -36,10 +36,10 @@ function Question({ request, isDangerous, onClose }) {
       h2({ id: 'question' }, data?.title ?? 'One moment'),
       count != null && countField(request.count, setCount),
       loaded(consequences, ({ effects }) => ul({ class: 'effects' }, effects.map((effect) => li(effect)))),
-      problem && div({ role: 'alert' }, notice('bad', 'That did not work', prose(problem.message))),
+      problem && div({ role: 'alert' }, notice('bad', 'That did not work', problem.message)),
       div({ class: 'tools end' },
         button({ type: 'button', onClick: () => element.current.close() }, 'Cancel'),
-        button({ class: isDangerous ? 'danger' : 'primary', disabled: !data || isLoading || isSent },
+        button({ class: isDangerous ? 'danger' : 'primary', disabled: !data || isLoading || Boolean(consequences.problem) || isSent },
           data?.button ?? 'Confirm'))));
 }
 

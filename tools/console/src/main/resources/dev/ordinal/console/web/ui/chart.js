@@ -1,11 +1,11 @@
 // A figure over time, drawn by uPlot.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import UPlot from 'uplot';
-import { number, timeOfDay } from '/core/format.js';
-import { tags } from '/core/html.js';
-import { colour, useTheme } from '/core/theme.js';
-import { figure } from '/ui/parts.js';
-import { useWidth } from '/ui/width.js';
+import { number, timeOfDay } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { colour, useTheme } from '../core/theme.js';
+import { figure } from './parts.js';
+import { useWidth } from './width.js';
 
 const { div, small } = tags;
 

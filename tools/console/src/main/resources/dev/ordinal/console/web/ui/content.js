@@ -1,8 +1,8 @@
 // What a key holds, and who wrote it.
-import { NONE, bytes, exact } from '/core/format.js';
-import { tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { bar } from '/ui/parts.js';
+import { NONE, bytes, exact } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { bar } from './parts.js';
 
 const { a, div, span, strong } = tags;
 

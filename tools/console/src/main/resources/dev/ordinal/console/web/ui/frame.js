@@ -1,11 +1,12 @@
 // What surrounds every page: the navigation, the state of the store, and the viewer.
 import { useEffect, useRef } from 'preact/hooks';
-import { number } from '/core/format.js';
-import { tags } from '/core/html.js';
-import { link } from '/core/route.js';
-import { logOut } from '/core/session.js';
-import { toggleTheme } from '/core/theme.js';
-import { icon } from '/ui/icons.js';
+import { hasSession } from '../core/api.js';
+import { number } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { link } from '../core/route.js';
+import { logOut } from '../core/session.js';
+import { toggleTheme } from '../core/theme.js';
+import { icon } from './icons.js';
 
 const { a, button, div, header, img, main, nav, option, select, span, strong } = tags;
 
@@ -44,9 +45,9 @@ export function Frame({ session, sections, section, route, children }) {
       nav({ 'aria-label': 'Pages' }, sections.map((each) =>
         a({ href: link(Object.keys(each.pages)[0]), 'aria-current': each === section ? 'page' : null },
           icon(each.name), each.name))),
-      session.login && div({ class: 'viewer' },
+      session.mode === 'LOGIN' && div({ class: 'viewer' },
         span({ title: session.pulse.identity }, session.pulse.identity),
-        session.hasCookie && button({ class: 'quiet', onClick: logOut }, 'Log out')),
+        hasSession() && button({ class: 'quiet', onClick: logOut }, 'Log out')),
       div({ class: 'foot' },
         div({ class: `store ${tone}` }, strong({ role: 'status' }, title), span(detail)),
         button({ class: 'quiet square', 'aria-label': 'Switch between light and dark', onClick: toggleTheme },

@@ -1,4 +1,4 @@
-import { tags } from '/core/html.js';
+import { tags } from '../core/html.js';
 
 const { path, svg } = tags;
 

@@ -1,9 +1,10 @@
 // The live output of a task, or of all tasks of a service or a job.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { follow } from '/core/api.js';
-import { shortId, timeOfDay } from '/core/format.js';
-import { prose, tags } from '/core/html.js';
-import { card } from '/ui/parts.js';
+import { follow } from '../core/api.js';
+import { shortId, timeOfDay } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { useSession } from '../core/session.js';
+import { card } from './parts.js';
 
 const { button, div, span } = tags;
 
@@ -14,7 +15,7 @@ const line = ({ id, time, task, container, source, text }, namesTasks) =>
     span({ class: 'origin' }, timeOfDay(time), ' ', namesTasks ? shortId(task) : container), span(text));
 
 function status(end, isEmpty) {
-  if (end?.problem) return prose(end.problem.message);
+  if (end?.problem) return end.problem.message;
   if (!isEmpty) return null;
   return end ? 'There is no output.' : 'Waiting for output…';
 }
@@ -25,7 +26,9 @@ export function Logs({ cluster, name, namesTasks }) {
   const [lines, setLines] = useState([]);
   const [end, setEnd] = useState();
   const [attempt, setAttempt] = useState(0);
+  const { isHidden } = useSession();
   useEffect(() => {
+    if (isHidden) return undefined;
     let count = 0;
     setLines([]);
     setEnd(undefined);
@@ -34,7 +37,7 @@ export function Logs({ cluster, name, namesTasks }) {
       setLines((old) => [...old, ...rendered].slice(-LINES_MAX));
     };
     return follow('logs', { cluster, name }, add, (problem) => setEnd({ problem }));
-  }, [cluster, name, attempt]);
+  }, [cluster, name, attempt, isHidden]);
   useLayoutEffect(() => {
     if (isAtEnd.current) box.current.scrollTop = box.current.scrollHeight;
   }, [lines]);

@@ -1,37 +1,41 @@
 // Many instances as cells on a canvas. Each cell fills from the bottom as its instance does.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { tags } from '/core/html.js';
-import { colour, useTheme } from '/core/theme.js';
-import { useWidth } from '/ui/width.js';
+import { tags } from '../core/html.js';
+import { colour, useTheme } from '../core/theme.js';
+import { useWidth } from './width.js';
 
 const { canvas, div } = tags;
 
 const STEPS = 5;
 
+/** The empty and the full part of a cell, by whether the chosen definition fits. */
+const FIT_COLOURS = { true: ['fit', 'good'], false: ['track', 'line-strong'] };
+
 /** The side of a cell with its gap, so that all instances fit on about one screen. */
-export const pitchFor = (count) => Math.max(9, Math.min(34, Math.floor(Math.sqrt(420_000 / count))));
+export const pitchFor = (count) => Math.max(9, Math.min(28, Math.floor(Math.sqrt(420_000 / count))));
 
 function paint(element, { tiles, look, pitch, columns }) {
   const context = element.getContext('2d');
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
   context.clearRect(0, 0, element.width, element.height);
-  const names = ['track', 'warn', 'bad', ...Array.from({ length: STEPS }, (_, step) => `fill-${step}`)];
+  const names = [...Object.values(FIT_COLOURS).flat(), 'warn', 'bad',
+    ...Array.from({ length: STEPS }, (_, step) => `fill-${step}`)];
   const colours = Object.fromEntries(names.map((name) => [name, colour(name)]));
   const side = pitch - (pitch > 14 ? 3 : 1);
   tiles.forEach((tile, index) => {
     const [x, y] = [(index % columns) * pitch, Math.floor(index / columns) * pitch];
-    const { fullness, tone, isDimmed } = look(tile);
+    const { fullness, tone, fits } = look(tile);
     const level = tone ? side : Math.ceil(fullness * side);
-    context.globalAlpha = isDimmed ? 0.22 : 1;
-    context.fillStyle = colours.track;
+    const [track, fill] = FIT_COLOURS[fits] ?? ['track', `fill-${Math.min(STEPS - 1, Math.floor(fullness * STEPS))}`];
+    context.fillStyle = colours[track];
     context.fillRect(x, y, side, side - level);
-    context.fillStyle = colours[tone ?? `fill-${Math.min(STEPS - 1, Math.floor(fullness * STEPS))}`];
+    context.fillStyle = colours[tone ?? fill];
     context.fillRect(x, y + side - level, side, level);
   });
 }
 
 /**
- * `look(tile)` gives `{ fullness, tone, isDimmed }`, and `describe(tile)` a line of text. The
+ * `look(tile)` gives `{ fullness, tone, fits }`, and `describe(tile)` a line of text. The
  * pointer or the arrow keys choose a cell; a click or Enter opens it.
  */
 export function CellMap({ name, tiles, look, describe, pitch, selected, onOpen }) {

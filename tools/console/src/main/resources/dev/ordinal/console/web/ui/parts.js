@@ -1,8 +1,8 @@
 // The small parts that all pages are made of.
 import { useEffect } from 'preact/hooks';
-import { percent, words } from '/core/format.js';
-import { tags } from '/core/html.js';
-import { change, link } from '/core/route.js';
+import { percent, words } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { change, link } from '../core/route.js';
 
 const { a, button, dd, div, dl, dt, h1, h2, input, label, nav, option, p, section, select, span } = tags;
 

@@ -1,7 +1,7 @@
 // What a page shows instead of its data: that it loads, that there is none, or what went wrong.
-import { h, prose, tags } from '/core/html.js';
-import { change } from '/core/route.js';
-import { icon } from '/ui/icons.js';
+import { h, prose, tags } from '../core/html.js';
+import { change } from '../core/route.js';
+import { icon } from './icons.js';
 
 const { a, button, div, p, strong } = tags;
 
@@ -23,7 +23,7 @@ export const notice = (tone, title, text, href) =>
 
 function failure(problem) {
   if (problem.reason !== 'GONE') {
-    return div({ role: 'alert' }, h(Empty, { title: TITLES[problem.reason] }, problem.message));
+    return div({ role: 'alert', class: 'empty' }, strong(TITLES[problem.reason]), p(problem.message));
   }
   return div({ role: 'alert', class: 'empty' },
     strong('The store does not retain this moment'),

@@ -1,6 +1,6 @@
-import { number } from '/core/format.js';
-import { tags } from '/core/html.js';
-import { change } from '/core/route.js';
+import { number } from '../core/format.js';
+import { tags } from '../core/html.js';
+import { change } from '../core/route.js';
 
 const { button, div, span, table: element, tbody, td, th, thead, tr } = tags;
 

@@ -1,11 +1,11 @@
 // Tasks as a table, with a search and a filter by state.
-import { NONE, number, shortId, time, words } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { change, link } from '/core/route.js';
-import { useView } from '/core/view.js';
-import { badge, card, search, segments } from '/ui/parts.js';
-import { Empty, loaded } from '/ui/states.js';
-import { pager, table } from '/ui/table.js';
+import { NONE, number, shortId, time, words } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { change, link } from '../core/route.js';
+import { useView } from '../core/view.js';
+import { badge, card, search, segments } from './parts.js';
+import { Empty, loaded } from './states.js';
+import { pager, table } from './table.js';
 
 const { a, span } = tags;
 

@@ -1,10 +1,10 @@
 // Chooses the moment that a page shows (`at`), and an earlier one to compare it with (`since`).
 import { useState } from 'preact/hooks';
-import { get } from '/core/api.js';
-import { number, time } from '/core/format.js';
-import { h, tags } from '/core/html.js';
-import { change } from '/core/route.js';
-import { useView } from '/core/view.js';
+import { get } from '../core/api.js';
+import { number, time } from '../core/format.js';
+import { h, tags } from '../core/html.js';
+import { change } from '../core/route.js';
+import { useView } from '../core/view.js';
 
 const { button, div, form, input, output, span, strong } = tags;
 
