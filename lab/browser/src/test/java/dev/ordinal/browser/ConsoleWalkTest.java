@@ -1,0 +1,190 @@
+package dev.ordinal.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.local.Leaders;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** A person walks every page of a real {@code cloud up}, while tasks fail and the leader dies. */
+@Tag("long")
+class ConsoleWalkTest {
+  private static final String MARKUP = "<script>alert(1)</script><img src=x>";
+  private static final String TALK = "while true; do echo '" + MARKUP + " served'; sleep 1; done";
+
+  @TempDir static Path folder;
+  private static RunningCloud cloud;
+  private static Chromium browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Chromium.assumeInstalled();
+    cloud = new RunningCloud(folder);
+    Ecs ecs = cloud.ecs();
+    ecs.define("web", 256, 128, TALK);
+    ecs.define("crash", 64, 32, "echo 'no database' >&2; exit 3");
+    ecs.define("report", 64, 32, "echo finished");
+    ecs.define("huge", 64, 100_000, "true");
+    ecs.serve("web", 2, RunningCloud.REAL);
+    ecs.serve("crash", 1, RunningCloud.REAL);
+    cloud.submitJob("nightly", "report", 2);
+    browser = new Chromium(cloud.console());
+  }
+
+  @AfterAll
+  static void stop() {
+    try (RunningCloud _ = cloud;
+        Chromium _ = browser) {
+      // Either is null if it did not start.
+    }
+  }
+
+  @AfterEach
+  void theBrowserReportedNoError() {
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  /** Checks what a person sees, as it is in the light on a desktop and in the dark on a phone. */
+  private static void check(String... texts) {
+    browser.see(texts);
+    assertThat(browser.text()).doesNotContain("hunter2", "undefined", "NaN", "[object");
+    assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
+    browser.use(Chromium.Device.PHONE, "dark");
+    await()
+        .atMost(Chromium.PATIENCE)
+        .pollInSameThread()
+        .until(() ->
+            "dark".equals(browser.run("return document.documentElement.dataset.theme"))
+                && !browser.scrollsSideways());
+    assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
+    browser.use(Chromium.Device.DESKTOP, "light");
+  }
+
+  @Test
+  void theOverviewTellsOfAKilledLeaderAndOfItsReturn() throws Exception {
+    browser.open("/");
+    check("3 of 3 up", "Commit latency", "Last backup");
+    int leader = Leaders.await(cloud.client(), Chromium.PATIENCE);
+
+    // It is killed again whenever it is restarted, until the page has told of it.
+    await()
+        .atMost(Chromium.PATIENCE)
+        .pollInSameThread()
+        .untilAsserted(() -> {
+          cloud.replica(leader).ifPresent(ProcessHandle::destroyForcibly);
+          assertThat(browser.text())
+              .contains(
+                  "Replica %d at".formatted(leader), "does not answer", "2 of 3 up", " leads");
+        });
+
+    browser.see("3 of 3 up", " leads");
+  }
+
+  @Test
+  void aFailingServiceShowsItsCauseItsExitCodeAndItsOutput() {
+    browser.open("/services");
+    check("web", "crash");
+    browser.click("crash");
+    check("Deployments", "Events", "Failed", "code 3");
+    browser.open("/tasks?state=FAILED");
+    check("service:crash");
+    browser.clickFirst("tbody a");
+    check("Failed", "Exit code", "no database");
+  }
+
+  @Test
+  void scalingAsksFirstAndThePastStaysAsItWas() {
+    browser.open("/service?name=web", "2 of 2 running", MARKUP + " served");
+    long before = cloud.client().snapshot().order().value();
+    browser.click("Scale…");
+    browser.type("dialog input", "3");
+    check("The desired count changes from 2 to 3.", "starts 1 task of web:1");
+    browser.click("Scale to 3");
+    browser.see("3 of 3 running");
+
+    browser.open("/services?since=" + before);
+    check("desired 23");
+    browser.open("/service?name=web&at=" + before, "2 of 2 running");
+    assertThat(browser.text()).doesNotContain("Scale…");
+    browser.press("input[type=range]", Keys.END);
+    browser.see("3 of 3 running", "Scale…");
+  }
+
+  @Test
+  void anInstanceTellsWhyADefinitionDoesNotFitAndDrainsOnRequest() {
+    browser.open("/cluster?fit=huge", "huge fits on 0 of 3 instances");
+    browser.press("a.instance", Keys.ENTER);
+    check("huge does not fit here", "Too little free memory", "attributes");
+    browser.click("Drain…");
+    browser.see("The instance gets no new tasks.");
+    browser.click("Drain instance");
+    browser.see("1 draining");
+    browser.click("Activate…");
+    browser.click("Activate instance");
+    browser.see("All active");
+  }
+
+  @Test
+  void aTaskShowsItsNameAsTextAndStopsOnRequest() throws Exception {
+    String arn =
+        cloud
+            .ecs()
+            .call("RunTask", Map.of("taskDefinition", "web", "group", MARKUP))
+            .at("/tasks/0/taskArn")
+            .asString();
+    browser.open("/tasks?text=script", MARKUP);
+    browser.clickFirst("tbody a");
+    browser.see(
+        "Task " + arn.substring(arn.lastIndexOf('/') + 1).substring(0, 8), "Running", MARKUP);
+    browser.click("Stop…");
+    browser.click("Stop task");
+    browser.see("Stopped in the console");
+  }
+
+  @Test
+  void jobsAndSchedulersShowTheirWork() {
+    browser.open("/jobs");
+    check("nightly", "Succeeded", "2 of 2 done");
+    browser.click("nightly");
+    check("report:1", "finished");
+    browser.click("Schedulers");
+    check("services", "jobs", "2 placed");
+  }
+
+  @Test
+  void aKeyLeadsToItsHistoryAndItsTransactions() {
+    Key key = Key.of("shop/" + MARKUP.replace("/", ""));
+    cloud
+        .client()
+        .commit(Transaction.blind().put(key, Value.of("{\"price\":1}")).build())
+        .orThrow();
+    cloud
+        .client()
+        .commit(Transaction.blind().put(key, Value.of("{\"price\":2}")).label("by", MARKUP).build())
+        .orThrow();
+
+    browser.open("/data");
+    browser.click("shop/");
+    check("<script>alert(1)<script>", "{\"price\":2}");
+    browser.clickFirst("tbody a");
+    check("History", "price 12", "by=<script>");
+    browser.click("Find in the journal");
+    check("Order ID", "shop/<script>");
+    browser.clickFirst("tbody a");
+    check("1 key changed", "price 12");
+    browser.open("/key?name=ecs/definitions/web/0000000001", "DATABASE_PASSWORD", "(hidden)");
+    browser.open("/leases");
+    check("Ends in", "ecs/");
+  }
+}

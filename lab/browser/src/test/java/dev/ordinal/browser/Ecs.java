@@ -1,0 +1,66 @@
+package dev.ordinal.browser;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.agent.link.ManagerCalls;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** The calls of the ECS API that the tests make. */
+record Ecs(ManagerCalls calls) {
+  Ecs(HttpClient http, URI manager) {
+    this(new ManagerCalls(http, List.of(manager)));
+  }
+
+  JsonNode call(String operation, Map<String, Object> body) throws InterruptedException {
+    return calls.call(operation, body);
+  }
+
+  /** Registers a definition of one container that runs {@code script} and has a password. */
+  void define(String family, int cpu, int memory, String script) throws InterruptedException {
+    Map<String, Object> container =
+        Map.of(
+            "name",
+            "app",
+            "image",
+            "shop/" + family,
+            "cpu",
+            cpu,
+            "memory",
+            memory,
+            "command",
+            List.of("sh", "-c", script),
+            "environment",
+            List.of(Map.of("name", "DATABASE_PASSWORD", "value", "hunter2")));
+    var _ =
+        call(
+            "RegisterTaskDefinition",
+            Map.of("family", family, "containerDefinitions", List.of(container)));
+  }
+
+  /** Creates a service of the definition with the same name, on the instances of a query. */
+  void serve(String name, int count, String where) throws InterruptedException {
+    var _ =
+        call(
+            "CreateService",
+            Map.of(
+                "serviceName", name,
+                "taskDefinition", name,
+                "desiredCount", count,
+                "placementConstraints", List.of(Map.of("type", "memberOf", "expression", where))));
+  }
+
+  /** Waits until a count of DescribeClusters, such as {@code runningTasksCount}, is reached. */
+  void awaitCount(String count, int wanted) {
+    await()
+        .atMost(Duration.ofMinutes(10))
+        .pollInterval(Duration.ofMillis(250))
+        .until(
+            () -> call("DescribeClusters", Map.of()).at("/clusters/0/" + count).asInt(),
+            found -> found >= wanted);
+  }
+}

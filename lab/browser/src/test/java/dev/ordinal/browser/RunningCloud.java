@@ -1,0 +1,127 @@
+package dev.ordinal.browser;
+
+import dev.ordinal.batch.BatchScheduler;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.local.Ports;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Realm;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** {@code ordinal cloud up} on free ports, with a scheduler of jobs beside it. */
+final class RunningCloud implements AutoCloseable {
+  static final Realm REALM = new Realm("us-east-1", "000000000000");
+
+  /** Selects the instances of {@code cloud up}, whose tasks are real processes. */
+  static final String REAL = "attribute:ecs.instance-type == t3.large";
+
+  private static final int REPLICAS = 3;
+  private static final int TRIES_MAX = 50;
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Path data;
+  private final OrdinalProcess process;
+  private final String console;
+  private final URI manager;
+  private final OrdinalClient client;
+  private final ClusterStore clusters;
+  private final BatchScheduler jobs;
+
+  RunningCloud(Path folder) throws IOException {
+    this.data = folder.resolve("data");
+    int store = freeStorePort();
+    List<Integer> ports = Ports.free(2);
+    this.process =
+        new OrdinalProcess(
+            OrdinalProcess.launcher(folder, "-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+            folder.resolve("output"),
+            "cloud",
+            "up",
+            "--types=t3.large",
+            "--instance-cpu=2048",
+            "--instance-memory=2048",
+            "--data=" + data,
+            "--store-port=" + store,
+            "--port=" + ports.getFirst(),
+            "--blox-port=" + ports.getLast(),
+            "--console-port=0");
+    try {
+      this.console = process.urlAfter("console:");
+      this.manager = URI.create("http://127.0.0.1:" + ports.getFirst());
+      List<String> addresses =
+          Ports.from(store, REPLICAS).stream().map(port -> "127.0.0.1:" + port).toList();
+      this.client = OrdinalClient.connect(addresses);
+      this.clusters = new ClusterStore(client);
+      this.jobs = BatchScheduler.start(addresses, REALM);
+    } catch (RuntimeException | AssertionError failure) {
+      process.close();
+      throw failure;
+    }
+  }
+
+  /** The store also takes ports 100 and 200 above its first ones. */
+  private static int freeStorePort() {
+    return new SecureRandom()
+        .ints(TRIES_MAX, 10_000, 20_000)
+        .filter(first ->
+            IntStream.of(0, 100, 200)
+                .allMatch(
+                    above -> Ports.from(first + above, REPLICAS).stream().allMatch(Ports::isFree)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  String console() {
+    return console;
+  }
+
+  URI manager() {
+    return manager;
+  }
+
+  OrdinalClient client() {
+    return client;
+  }
+
+  Ecs ecs() {
+    return new Ecs(http, manager);
+  }
+
+  void submitJob(String name, String definition, int count) {
+    JobRequest request =
+        new JobRequest("default", definition, List.of(), count, false, 0, "default", 0, 0);
+    var _ = new Jobs(clusters, InstantSource.system()).submit(name, request);
+  }
+
+  /** The process of a replica; empty while it is being restarted. */
+  Optional<ProcessHandle> replica(int node) {
+    Predicate<String> isItsFolder =
+        word -> word.contains(data.toString()) && word.endsWith(Integer.toString(node));
+    return process
+        .descendants()
+        .filter(
+            each -> each.info().arguments().stream().flatMap(Arrays::stream).anyMatch(isItsFolder))
+        .findFirst();
+  }
+
+  @Override
+  public void close() {
+    try (process;
+        client;
+        clusters;
+        jobs) {
+      http.shutdownNow();
+    }
+  }
+}
