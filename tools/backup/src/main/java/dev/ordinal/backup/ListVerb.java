@@ -2,8 +2,8 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.BaseManifest;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.HistoryId;
@@ -38,7 +38,7 @@ final class ListVerb extends BackupVerb {
     }
   }
 
-  private static Listing listing(Archive archive, Catalog catalog) {
+  private static Listing listing(Archive archive, BackupCatalog catalog) {
     List<String> problems = new ArrayList<>();
     catalog.problems().forEach(problem -> problems.add(archive.addressOf(problem)));
     List<Base> bases = new ArrayList<>();
@@ -63,7 +63,7 @@ final class ListVerb extends BackupVerb {
         problems);
   }
 
-  private static Range range(Catalog.Restorable range) {
+  private static Range range(BackupCatalog.Restorable range) {
     return new Range(
         range.firstOrder(),
         Output.time(range.firstMillis()),

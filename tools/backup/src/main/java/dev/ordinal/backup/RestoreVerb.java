@@ -2,7 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
-import dev.ordinal.backup.catalog.Catalog;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.restore.MomentFinder;
 import dev.ordinal.backup.restore.RestorePoint;
 import dev.ordinal.client.HistoryId;
@@ -75,7 +75,7 @@ final class RestoreVerb extends BackupVerb {
   int run(Output output) throws InterruptedException {
     checkOptions();
     try (Archive archive = open()) {
-      Catalog catalog = archive.catalog();
+      BackupCatalog catalog = archive.catalog();
       MomentFinder finder = new MomentFinder(archive, catalog);
       RestorePoint point = finder.find(moment, Objects.requireNonNullElse(baseMax, Long.MAX_VALUE));
       long end = catalog.lastOrder();

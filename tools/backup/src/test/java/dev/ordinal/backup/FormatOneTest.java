@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
-import dev.ordinal.backup.catalog.Catalog;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.destination.Destination.StoredObject;
 import dev.ordinal.backup.destination.FolderDestination;
@@ -42,7 +42,7 @@ class FormatOneTest {
       new FolderDestination(SAMPLE)
           .list("").stream()
               .map(StoredObject::name)
-              .filter(name -> !name.equals(Catalog.FOLLOWER))
+              .filter(name -> !name.equals(BackupCatalog.FOLLOWER))
               .toList();
 
   private Path copy(String name) {
@@ -134,7 +134,7 @@ class FormatOneTest {
   void verifyNamesEveryProblemAndARestoreLeavesNoData() throws IOException {
     String segment = pieces.stream().filter(n -> n.startsWith("journal/")).toList().getLast();
     Files.write(copy(segment), new byte[99]);
-    Files.write(copy(Catalog.FOLLOWER), new byte[99]);
+    Files.write(copy(BackupCatalog.FOLLOWER), new byte[99]);
     assertThat(backup("verify", copy(""), "--key-file", KEY).endedWith(6))
         .contains(segment + " is damaged", "follower is damaged");
     Path data = Files.createDirectory(folder.resolve("data"));
@@ -157,7 +157,7 @@ class FormatOneTest {
 
   @Test
   void aFollowersBackupWithoutHeadAndJournalIsDamaged() throws IOException {
-    Files.copy(SAMPLE.resolve(Catalog.FOLLOWER), copy(Catalog.FOLLOWER));
+    Files.copy(SAMPLE.resolve(BackupCatalog.FOLLOWER), copy(BackupCatalog.FOLLOWER));
     for (String name : pieces) {
       if (name.equals("head") || name.startsWith(SegmentName.FOLDER)) {
         Files.delete(copy(name));

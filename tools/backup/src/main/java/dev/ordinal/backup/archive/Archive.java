@@ -1,7 +1,7 @@
 package dev.ordinal.backup.archive;
 
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.catalog.Segments;
@@ -88,7 +88,7 @@ public final class Archive implements AutoCloseable {
 
   /** Whether the format knows this name. Other objects at a destination are ignored. */
   public static boolean isPiece(String name) {
-    return List.of(IDENTITY, Catalog.FOLLOWER, JournalHead.NAME).contains(name)
+    return List.of(IDENTITY, BackupCatalog.FOLLOWER, JournalHead.NAME).contains(name)
         || BaseName.ofPiece(name).isPresent()
         || SegmentName.of(name).isPresent();
   }
@@ -160,17 +160,17 @@ public final class Archive implements AutoCloseable {
   }
 
   /** Lists the backup. Other processes may write, merge and prune meanwhile. */
-  public Catalog catalog() {
-    Catalog catalog = list();
+  public BackupCatalog catalog() {
+    BackupCatalog catalog = list();
     for (int i = 1; i < LISTINGS_MAX && !catalog.problems().isEmpty(); i++) {
       catalog = list();
     }
     return catalog;
   }
 
-  private Catalog list() {
+  private BackupCatalog list() {
     JournalHead head = head().orElse(null);
-    return new Catalog(sizes(""), head);
+    return new BackupCatalog(sizes(""), head);
   }
 
   /** Lists only the journal. */

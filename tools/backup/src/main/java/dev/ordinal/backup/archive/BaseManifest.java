@@ -1,7 +1,7 @@
 package dev.ordinal.backup.archive;
 
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.format.Facts;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record BaseManifest(BaseName name, long pieces, long rows, long bytes) {
   }
 
   /** The first of its pieces that {@code catalog} lacks. */
-  public Optional<String> missingIn(Catalog catalog) {
+  public Optional<String> missingIn(BackupCatalog catalog) {
     return LongStream.range(0, pieces)
         .mapToObj(name::piece)
         .filter(piece -> !catalog.has(piece))

@@ -1,7 +1,7 @@
 package dev.ordinal.backup.archive;
 
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.Expired;
 import dev.ordinal.backup.destination.Destination;
@@ -20,7 +20,7 @@ public final class Pruning {
   private static final Duration ABANDONED = Duration.ofDays(1);
 
   private final Archive archive;
-  private final Catalog catalog;
+  private final BackupCatalog catalog;
   private final Expired expired;
   private final List<BaseName> bases = new ArrayList<>();
   private final List<String> others = new ArrayList<>();

@@ -13,7 +13,7 @@ public record Expired(
     Optional<BaseName> oldestKept, List<BaseName> bases, List<SegmentName> segments) {
 
   /** Keeps every moment from {@code keptMillis} on, and so always the newest base. */
-  public static Expired before(long keptMillis, Catalog catalog) {
+  public static Expired before(long keptMillis, BackupCatalog catalog) {
     List<BaseName> all = catalog.chains().stream().map(Chain::base).toList();
     // A later base with an earlier time comes from a clock that was wrong, and proves nothing.
     int oldest = (int) all.stream().takeWhile(base -> base.timeMillis() <= keptMillis).count() - 1;

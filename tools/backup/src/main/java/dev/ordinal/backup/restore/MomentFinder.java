@@ -2,8 +2,8 @@ package dev.ordinal.backup.restore;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 /** Finds the order ID that a moment means in a backup, and the transactions around it. */
 public final class MomentFinder {
   private final Archive archive;
-  private final Catalog catalog;
+  private final BackupCatalog catalog;
   private final ChainReader reader;
 
-  public MomentFinder(Archive archive, Catalog catalog) {
+  public MomentFinder(Archive archive, BackupCatalog catalog) {
     this.archive = archive;
     this.catalog = catalog;
     this.reader = new ChainReader(archive, _ -> {});
@@ -180,7 +180,7 @@ public final class MomentFinder {
     if (catalog.chains().isEmpty()) {
       return Kind.OUT_OF_RANGE.of("%s has no complete base yet", archive);
     }
-    List<Catalog.Restorable> ranges = catalog.restorable();
+    List<BackupCatalog.Restorable> ranges = catalog.restorable();
     String shown =
         Stream.of(ranges.getFirst(), ranges.getLast())
             .distinct()
@@ -194,7 +194,7 @@ public final class MomentFinder {
         shown);
   }
 
-  private static String text(Catalog.Restorable range) {
+  private static String text(BackupCatalog.Restorable range) {
     return "order IDs %,d to %,d (from %s)"
         .formatted(
             range.firstOrder(),

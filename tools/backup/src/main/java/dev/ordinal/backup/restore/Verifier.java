@@ -2,8 +2,8 @@ package dev.ordinal.backup.restore;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  */
 public final class Verifier {
   private final Archive archive;
-  private final Catalog catalog;
+  private final BackupCatalog catalog;
   private final Path scratchParent;
   private final ChainReader reader;
   private final Consumer<Verified> results;

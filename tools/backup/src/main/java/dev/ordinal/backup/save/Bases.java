@@ -3,8 +3,8 @@ package dev.ordinal.backup.save;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.JournalHead;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class Bases {
   }
 
   /** Continues after a base that the backup has already. */
-  synchronized void adopt(Chain chain, Catalog catalog) {
+  synchronized void adopt(Chain chain, BackupCatalog catalog) {
     newest = chain.base();
     newestTime = Instant.ofEpochMilli(Math.min(newest.timeMillis(), System.currentTimeMillis()));
     newestBytes = catalog.bytesOf(catalog.piecesOf(chain.base()));

@@ -1,7 +1,7 @@
 package dev.ordinal.backup.save;
 
 import dev.ordinal.backup.archive.Archive;
-import dev.ordinal.backup.catalog.Catalog;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Facts;
@@ -22,18 +22,18 @@ final class FollowerClaim {
     if (archive.head().isEmpty() && archive.segments().current().isEmpty()) {
       archive.writeHead(JournalHead.NONE);
     }
-    archive.write(Catalog.FOLLOWER, Facts.content(Map.of("id", id)));
+    archive.write(BackupCatalog.FOLLOWER, Facts.content(Map.of("id", id)));
   }
 
   /** Throws if another process has taken over, or if the backup is gone. */
   void check() {
     Facts claim =
         archive
-            .findFacts(Catalog.FOLLOWER)
+            .findFacts(BackupCatalog.FOLLOWER)
             .orElseThrow(() ->
                 Kind.DAMAGED.of(
                     "%s is missing: the backup was deleted, or its volume is not mounted",
-                    archive.addressOf(Catalog.FOLLOWER)));
+                    archive.addressOf(BackupCatalog.FOLLOWER)));
     if (claim.get("id") != id) {
       throw Kind.REFUSED.of(
           "another process now follows into %s; run one follower for each destination", archive);

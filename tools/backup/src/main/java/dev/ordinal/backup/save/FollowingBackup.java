@@ -3,8 +3,8 @@ package dev.ordinal.backup.save;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Merger;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Catalog;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.catalog.SegmentName;
@@ -66,7 +66,7 @@ public final class FollowingBackup {
     this.policy = policy;
     this.report = report;
     this.claim = new FollowerClaim(archive);
-    Catalog catalog = archive.catalog();
+    BackupCatalog catalog = archive.catalog();
     catalog.problems().forEach(problem -> report.gap(archive.addressOf(problem)));
     measure(catalog);
     this.journal = new SegmentWriter(archive, endOf(catalog));
@@ -77,7 +77,7 @@ public final class FollowingBackup {
     this.canResume = intact.isPresent() && journal.order() > 0;
   }
 
-  private boolean isWhole(Chain chain, Catalog catalog) {
+  private boolean isWhole(Chain chain, BackupCatalog catalog) {
     if (chain.gap().isPresent() || !catalog.has(chain.base().manifest())) {
       return false;
     }
@@ -87,7 +87,7 @@ public final class FollowingBackup {
   }
 
   /** After a crash, the head may be one segment behind. */
-  private static JournalHead endOf(Catalog catalog) {
+  private static JournalHead endOf(BackupCatalog catalog) {
     long order =
         catalog.segments().current().stream()
             .map(SegmentName::lastOrder)
@@ -249,7 +249,7 @@ public final class FollowingBackup {
     }
   }
 
-  private void measure(Catalog catalog) {
+  private void measure(BackupCatalog catalog) {
     report.measured(catalog.names().size(), catalog.bytesOf(catalog.names()));
   }
 

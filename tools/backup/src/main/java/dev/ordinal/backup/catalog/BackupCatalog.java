@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a backup contains, according to the names of its objects and its head. */
-public final class Catalog {
+public final class BackupCatalog {
   /**
    * The piece that names the process that follows into the backup. It is written after the head.
    */
@@ -26,7 +26,7 @@ public final class Catalog {
    * @param sizes the stored bytes of each object, by name
    * @param head as it was before the objects were listed; null if there is none
    */
-  public Catalog(Map<String, Long> sizes, @Nullable JournalHead head) {
+  public BackupCatalog(Map<String, Long> sizes, @Nullable JournalHead head) {
     this.sizes = new TreeMap<>(sizes);
     this.segments = new Segments(this.sizes);
     this.head = head;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class CatalogTest {
+class BackupCatalogTest {
   private final Map<String, Long> objects = new HashMap<>();
   private JournalHead head = JournalHead.NONE;
 
@@ -28,8 +28,8 @@ class CatalogTest {
     return segment;
   }
 
-  private Catalog catalog() {
-    return new Catalog(objects, head);
+  private BackupCatalog catalog() {
+    return new BackupCatalog(objects, head);
   }
 
   private List<String> ranges() {
@@ -158,7 +158,7 @@ class CatalogTest {
 
   /** For each time, the last order ID at or before it that can be restored; -1 for none. */
   private List<Long> momentsFrom(long first, long last) {
-    Catalog catalog = catalog();
+    BackupCatalog catalog = catalog();
     List<Long> moments = new ArrayList<>();
     for (long time = first; time <= Math.max(first, last); time++) {
       long wanted = time;
