@@ -3,6 +3,8 @@ package dev.ordinal.backup;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.BackupCatalog;
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.restore.MomentFinder;
 import dev.ordinal.backup.restore.RestorePoint;
 import dev.ordinal.client.HistoryId;
@@ -11,11 +13,13 @@ import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.backup.RestoredStore;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Within;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -133,9 +137,17 @@ final class RestoreVerb extends BackupVerb {
 
   private void restore(Archive archive, RestorePoint point, RestorePlan plan, Output output)
       throws InterruptedException {
+    List<Path> used = plan.folders().values().stream().filter(RestoreVerb::hasFiles).toList();
     RestoredStore made;
     try (Restore restore = new Restore(plan)) {
+      used.forEach(dir -> output.note("replacing an earlier restore, never started, in " + dir));
       made = point.load(new ChainReader(archive, output::progress), restore, restore::finish);
+    } catch (BackupException e) {
+      boolean isOfBase = String.valueOf(e.getMessage()).contains(point.chain().base() + "/");
+      throw e.kind() == Kind.DAMAGED && isOfBase && point.chain().base().order() > 0
+          ? Kind.DAMAGED.of(
+              "%s; --base %d tries an older base", e.getMessage(), point.chain().base().order() - 1)
+          : e;
     }
     Restored restored =
         new Restored(
@@ -147,6 +159,11 @@ final class RestoreVerb extends BackupVerb {
             made.leases(),
             store.startCommands(plan));
     output.result(restored, () -> text(restored));
+  }
+
+  private static boolean hasFiles(Path dir) {
+    String[] names = dir.toFile().list();
+    return names != null && Stream.of(names).anyMatch(name -> !name.equals("lost+found"));
   }
 
   private static String text(Restored made) {

@@ -136,7 +136,8 @@ class FormatOneTest {
     Files.write(copy(segment), new byte[99]);
     Files.write(copy(BackupCatalog.FOLLOWER), new byte[99]);
     assertThat(backup("verify", copy(""), "--key-file", KEY).endedWith(6))
-        .contains(segment + " is damaged", "follower is damaged");
+        .containsOnlyOnce(segment + " is damaged")
+        .contains("follower is damaged");
     Path data = Files.createDirectory(folder.resolve("data"));
     backup("restore", copy(""), "--key-file", KEY, "--to", "latest", "--data", data).endedWith(6);
     assertThat(new FolderDestination(data).list("")).allMatch(marker -> marker.bytes() == 0);

@@ -162,7 +162,9 @@ class SaveAndRestoreTest {
       "restore", saved(), "--to=latest", "--replicas=1", "--json", "--data", folder
     };
     long earlier = backup(restore).json(1).get("firstOrder").asLong();
-    assertThat(backup(restore).json(1).get("firstOrder").asLong()).isGreaterThan(earlier);
+    Typed again = backup(restore);
+    assertThat(again.json(1).get("firstOrder").asLong()).isGreaterThan(earlier);
+    assertThat(again.err()).contains("replacing an earlier restore");
   }
 
   @Test
@@ -230,7 +232,7 @@ class SaveAndRestoreTest {
     assertThat(backup("prune", copy, "--keep", "0s").endedWith(6)).contains("nothing was pruned");
     Path data = folder.resolve("data");
     assertThat(backup("restore", copy, "--to", "latest", "--data", data).endedWith(6))
-        .contains("00000000 is damaged");
+        .contains("00000000 is damaged", "--base " + (middle - 1));
     assertThat(
             backup("restore", copy, "--to", "latest", "--data", data, "--base", first).endedWith(0))
         .contains("./ordinal up --data " + data);

@@ -57,7 +57,7 @@ public final class MomentFinder {
     Optional<String> missing = chain.gap().or(catalog::missingHead);
     if ((order > chain.lastOrder() || needsEnd) && missing.isPresent()) {
       throw Kind.DAMAGED.of(
-          "%s; the last moment before that is order ID %d",
+          "%s; order ID %d can still be restored",
           archive.addressOf(missing.get()), chain.lastOrder());
     }
     if (order > chain.lastOrder()) {

@@ -68,7 +68,7 @@ public final class Verifier {
       boolean isRead =
           BaseName.ofPiece(name).filter(base -> !name.equals(base.marker())).isPresent()
               || SegmentName.of(name).filter(segmentsRead::contains).isPresent();
-      if (!isRead && Archive.isPiece(name)) {
+      if (!isRead && Archive.isPiece(name) && problems.stream().noneMatch(p -> p.contains(name))) {
         attempt(() -> archive.find(name));
       }
     }

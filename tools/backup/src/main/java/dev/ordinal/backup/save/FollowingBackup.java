@@ -154,7 +154,7 @@ public final class FollowingBackup {
       if (!Retries.mayPass(e)) {
         throw e;
       }
-      report.retrying(String.valueOf(e.getMessage()));
+      report.retrying(describe(e));
       Retries.pause(++failures);
     }
   }
@@ -221,6 +221,11 @@ public final class FollowingBackup {
       isStreaming = true;
       report.following(before);
     }
+  }
+
+  private static String describe(RuntimeException failure) {
+    return (failure instanceof OrdinalException ? "a call to the store failed: " : "")
+        + failure.getMessage();
   }
 
   private String holdName() {
@@ -294,7 +299,7 @@ public final class FollowingBackup {
       return true;
     } catch (OrdinalException | BackupException e) {
       if (!isStopped()) {
-        report.retrying(String.valueOf(e.getMessage()));
+        report.retrying(describe(e));
       }
       return false;
     }
