@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.output.ContainerLog;
 import dev.ordinal.agent.output.OutputBatch;
 import dev.ordinal.agent.output.OutputStore;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,15 +36,30 @@ final class ProcessOutput {
   private final Process process;
   private final List<Thread> copiers;
 
+  /** Opens when what waited in standard output at the start is stored. */
+  private final CountDownLatch outputBegun = new CountDownLatch(1);
+
   /** Starts to copy. */
   ProcessOutput(Process process, OutputStore store, String task, String container) {
     this.process = process;
     this.copiers =
         List.of(
-            store.startCopier(
-                task, container, log -> copy(process.getInputStream(), LogSource.STDOUT, log)),
-            store.startCopier(
-                task, container, log -> copy(process.getErrorStream(), LogSource.STDERR, log)));
+            store.startCopier(task, container, this::copyOutput),
+            store.startCopier(task, container, this::copyErrors));
+  }
+
+  private void copyOutput(ContainerLog log) {
+    try {
+      copy(process.getInputStream(), LogSource.STDOUT, log);
+    } finally {
+      outputBegun.countDown();
+    }
+  }
+
+  /** A process that fails at once has filled both pipes by now. Its error should come last. */
+  private void copyErrors(ContainerLog log) {
+    Uninterruptibles.awaitUninterruptibly(outputBegun);
+    copy(process.getErrorStream(), LogSource.STDERR, log);
   }
 
   /** Links {@code home} to the output, unless an earlier run of the container has. */
@@ -65,6 +82,9 @@ final class ProcessOutput {
     byte[] buffer = new byte[OutputBatch.BYTES_MAX];
     int held = 0;
     try (InputStream pipe = stream) {
+      if (pipe.available() == 0) {
+        outputBegun.countDown();
+      }
       int count;
       while ((count = pipe.read(buffer, held, buffer.length - held)) >= 0) {
         held += count;
@@ -72,6 +92,7 @@ final class ProcessOutput {
         log.append(batch.add(source, Instant.now(), buffer, 0, whole));
         System.arraycopy(buffer, whole, buffer, 0, held - whole);
         held -= whole;
+        outputBegun.countDown();
         if (held > 0 && staysSilent(pipe)) {
           log.append(batch.add(source, Instant.now(), buffer, 0, held));
           held = 0;
