@@ -74,7 +74,7 @@ class RetentionTest {
     for (ThrowingCallable call : below) {
       assertThatThrownBy(call)
           .isInstanceOf(NotRetained.class)
-          .hasMessage("order ID 6 is no longer retained: 7 to 10 are, take a new snapshot");
+          .hasMessage("order ID 6 is no longer retained: 7 to 10 are; read one of those");
     }
     assertThatThrownBy(() -> journal.digestAt(7)).isInstanceOf(NotRetained.class);
   }

@@ -253,4 +253,12 @@ class LogsTest {
             () -> ChannelSocket.open(socket, cluster.endpoint().resolve(path), request).receive())
         .hasMessageContaining(reason);
   }
+
+  @Test
+  void aComposeProjectIsFoundByItsName() throws Exception {
+    cluster.define("project", "echo composed");
+    String arn = cluster.ecs().run("{'taskDefinition': 'project', 'group': 'task:project'}");
+    cluster.awaitStopped(arn);
+    assertThat(cluster.read(of("project"))).containsExactly("STDOUT composed\n");
+  }
 }

@@ -184,6 +184,7 @@ final class CloudUp extends Verb {
         --task-definition hello --desired-count 2
 
     See what runs, what it prints, and what is wrong:%5$s
+      ./ordinal cluster services%6$s
       ./ordinal cluster tasks%6$s
       ./ordinal cluster logs hello%6$s
       ./ordinal cluster why hello%6$s

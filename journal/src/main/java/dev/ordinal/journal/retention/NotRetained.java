@@ -15,7 +15,7 @@ public final class NotRetained extends RuntimeException {
 
   public NotRetained(long wanted, long floor, long lastOrder) {
     super(
-        "order ID %d is no longer retained: %d to %d are, take a new snapshot"
+        "order ID %d is no longer retained: %d to %d are; read one of those"
             .formatted(wanted, floor, lastOrder));
     this.wanted = wanted;
     this.floor = floor;

@@ -17,6 +17,7 @@ record OtherProgram(String name) implements Runnable {
           "server",
           "ready",
           "backup",
+          "console",
           "unsafe-recover",
           "cloud",
           "manager",

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,6 +66,7 @@ public final class UpVerb extends Verb {
   @Override
   public Integer call() throws IOException, InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.from(data.toAbsolutePath(), port, replicas);
+    requireEveryReplica();
     layout.requireUnused();
     Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
@@ -85,6 +87,19 @@ public final class UpVerb extends Verb {
           // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());
         });
+  }
+
+  /** A folder from an earlier run or a restore may hold fewer replicas than the default. */
+  private void requireEveryReplica() {
+    long found =
+        IntStream.rangeClosed(1, replicas)
+            .takeWhile(node -> Files.exists(data.resolve("node-" + node)))
+            .count();
+    if (found > 0 && found < replicas && !Files.exists(data.resolve("node-" + replicas))) {
+      throw new IllegalArgumentException(
+          "%s has no node-%d; give --replicas %d, or another folder with --data"
+              .formatted(data, found + 1, found));
+    }
   }
 
   private void list(LocalCluster cluster) {

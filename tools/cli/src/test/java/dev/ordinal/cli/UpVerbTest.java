@@ -3,8 +3,11 @@ package dev.ordinal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,5 +48,17 @@ class UpVerbTest {
           .isEqualTo(ExitCode.USAGE.code());
     }
     assertThat(data).doesNotExist();
+  }
+
+  @Test
+  void aFolderWithFewerReplicasNamesTheOption(@TempDir Path data) throws IOException {
+    Files.createDirectory(data.resolve("node-1"));
+    StringWriter said = new StringWriter();
+    int code =
+        OrdinalMain.commandLine()
+            .setErr(new PrintWriter(said, true))
+            .execute("up", "--data", data.toString());
+    assertThat(said.toString()).contains("has no node-2; give --replicas 1");
+    assertThat(code).isEqualTo(ExitCode.USAGE.code());
   }
 }

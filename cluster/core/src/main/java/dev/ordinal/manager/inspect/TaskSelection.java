@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,8 +95,11 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
   }
 
   private static Optional<TaskSelection> job(Catalog catalog, String cluster, String name) {
-    return Optional.of(group(catalog, cluster, "job:" + name))
+    // The tasks of a Compose project have the group task:NAME, and are shown like those of a job.
+    return Stream.of("job:", "task:")
+        .map(kind -> group(catalog, cluster, kind + name))
         .filter(tasks -> !tasks.isEmpty())
+        .findFirst()
         .map(tasks -> new TaskSelection(Kind.JOB, cluster, name, tasks));
   }
 

@@ -81,7 +81,7 @@ public final class RevertVerb extends StoreVerb {
       OrderId to = target.moment().order();
       if (moment instanceof MomentArgument.AtTime(Instant time) && to.equals(OrderId.NONE)) {
         throw usage(
-            "%s is before the first transaction; to delete the keys, write --to 0"
+            "%s is before the first transaction; 'ordinal journal' shows the times of transactions"
                 .formatted(MomentArgument.text(time)));
       }
       Snapshot present = client.snapshot();
