@@ -111,6 +111,10 @@ class TaskLauncherTest {
     assertThat(task("one").instanceId()).isEqualTo(first);
     assertThat(task("two").instanceId()).isEqualTo(second);
     assertThat(conflicts()).isEqualTo(Map.of(Conflict.ROOM, 1L));
+    assertThat(store.figures("test", null).losses())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.key()).startsWith("ecs/free/default/" + second))
+        .satisfies(loss -> assertThat(loss.order()).isEqualTo(store.current().order()));
   }
 
   @Test

@@ -51,7 +51,7 @@ class ConsolePicturesTest {
       for (int i = 0; i < SIMULATED; i++) {
         fleet.add(TYPES.get(i % TYPES.size()), "us-east-1" + "abc".charAt(i % 3));
       }
-      ecs.awaitCount("registeredContainerInstancesCount", SIMULATED + 3);
+      ecs.awaitInstances(SIMULATED + 3);
       fill(cloud);
       ecs.awaitCount("runningTasksCount", 300);
       long earlier = cloud.client().snapshot().order().value();

@@ -109,7 +109,7 @@ class ConsoleSpeedTest {
       for (int i = Math.min(JOINING_AT_ONCE, instances - fleet.size()); i > 0; i--) {
         fleet.add("type-" + fleet.size() % 4, "zone-" + fleet.size() % 3);
       }
-      ecs.awaitCount("registeredContainerInstancesCount", fleet.size());
+      ecs.awaitInstances(fleet.size());
     }
     try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
       List<Future<JsonNode>> calls =
@@ -134,7 +134,7 @@ class ConsoleSpeedTest {
   }
 
   private void measurePages(Chromium browser) {
-    browser.open("/", "1 cluster");
+    browser.open("/", "CPU reserved");
     browser.beforeEachPage(Chromium.resource("stopwatch.js"));
     for (String page : List.of("/", "/cluster", "/tasks")) {
       browser.leave();

@@ -94,7 +94,7 @@ class ConsoleWalkTest {
   @Test
   void aFailingServiceShowsItsCauseItsExitCodeAndItsOutput() {
     browser.open("/services");
-    check("web", "crash");
+    check("web", "crash", "Crashing");
     browser.click("crash");
     check("Deployments", "Events", "Failed", "code 3");
     browser.open("/tasks?state=FAILED");

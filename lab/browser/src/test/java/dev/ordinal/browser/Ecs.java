@@ -54,6 +54,16 @@ record Ecs(ManagerCalls calls) {
                 "placementConstraints", List.of(Map.of("type", "memberOf", "expression", where))));
   }
 
+  /** Waits until so many instances are registered, and all their agents are connected. */
+  void awaitInstances(int wanted) {
+    awaitCount("registeredContainerInstancesCount", wanted);
+    Map<String, Object> away = Map.of("filter", "agentConnected == false");
+    await()
+        .atMost(Duration.ofMinutes(10))
+        .pollInterval(Duration.ofMillis(250))
+        .until(() -> call("ListContainerInstances", away).path("containerInstanceArns").isEmpty());
+  }
+
   /** Waits until a count of DescribeClusters, such as {@code runningTasksCount}, is reached. */
   void awaitCount(String count, int wanted) {
     await()

@@ -3,6 +3,7 @@ package dev.ordinal.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.local.EndedOnce;
 import dev.ordinal.local.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 final class OrdinalProcess implements AutoCloseable {
   private final Process process;
   private final Path output;
+  private final EndedOnce end;
 
   OrdinalProcess(Launcher launcher, Path output, String... words) throws IOException {
     this.output = output;
@@ -26,6 +28,7 @@ final class OrdinalProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
+    this.end = EndedOnce.by(this::kill);
   }
 
   /**
@@ -70,8 +73,13 @@ final class OrdinalProcess implements AutoCloseable {
     return process.descendants();
   }
 
+  /** Kills it and all that it has started. The end of this JVM does so too. */
   @Override
   public void close() {
+    end.close();
+  }
+
+  private void kill() {
     List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), descendants()).toList();
     all.forEach(ProcessHandle::destroyForcibly);
     process.onExit().join();

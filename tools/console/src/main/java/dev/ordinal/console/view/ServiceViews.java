@@ -33,6 +33,8 @@ public final class ServiceViews {
     DEPLOYING,
     /** It has fewer running tasks than it should. */
     DEGRADED,
+    /** The same, because the tasks of its deployment keep failing. */
+    CRASHING,
     /** Its deployment has failed, and was not rolled back. */
     FAILED,
     /** It was deleted, and its tasks are stopping. */
@@ -167,9 +169,10 @@ public final class ServiceViews {
     } else if (!lacksTasks) {
       return State.STEADY;
     }
-    boolean isStarting =
-        managed.latest().isInProgress() && managed.latest().failures().total() == 0;
-    return isStarting ? State.DEPLOYING : State.DEGRADED;
+    if (!managed.latest().isInProgress()) {
+      return State.DEGRADED;
+    }
+    return managed.latest().failures().consecutive() > 0 ? State.CRASHING : State.DEPLOYING;
   }
 
   private static final class Counts {

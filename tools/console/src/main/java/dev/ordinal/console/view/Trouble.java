@@ -113,25 +113,30 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
               "/cluster?cluster=" + cluster));
     }
     services.stream()
-        .filter(each ->
-            each.state() == ServiceViews.State.FAILED
-                || each.state() == ServiceViews.State.DEGRADED)
+        .flatMap(service -> ofService(cluster, service).stream())
         .limit(SERVICES_MAX)
-        .forEach(service -> found.add(ofService(cluster, service)));
+        .forEach(found::add);
     return found;
   }
 
   /** The names of clusters and services have only letters, digits, hyphens and underscores. */
-  private static Trouble ofService(String cluster, ServiceViews.Line service) {
-    boolean hasFailed = service.state() == ServiceViews.State.FAILED;
-    return new Trouble(
-        Severity.WARNING,
-        hasFailed
-            ? "The deployment of service %s has failed".formatted(service.name())
-            : "Service %s runs %d of %d tasks"
-                .formatted(service.name(), service.running(), service.desired()),
-        "Its page has the cause, the events and the logs.",
-        "/service?cluster=%s&name=%s".formatted(cluster, service.name()));
+  private static Optional<Trouble> ofService(String cluster, ServiceViews.Line service) {
+    String count = "%d of %d running".formatted(service.running(), service.desired());
+    Optional<String> title =
+        switch (service.state()) {
+          case FAILED ->
+              Optional.of(
+                  "The deployment of service %s has failed: %s".formatted(service.name(), count));
+          case CRASHING ->
+              Optional.of(
+                  "The tasks of service %s keep failing: %s".formatted(service.name(), count));
+          case DEGRADED ->
+              Optional.of("Service %s lacks tasks: %s".formatted(service.name(), count));
+          case STEADY, DEPLOYING, DRAINING -> Optional.empty();
+        };
+    String page = "/service?cluster=%s&name=%s".formatted(cluster, service.name());
+    return title.map(
+        text -> new Trouble(Severity.WARNING, text, "Its page has the cause and the logs.", page));
   }
 
   private static Trouble critical(String title, String advice) {

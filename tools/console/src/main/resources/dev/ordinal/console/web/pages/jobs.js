@@ -30,7 +30,7 @@ const COLUMNS = [
 export function JobsPage({ cluster, params, pulse }) {
   const view = useView('jobs', { cluster, at: params.at, offset: params.offset });
   return [
-    h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster ${cluster}.` }),
+    h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster “${cluster}”.` }),
     h(TimeBar, { params, pulse }),
     card({ flush: true }, loaded(view, (jobs) => (jobs.total
       ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)]

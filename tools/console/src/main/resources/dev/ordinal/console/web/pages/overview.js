@@ -1,4 +1,4 @@
-import { NONE, USES, bytes, counted, duration, number, share } from '../core/format.js';
+import { NONE, USES, bytes, duration, number, share } from '../core/format.js';
 import { h, prose, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -42,7 +42,7 @@ function troubleList({ troubles, replicas }) {
 function disk(space) {
   if (!space) return figure('Disk', NONE, 'No replica has reported it');
   const tone = { OK: 'busy', NEARLY_FULL: 'warn' }[space.level] ?? 'bad';
-  return figure('Disk', [bytes(space.usedBytes), small(`of ${bytes(space.quotaBytes)}`)], null,
+  return figure('Disk', [bytes(space.usedBytes), small(`of ${bytes(space.quotaBytes)} quota`)], null,
     bar([[tone, space.usedBytes]], space.quotaBytes));
 }
 
@@ -50,7 +50,7 @@ function figures({ replicas, space, backupAgeMillis }, pulse) {
   const up = replicas.filter((replica) => replica.role !== 'DOWN').length;
   const { oldest, latest } = pulse;
   return div({ class: 'grid four' },
-    figure('Replicas', [up, small(`of ${replicas.length} up`)], pulse.leader ? `Replica ${pulse.leader} leads` : 'No leader'),
+    figure('Store replicas', [up, small(`of ${replicas.length} up`)], pulse.leader ? `Replica ${pulse.leader} leads` : 'No leader'),
     figure('History', oldest ? [number(latest.order - oldest.order), small('transactions')] : NONE,
       oldest?.time ? `Reaches back ${duration(latest.time - oldest.time)}` : 'Since the first one'),
     disk(space),
@@ -65,14 +65,13 @@ export function OverviewPage({ pulse }) {
     h(Heading, { title: 'Overview', about: 'The health of the store, and of what runs on it.' }),
     loaded(view, (overview) => [
       div({ class: 'stack tight', role: 'status' }, troubleList(overview)),
+      overview.clusters.length > 0 && card({ flush: true }, table('Clusters', CLUSTERS, overview.clusters)),
       figures(overview, pulse),
       div({ class: 'grid three' },
         h(RateChart, { name: 'Commits', unit: 'a second', rates: overview.rates, field: 'commits', tone: 'busy' }),
         h(RateChart, { name: 'Commit latency', unit: 'ms', rates: overview.rates, field: 'latencyMillis', tone: 'good' }),
         h(RateChart, { name: 'Refusals', unit: 'a second', rates: overview.rates, field: 'refusals', tone: 'warn' })),
-      card({ title: 'Replicas', flush: true }, table('Replicas', REPLICAS, overview.replicas)),
-      overview.clusters.length > 0 && card({ title: counted(overview.clusters.length, 'cluster'), flush: true },
-        table('Clusters', CLUSTERS, overview.clusters)),
+      card({ title: 'Store replicas', flush: true }, table('Replicas', REPLICAS, overview.replicas)),
     ]),
   ];
 }

@@ -38,7 +38,7 @@ export function ServicePage(page) {
   const { at, name } = params;
   const view = useView('service', { cluster, at, name });
   const service = view.data?.service;
-  const about = service && `${service.daemon ? 'One task on each instance' : 'Replicas'} of ${service.definition}`;
+  const about = service && `Runs ${service.definition}${service.daemon ? ' on each instance' : ''}.`;
   return [
     h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
       service && !service.daemon
@@ -52,8 +52,8 @@ export function ServicePage(page) {
           about: `A deployment keeps ${limits.minimumHealthyPercent}% to ${limits.maximumPercent}% of the desired tasks.`,
         }, div({ class: 'stack' }, deployments.map(deployment))),
         card({ title: 'Events', flush: true }, eventList(events))),
-      h(TaskList, { cluster, params, group }),
       !at && h(Logs, { cluster, name: group, namesTasks: true }),
+      h(TaskList, { cluster, params, group }),
     ]),
   ];
 }

@@ -35,7 +35,7 @@ export function ServicesPage({ cluster, params, pulse }) {
     : h(Empty, { title: at ? 'No services at this moment' : 'No services' },
       'A service keeps tasks running. Create one with `aws ecs create-service`.');
   return [
-    h(Heading, { title: 'Services', about: `What the cluster ${cluster} keeps running.` }, search('text', 'Search services', params)),
+    h(Heading, { title: 'Services', about: `What the cluster “${cluster}” keeps running.` }, search('text', 'Search services', params)),
     h(TimeBar, { params, pulse, compares: true }),
     since && h(Difference, { view: 'services-difference', params: { cluster, at, since }, thing: 'service', linkOf: serviceLink }),
     card({ flush: true }, loaded(view, (services) =>

@@ -23,7 +23,7 @@ const CONTAINERS = [
 ];
 
 export const TasksPage = ({ cluster, params, pulse }) => [
-  h(Heading, { title: 'Tasks', about: `All tasks of the cluster ${cluster}, the newest first.` }),
+  h(Heading, { title: 'Tasks', about: `All tasks of the cluster “${cluster}”, the newest first.` }),
   h(TimeBar, { params, pulse }),
   h(TaskList, { cluster, params }),
 ];

@@ -10,7 +10,7 @@ const TONES = {
   good: ['ACTIVE', 'RUNNING', 'STEADY', 'HEALTHY', 'COMPLETED', 'SUCCEEDED', 'ADDED'],
   busy: ['PENDING', 'DEPLOYING', 'IN_PROGRESS', 'LEADER', 'CHANGED'],
   warn: ['DRAINING', 'STOPPING', 'DEGRADED', 'CANDIDATE', 'WAITING', 'LATE'],
-  bad: ['FAILED', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED'],
+  bad: ['FAILED', 'CRASHING', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED'],
 };
 
 export const toneOf = (state) => Object.keys(TONES).find((tone) => TONES[tone].includes(state)) ?? 'plain';

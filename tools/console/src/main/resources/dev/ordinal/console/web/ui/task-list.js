@@ -24,14 +24,15 @@ export function groupLink(group) {
 
 export const health = (status) => (status && status !== 'UNKNOWN' ? badge(status) : null);
 
-const columns = (group) => [
+const columns = (group, tasks) => [
   ['Task', taskLink],
   ['State', (task) => span({ class: 'badges' }, badge(task.state), task.state === 'RUNNING' && health(task.health))],
   ...(group ? [] : [['Group', (task) => groupLink(task.group), 'text']]),
   ['Definition', (task) => task.definition, group ? 'text' : 'text wide'],
   ['Instance', instanceLink, 'wide'],
   ['Created', (task) => time(task.createdAt), 'wide'],
-  ['Exit code', (task) => span({ title: task.reason }, task.exitCode ?? NONE), 'number'],
+  ...(tasks.some((task) => task.reason) ? [['Stop reason', (task) => task.reason ?? NONE, 'text wide']] : []),
+  ['Exit code', (task) => task.exitCode ?? NONE, 'number'],
 ];
 
 /** With `group`, only its tasks. */
@@ -43,12 +44,12 @@ export function TaskList({ cluster, params, group }) {
   const counting = (name, count) => [name, span({ class: 'count' }, number(count ?? 0))];
   const states = STATES.filter((each) => counts[each] || each === state).map((each) => [each, counting(words(each), counts[each])]);
   const tools = [
-    segments('State', [['', counting('All', all)], ...states], state ?? '', (next) => change({ state: next, offset: null })),
+    view.data && segments('State', [['', counting('All', all)], ...states], state ?? '', (next) => change({ state: next, offset: null })),
     search('text', 'Search by ID, group or definition', params),
   ];
   const none = text || state
     ? h(Empty, { title: 'No task matches' }, 'Clear the search, or choose another state.')
     : h(Empty, { title: 'No tasks' }, group ? 'None has been started.' : 'Start one with `aws ecs run-task`.');
   return card({ title: group && 'Tasks', tools, flush: true }, loaded(view, ({ tasks }) =>
-    (tasks.total ? [table('Tasks', columns(group), tasks.items, (task) => task.id), pager(tasks)] : none)));
+    (tasks.total ? [table('Tasks', columns(group, tasks.items), tasks.items, (task) => task.id), pager(tasks)] : none)));
 }
