@@ -32,6 +32,7 @@ import dev.ordinal.proto.store.v1.CloseSessionRequest;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.FindMomentRequest;
 import dev.ordinal.proto.store.v1.Group;
 import dev.ordinal.proto.store.v1.Guard;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
@@ -178,6 +179,7 @@ class AccessTest {
     requests.put("Store/CloseSession", CloseSessionRequest.getDefaultInstance());
     requests.put("Store/QueryOutcome", QueryOutcomeRequest.getDefaultInstance());
     requests.put("Store/Status", StatusRequest.getDefaultInstance());
+    requests.put("Store/FindMoment", FindMomentRequest.getDefaultInstance());
     requests.put("Lease/Grant", LeaseGrantRequest.getDefaultInstance());
     requests.put("Lease/Revoke", LeaseRevokeRequest.getDefaultInstance());
     requests.put("Lease/KeepAlive", KeepAliveRequest.getDefaultInstance());
