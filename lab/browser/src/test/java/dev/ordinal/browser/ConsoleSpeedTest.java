@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 class ConsoleSpeedTest {
   private static final int TASKS_AN_INSTANCE = 10;
   private static final int JOINING_AT_ONCE = 500;
-  private static final int CALLERS = 4;
+  private static final int CALLERS = 16;
 
   private final int instances = Integer.getInteger("ordinal.instances", 0);
   private final Duration round = Duration.ofSeconds(Integer.getInteger("ordinal.seconds", 20));
@@ -114,23 +114,25 @@ class ConsoleSpeedTest {
     try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
       List<Future<JsonNode>> calls =
           IntStream.range(0, instances)
-              .mapToObj(i ->
-                  callers.submit(() ->
-                      ecs.call(
-                          "RunTask",
-                          Map.of(
-                              "taskDefinition",
-                              "app",
-                              "count",
-                              TASKS_AN_INSTANCE,
-                              "group",
-                              "group-" + i % 200))))
+              .mapToObj(i -> callers.submit(() -> start(ecs, fleet, i)))
               .toList();
       for (Future<JsonNode> call : calls) {
         assertThat(call.get().path("failures")).isEmpty();
       }
     }
     ecs.awaitCount("runningTasksCount", instances * TASKS_AN_INSTANCE);
+  }
+
+  /** Names the instances, because placement would look at all of them for each call. */
+  private JsonNode start(Ecs ecs, SimulatedFleet fleet, int call) throws InterruptedException {
+    List<String> places =
+        IntStream.range(0, TASKS_AN_INSTANCE)
+            .mapToObj(i -> fleet.instance((call * TASKS_AN_INSTANCE + i) % instances))
+            .toList();
+    return ecs.call(
+        "StartTask",
+        Map.of(
+            "taskDefinition", "app", "containerInstances", places, "group", "group-" + call % 200));
   }
 
   private void measurePages(Chromium browser) {
