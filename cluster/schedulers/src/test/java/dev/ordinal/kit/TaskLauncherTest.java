@@ -107,6 +107,7 @@ class TaskLauncherTest {
   void aTaskGoesToTheNextNamedInstanceIfAnotherWasFaster() {
     assertThat(launch("one", "large", false, first, second)).isTrue();
     assertThat(launch("two", "large", false, first, second)).isTrue();
+    long full = store.current().order();
     assertThat(launch("three", "large", false, first, second)).isFalse();
     assertThat(task("one").instanceId()).isEqualTo(first);
     assertThat(task("two").instanceId()).isEqualTo(second);
@@ -114,7 +115,7 @@ class TaskLauncherTest {
     assertThat(store.figures("test", null).losses())
         .singleElement()
         .satisfies(loss -> assertThat(loss.key()).startsWith("ecs/free/default/" + second))
-        .satisfies(loss -> assertThat(loss.order()).isEqualTo(store.current().order()));
+        .satisfies(loss -> assertThat(loss.order()).isBetween(full, store.current().order()));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.ordinal.cli.verb;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.AccessRule;
@@ -37,6 +39,12 @@ final class StoreWithRules implements AutoCloseable {
     this.folder = folder;
     this.store = TestCluster.start(folder.resolve("store"), 1);
     store.awaitLeader();
+    // Records have a time only from this level on.
+    try (OrdinalClient early = OrdinalClient.builder(store.addresses()).build()) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> "0.3".equals(early.health(address()).orElseThrow().featureLevel()));
+    }
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
     this.administrator = as("boss").build();
