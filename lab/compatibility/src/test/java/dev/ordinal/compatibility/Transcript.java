@@ -30,6 +30,7 @@ record Transcript(String text) {
               "(?<=\\b\\p{XDigit}{12} )\\d+(?=\n)", // the memory of a replica, after its digest
               "(?<=\\d )(?:leader|follower)(?= \\d)", // a busy machine causes elections
               "(?<=RUNNING )\\d{4,5}(?=\n)", // the port of a task
+              "(?<=console http://127\\.0\\.0\\.1:)\\d+", // any free port if its own is busy
               "(?<=task )\\p{XDigit}{8}\\b", // its short ID
               "\\b\\d+ (?:s|min)(?= ago)",
               "\\d{4}-\\d\\d-\\d\\dT[\\d:.+Z-]+"));
