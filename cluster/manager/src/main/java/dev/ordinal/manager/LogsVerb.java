@@ -7,15 +7,16 @@ import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.ZoneId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class LogsVerb extends Verb {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Only newer lines: an age such as 90s, 10m, 2h or 1d, or 2026-03-01T10:00:00Z.")
+      description = "Only newer lines: an age such as 90s, 10m, 2h or 1d, or a time with a zone.")
   private @Nullable String since;
 
   @Within(min = 0)
@@ -101,14 +102,11 @@ final class LogsVerb extends Verb {
       String amount = age.group(2).equals("d") ? "P" + text : "PT" + text;
       return now.minus(Duration.parse(amount));
     }
-    try {
-      Instant time = OffsetDateTime.parse(text).toInstant();
-      long _ = time.toEpochMilli();
+    Clock clock = Clock.fixed(now, ZoneId.systemDefault());
+    if (MomentArgument.parse(text, clock) instanceof MomentArgument.AtTime(Instant time)) {
       return time;
-    } catch (DateTimeParseException | ArithmeticException e) {
-      throw new IllegalArgumentException(
-          "--since is an age such as 10m, or a time such as 2026-03-01T10:00:00Z, not '%s'"
-              .formatted(text));
     }
+    throw new IllegalArgumentException(
+        "--since is an age such as 10m, or a time with a zone, not '%s'".formatted(text));
   }
 }
