@@ -27,6 +27,7 @@ public final class ExportVerb extends StoreVerb {
   @Option(
       names = "--at",
       paramLabel = "MOMENT",
+      defaultValue = "latest",
       converter = MomentArgument.Converter.class,
       description = "The moment to export: " + MomentArgument.FORMS + ". Default: latest.")
   private MomentArgument moment = new MomentArgument.Latest();
