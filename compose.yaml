@@ -17,7 +17,7 @@ x-replica: &replica
   # `docker compose restart`, unhealthy, with the reason at the end of its log.
   entrypoint: [/ordinal/config/supervise]
   # The small profile.
-  mem_limit: 512m
+  mem_limit: 640m
 
 services:
   replica-1:

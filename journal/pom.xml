@@ -29,10 +29,6 @@
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.carrotsearch</groupId>
       <artifactId>hppc</artifactId>
     </dependency>
@@ -55,7 +51,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The microbenchmarks compare the decoder with the plain one of the tests. -->
+        <!-- The microbenchmarks use the commands and the plain decoder of the tests. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -67,6 +63,7 @@
               <skip>false</skip>
               <includes>
                 <include>**/codec/MessageDecoder*</include>
+                <include>**/journal/Commands*</include>
               </includes>
             </configuration>
           </execution>

@@ -27,6 +27,9 @@ final class Measure {
   @Option(names = "--random-percent", description = "How much of each value is random bytes.")
   private int randomPercent = 50;
 
+  @Option(names = "--scattered", description = "Writes the keys in no order, instead of ascending.")
+  private boolean scattered;
+
   @Option(names = "--etcd", description = "The folder with etcd, etcdctl and etcdutl.")
   private Path etcd;
 
@@ -75,7 +78,8 @@ final class Measure {
   }
 
   private IntStream batch(int first) {
-    return IntStream.range(first, Math.min(keys, first + BATCH));
+    long stride = scattered ? Integer.MAX_VALUE : 1; // A prime, so each key is written once.
+    return IntStream.range(first, Math.min(keys, first + BATCH)).map(i -> (int) (i * stride % keys));
   }
 
   private void measureOrdinal() throws Exception {

@@ -57,6 +57,13 @@ run_client() {
   run_java "${@:2}"
 }
 
+# run_mirroring NAME MAIN ARGUMENT...: runs a program that mirrors the store. In a brief run it starts from the demo's AOT
+# cache, which has the classes of the client and its mirror.
+run_mirroring() {
+  if [ "${ORDINAL_BRIEF:-}" = 1 ] && [ -z "${ORDINAL_LEARN:-}" ]; then add_aot_cache cli demo; fi
+  run_client "$@"
+}
+
 # Sets `given` to the JVM options of the operator, including those in argument files that they name.
 read_given() {
   local word words

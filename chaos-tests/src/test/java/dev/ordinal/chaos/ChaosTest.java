@@ -52,6 +52,15 @@ class ChaosTest {
     }
   }
 
+  @Tag("long")
+  @Tag("alone")
+  @Test
+  void everyPromiseIsKeptThroughEtcdsApi() throws Exception {
+    try (ChaosCluster cluster = ProcessCluster.startWithEtcd(Servers.faultyLauncher(), 3, folder)) {
+      run(cluster, "kill-leader,cut-leader", 4, 1);
+    }
+  }
+
   /** To whoever has the certificate of this process. */
   private static void giveRights(List<String> addresses) {
     try (OrdinalClient client = OrdinalClient.builder(addresses).build()) {

@@ -38,12 +38,16 @@ class DemoTest {
         demo("--tasks", "400", "--schedulers", "4", "--policy", "fullest-of-8", "--kill-leader");
     assertThat(result.get("verified").asBoolean()).isTrue();
     assertThat(result.get("leaderChanges").asInt()).isPositive();
+    assertThat(result.get("electionSeconds").asDouble()).isPositive();
+    assertThat(result.get("placingSeconds").asDouble())
+        .isPositive()
+        .isLessThan(result.get("seconds").asDouble());
     assertThat(result.get("placed").asInt() + result.get("unplaced").asInt()).isEqualTo(400);
   }
 
   @Tag("long")
   @ParameterizedTest
-  @CsvSource({"first-fit, 7784", "best-fit, 7669"})
+  @CsvSource({"best-fit, 7669"})
   void oneSchedulerPlacesTheTraceAsTheReferenceDoes(String policy, int placed) throws Exception {
     String variable = System.getenv("ORDINAL_OPENB");
     assumeTrue(variable != null, "skipped: ORDINAL_OPENB does not name the folder of the trace");

@@ -13,6 +13,7 @@ import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.local.Ports;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.Members;
+import dev.ordinal.server.config.MemoryPlan;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Formatting;
@@ -88,7 +89,7 @@ class OverloadedClientTest {
             node,
             Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
             narrow,
-            Profile.SMALL,
+            MemoryPlan.of(Profile.SMALL),
             ServerConfig.ClientLimits.DEFAULT,
             ServerConfig.Tls.NONE);
     return ServerSupervisor.start(

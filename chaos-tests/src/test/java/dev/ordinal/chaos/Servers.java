@@ -47,16 +47,16 @@ public final class Servers {
     return LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, NODES), false);
   }
 
-  /** The launcher's argument files for a small replica, with the smallest heap of that profile. */
+  /** The launcher's argument files for a replica, with the least memory that it accepts. */
   private static List<String> usualOptions() {
-    List<String> files =
-        new ArrayList<>(List.of("common", "replica", "replica-small", "replica-jit"));
+    List<String> files = new ArrayList<>(List.of("common", "replica", "replica-jit"));
     if (Runtime.version().feature() == 25) {
       files.addAll(List.of("replica.java25", "replica-jit.java25"));
     }
     Path folder = Path.of("..", "packaging", "scripts", "jvm").toAbsolutePath();
     return Stream.concat(
-            files.stream().map(name -> "@" + folder.resolve(name + ".args")), Stream.of(HEAP))
+            files.stream().map(name -> "@" + folder.resolve(name + ".args")),
+            Stream.of(HEAP, "-XX:MaxDirectMemorySize=48m"))
         .toList();
   }
 

@@ -34,13 +34,18 @@ final class ContendedKeys {
    * @param took the time from the read to the refusal
    */
   synchronized void add(Key key, Duration took) {
-    long millis = Math.max(TURN_MILLIS_MIN, Math.min(2 * took.toMillis(), TURN_MILLIS_MAX));
     turns.remove(key.bytes());
-    turns.put(key.bytes(), Turn.newBuilder().setKey(key.bytes()).setMillis((int) millis).build());
+    turns.put(key.bytes(), turnFor(key.bytes(), took));
     if (turns.size() > KEYS_MAX) {
       turns.remove(turns.keySet().iterator().next());
     }
     empty = false;
+  }
+
+  /** A turn that is long enough for an attempt that {@code took} this long the last time. */
+  static Turn turnFor(ByteString key, Duration took) {
+    long millis = Math.max(TURN_MILLIS_MIN, Math.min(2 * took.toMillis(), TURN_MILLIS_MAX));
+    return Turn.newBuilder().setKey(key).setMillis((int) millis).build();
   }
 
   /** The turn to request with a read of {@code keys}; null if none of them is hot. */

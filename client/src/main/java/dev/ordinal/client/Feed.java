@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,8 @@ final class Feed {
   /** The retry interval while access is denied. It is long because each denial is audited. */
   private static final Duration REFUSED_PAUSE = Duration.ofSeconds(5);
 
+  private static final long MOVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Follower follower;
@@ -38,6 +41,7 @@ final class Feed {
   private final Backoff backoff = new Backoff();
   private volatile boolean closed;
   private volatile @Nullable Thread own;
+  private long movedNanos = System.nanoTime() - MOVE_NANOS_MIN;
   private @Nullable Delivery delivery;
 
   /** Refusals since the last message. */
@@ -103,10 +107,38 @@ final class Feed {
     }
   }
 
+  /**
+   * Continues at the presumed leader, if the subscription runs elsewhere. After an interruption it
+   * goes back to any replica. Checks at most once a second. On the feed's thread.
+   */
+  void moveToLeader() {
+    long now = System.nanoTime();
+    if (now - movedNanos >= MOVE_NANOS_MIN) {
+      movedNanos = now;
+      loop.run(() -> {
+        String leader = replicas.leader();
+        run(() -> moveTo(leader));
+      });
+    }
+  }
+
+  private void moveTo(String address) {
+    Delivery present = delivery;
+    if (present != null && !present.ended && !present.address.equals(address)) {
+      present.cancel();
+      connectTo(() -> address);
+    }
+  }
+
   private void connect() {
+    connectTo(replicas::reader);
+  }
+
+  /** Calls {@code replica} on the event loop. */
+  private void connectTo(Supplier<String> replica) {
     SubscribeRequest request = follower.next();
     loop.run(() -> {
-      String address = replicas.reader();
+      String address = replica.get();
       try {
         ManagedChannel channel = replicas.channelAfterFailure(address);
         Duration timeout = replicas.unconnected(replicas.readAttemptTimeout());

@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import dev.ordinal.proto.store.v1.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -27,6 +29,33 @@ final class Limits {
     }
     atMost("operations", operations, Transaction.OPERATIONS_MAX);
     atMost("ranges read", ranges, Transaction.RANGES_MAX);
+    checkLabels(labels);
+  }
+
+  static void check(List<Step> steps, Map<String, String> labels) {
+    if (steps.isEmpty()) {
+      throw new IllegalArgumentException("the transaction is empty; it needs at least one step");
+    }
+    int count = 0;
+    int conditions = 0;
+    List<Step> level = steps;
+    for (int depth = 1; !level.isEmpty(); depth++) {
+      count += level.size();
+      atMost("steps", count, ConditionalTransaction.STEPS_MAX);
+      List<Step> below = new ArrayList<>();
+      for (Step step : level) {
+        atMost("nested branches", step.hasBranch() ? depth : 0, ConditionalTransaction.DEPTH_MAX);
+        conditions += step.getBranch().getConditionsCount();
+        below.addAll(step.getBranch().getThenList());
+        below.addAll(step.getBranch().getOtherwiseList());
+      }
+      level = below;
+    }
+    atMost("conditions", conditions, ConditionalTransaction.STEPS_MAX);
+    checkLabels(labels);
+  }
+
+  private static void checkLabels(Map<String, String> labels) {
     atMost("labels", labels.size(), Transaction.LABELS_MAX);
     atMost("bytes of labels", bytesOf(labels), LABEL_BYTES_MAX);
   }

@@ -30,6 +30,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private final CoalescedRequest<OrderId> current;
   private final Runnable onClose;
   private volatile MirrorView published = MirrorView.EMPTY;
+  private volatile boolean prefersLeader;
 
   /**
    * @param current fetches an order ID that covers every acknowledged commit
@@ -92,6 +93,9 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
             waiting.computeIfAbsent(order, key -> new ArrayList<>()).add(reached);
             feed.askAgainIfRefused();
           }
+          if (prefersLeader && state.isLoaded()) {
+            feed.moveToLeader();
+          }
         });
   }
 
@@ -109,6 +113,11 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
               }
             });
     return reached;
+  }
+
+  @Override
+  public void preferLeader() {
+    prefersLeader = true;
   }
 
   private boolean hasReached(OrderId order) {

@@ -54,6 +54,13 @@ public interface Mirror extends AutoCloseable {
     throw new UnsupportedOperationException("this mirror does not report refusals");
   }
 
+  /**
+   * Moves the subscription to the leader whenever a caller waits for the mirror. A follower learns
+   * of a commit up to a few milliseconds later. Use it for the few mirrors that wait for their own
+   * commits: each one is work for the leader that a follower could do.
+   */
+  default void preferLeader() {}
+
   /** Ends the subscription. Views stay readable, and pending futures fail. */
   @Override
   void close();

@@ -72,6 +72,19 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
+   * Commits a transaction whose conditions choose its writes. It waits, retries and takes effect
+   * once, like {@link #commit}.
+   */
+  default Evaluation evaluate(ConditionalTransaction transaction) {
+    return new Evaluation(commit(transaction.transaction()));
+  }
+
+  /** As {@link #evaluate}, asynchronously. The future behaves like that of {@link #commitAsync}. */
+  default CompletableFuture<Evaluation> evaluateAsync(ConditionalTransaction transaction) {
+    return commitAsync(transaction.transaction()).thenApply(Evaluation::new);
+  }
+
+  /**
    * Runs {@code body} on a snapshot and commits its writes. After a conflict it runs again on a
    * snapshot that includes the conflicting change, up to {@link ClientBuilder#transactAttempts}
    * times. Any other outcome is returned at once. The body may run more than once, so it must have

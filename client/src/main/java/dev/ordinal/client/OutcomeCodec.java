@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import java.util.List;
@@ -49,11 +50,12 @@ final class OutcomeCodec {
       case SEQUENCE_FORGOTTEN ->
           new CommitAnswer.SessionLost(
               "the store has forgotten sequence " + message.getSequenceForgotten().getSequence());
-      case COMMITTED, REFUSED, TOO_OLD, OUT_OF_RANGE, MALFORMED ->
+      case COMMITTED, EVALUATED, REFUSED, TOO_OLD, OUT_OF_RANGE, MALFORMED ->
           new CommitAnswer.Final(outcome(message));
       case SESSION_OPENED,
           SESSION_CLOSED,
           LEASE_GRANTED,
+          LEASE_EXISTS,
           LEASES_FULL,
           LEASE_UNKNOWN,
           LEASE_REVOKED,
@@ -73,6 +75,7 @@ final class OutcomeCodec {
   private static Outcome outcome(dev.ordinal.proto.store.v1.Outcome message) {
     return switch (message.getKindCase()) {
       case COMMITTED -> committed(message.getCommitted());
+      case EVALUATED -> Evaluation.outcomeOf(message.getEvaluated());
       case REFUSED ->
           new Outcome.Refused(
               groups(message.getRefused().getGroupsList()),
@@ -87,6 +90,12 @@ final class OutcomeCodec {
               new HistoryId(message.getOutOfRange().getHistory()));
       default -> new Outcome.Invalid(message.getMalformed().getReason());
     };
+  }
+
+  static Outcome outcome(CommitReply reply) {
+    return reply.hasEvaluated()
+        ? Evaluation.outcomeOf(reply.getEvaluated())
+        : committed(reply.getCommitted());
   }
 
   static Outcome.Committed committed(dev.ordinal.proto.store.v1.Committed message) {

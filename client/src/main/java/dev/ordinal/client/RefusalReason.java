@@ -35,7 +35,7 @@ public sealed interface RefusalReason {
    */
   record OutOfBounds(Key key, long shortfall, long present) implements RefusalReason {}
 
-  /** A guard on a key does not hold. */
+  /** A guard on a key does not hold, or a step that needs an existing key names a missing one. */
   record GuardFailed(Key key) implements RefusalReason {}
 
   /** A guard on a counter fails by {@code shortfall}; the counter's value is {@code present}. */
@@ -53,7 +53,10 @@ public sealed interface RefusalReason {
   /** New bounds exclude the counter's {@code value}, or what that becomes when leases end. */
   record ValueExcluded(Key key, long value) implements RefusalReason {}
 
-  /** A range to delete matches more keys than one transaction may write. */
+  /**
+   * A range to delete matches more keys than one transaction may write, or a conditional
+   * transaction would read more than it may.
+   */
   record RangeTooLarge(KeyRange range) implements RefusalReason {}
 
   /** A guard, put or claim names a lease that has ended or never existed. */

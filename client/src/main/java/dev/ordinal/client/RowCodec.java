@@ -6,6 +6,7 @@ import dev.ordinal.proto.store.v1.Label;
 import dev.ordinal.proto.store.v1.Range;
 import dev.ordinal.proto.store.v1.Record;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,20 @@ final class RowCodec {
   static RecordStamp stamp(Record message) {
     return new RecordStamp(
         time(message.getTimeMillis()),
-        message.getCaller().isEmpty() ? Optional.empty() : Optional.of(message.getCaller()));
+        message.getCaller().isEmpty() ? Optional.empty() : Optional.of(message.getCaller()),
+        leases(message));
+  }
+
+  private static Map<Key, Long> leases(Record message) {
+    Map<Key, Long> leases = null;
+    for (int i = 0; i < message.getEffectsCount(); i++) {
+      Effect effect = message.getEffects(i);
+      if (effect.getLease() != 0) {
+        leases = leases == null ? new HashMap<>() : leases;
+        leases.put(Key.of(effect.getKey()), effect.getLease());
+      }
+    }
+    return leases == null ? Map.of() : leases;
   }
 
   /** 0 is no time. */

@@ -4,7 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * A {@link ReadView} that reads from any replica, at one order ID (an MVCC snapshot).
@@ -17,6 +19,16 @@ import java.util.concurrent.CompletableFuture;
  * fetches pages lazily.
  */
 public interface Snapshot extends ReadView {
+  /**
+   * As {@link #scan(KeyRange)}, for a reader that may stop early: it fetches at most {@code
+   * pageRows} rows at a time, and not as many as fit into 1 MiB.
+   *
+   * @throws IllegalArgumentException if {@code pageRows} is less than 1
+   */
+  default Stream<Row> scan(KeyRange range, int pageRows) {
+    return scan(range);
+  }
+
   /** {@link #get} without waiting; completes on the client's own thread. */
   default CompletableFuture<Optional<Row>> getAsync(Key key) {
     return getAllAsync(List.of(key)).thenApply(rows -> Optional.ofNullable(rows.get(key)));
@@ -34,6 +46,19 @@ public interface Snapshot extends ReadView {
   default CompletableFuture<Optional<KeyInfo>> infoAsync(Key key) {
     return getAsync(key)
         .thenApply(found -> found.map(row -> new KeyInfo(row, row.modifiedAt(), 1)));
+  }
+
+  /**
+   * The ID of the lease that the key's version was written with, negative for a time to live. Empty
+   * if the key is missing, has no lease, or was last written before feature level 0.3.
+   */
+  default OptionalLong leaseOf(Key key) {
+    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
+  }
+
+  /** {@link #leaseOf} without waiting; completes on the client's own thread. */
+  default CompletableFuture<OptionalLong> leaseOfAsync(Key key) {
+    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
   }
 
   /** {@link #getAll} without waiting; completes on the client's own thread. */

@@ -46,6 +46,7 @@ final class StoreClient implements OrdinalClient {
   private final LeaseKeeper leases;
   private final Locks locks;
   private final ContendedKeys contended = new ContendedKeys();
+  private final RetryLoops loops = new RetryLoops(System::nanoTime);
 
   /** Fetches an order ID that covers every acknowledged commit. */
   private final CoalescedRequest<OrderId> current =
@@ -76,7 +77,15 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public CompletableFuture<Outcome> commitAsync(Transaction transaction) {
-    return committer.submit(transaction);
+    CompletableFuture<Outcome> outcome = committer.submit(transaction);
+    if (transaction.readOrder().isEmpty()) {
+      return outcome;
+    }
+    long sentNanos = System.nanoTime();
+    return outcome.thenApply(known -> {
+      loops.ended(transaction, known, sentNanos);
+      return known;
+    });
   }
 
   @Override
@@ -174,7 +183,7 @@ final class StoreClient implements OrdinalClient {
   @Override
   public Snapshot snapshot(Consistency consistency) {
     return consistency instanceof Consistency.Linearizable
-        ? StoreSnapshot.sharing(calls, reads)
+        ? StoreSnapshot.sharing(calls, reads, loops)
         : snapshot(consistency, Calls.Route.ANY);
   }
 

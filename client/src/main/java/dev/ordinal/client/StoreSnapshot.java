@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +34,7 @@ final class StoreSnapshot implements Snapshot {
   private final Consistency consistency;
   private final Calls.Route route;
 
-  /** The hot keys for which the first read requests a turn; null: it requests none. */
-  private final @Nullable ContendedKeys contended;
+  private final Turns turns;
 
   /** Batches a small first read with those of other snapshots; null: no batching. */
   private final @Nullable SharedReads shared;
@@ -48,19 +48,19 @@ final class StoreSnapshot implements Snapshot {
    * @param route which replica to ask first; every replica can answer
    */
   StoreSnapshot(Calls calls, Consistency consistency, Calls.Route route) {
-    this(calls, consistency, route, null, null);
+    this(calls, consistency, route, keys -> null, null);
   }
 
   private StoreSnapshot(
       Calls calls,
       Consistency consistency,
       Calls.Route route,
-      @Nullable ContendedKeys contended,
+      Turns turns,
       @Nullable SharedReads shared) {
     this.calls = calls;
     this.consistency = consistency;
     this.route = route;
-    this.contended = contended;
+    this.turns = turns;
     this.shared = shared;
     this.known = Map.of();
   }
@@ -71,7 +71,7 @@ final class StoreSnapshot implements Snapshot {
     this.calls = calls;
     this.consistency = Consistency.at(at.order());
     this.route = Calls.Route.LEADER;
-    this.contended = null;
+    this.turns = any -> null;
     this.shared = null;
     this.known = new HashMap<>();
     keys.forEach(key -> known.put(key, Optional.empty()));
@@ -84,18 +84,24 @@ final class StoreSnapshot implements Snapshot {
   /** A snapshot for a read-modify-write transaction. It requests turns for hot keys. */
   static StoreSnapshot toChange(Calls calls, ContendedKeys contended) {
     return new StoreSnapshot(
-        calls, Consistency.linearizable(), Calls.Route.LEADER, contended, null);
+        calls, Consistency.linearizable(), Calls.Route.LEADER, contended::turn, null);
   }
 
-  /** A linearizable snapshot whose first read may be batched with others. */
-  static StoreSnapshot sharing(Calls calls, SharedReads shared) {
-    return new StoreSnapshot(calls, Consistency.linearizable(), Calls.Route.ANY, null, shared);
+  /** A linearizable snapshot whose first read may be batched with others, or queue for a turn. */
+  static StoreSnapshot sharing(Calls calls, SharedReads shared, RetryLoops loops) {
+    return new StoreSnapshot(
+        calls, Consistency.linearizable(), Calls.Route.ANY, loops::takeTurn, shared);
   }
 
   /** Prefetches {@code keys} in the first read, and returns a snapshot that knows their rows. */
   StoreSnapshot having(Collection<Key> keys) {
     ReadReply reply = calls.await(() -> read(request(keys)));
     return reply.getContinuation().isEmpty() ? new StoreSnapshot(calls, reply, keys) : this;
+  }
+
+  /** Decides whether the first read queues for a hot key. */
+  private interface Turns {
+    @Nullable Turn requestedWith(List<ByteString> keys);
   }
 
   /** The snapshot's history and order ID, once the first read has fixed them. */
@@ -137,6 +143,21 @@ final class StoreSnapshot implements Snapshot {
   @Override
   public Optional<Row> get(Key key) {
     return Optional.ofNullable(getAll(List.of(key)).get(key));
+  }
+
+  @Override
+  public OptionalLong leaseOf(Key key) {
+    return calls.await(() -> leaseOfAsync(key));
+  }
+
+  @Override
+  public CompletableFuture<OptionalLong> leaseOfAsync(Key key) {
+    return read(request(List.of(key)))
+        .thenApply(reply ->
+            reply.getRowsList().stream()
+                .filter(row -> row.getLease() != 0 && row.getKey().equals(key.bytes()))
+                .mapToLong(row -> row.getLease())
+                .findFirst());
   }
 
   @Override
@@ -213,10 +234,22 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public Stream<Row> scan(KeyRange range) {
+    return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build());
+  }
+
+  @Override
+  public Stream<Row> scan(KeyRange range, int pageRows) {
+    if (pageRows < 1) {
+      throw new IllegalArgumentException("pageRows must be at least 1, was " + pageRows);
+    }
+    return scan(
+        ReadRequest.newBuilder().setRange(RowCodec.range(range)).setLimit(pageRows).build());
+  }
+
+  private Stream<Row> scan(ReadRequest request) {
     Spliterator<Row> rows =
         Spliterators.spliteratorUnknownSize(
-            new Pages(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build()),
-            Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL);
+            new Pages(request), Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL);
     return StreamSupport.stream(rows, false);
   }
 
@@ -237,7 +270,9 @@ final class StoreSnapshot implements Snapshot {
   /** Sends the first read, which fixes the order ID. If it fails, the next read does. */
   private CompletableFuture<ReadReply> send(ReadRequest first, CompletableFuture<Pin> mine) {
     boolean few = first.getKeysCount() > 0 && first.getKeysCount() <= SharedReads.KEYS_MAX;
-    return (shared != null && few ? shared.read(first.getKeysList()) : send(first))
+    return (shared != null && few && !first.hasTurn()
+            ? shared.read(first.getKeysList())
+            : send(first))
         .thenApply(reply -> {
           mine.complete(Pin.of(reply));
           return reply;
@@ -260,7 +295,7 @@ final class StoreSnapshot implements Snapshot {
       asked.setAt(at.order().value());
     } else if (consistency instanceof Consistency.Linearizable) {
       asked.setLinearizable(Linearizable.getDefaultInstance());
-      Turn turn = contended == null ? null : contended.turn(request.getKeysList());
+      Turn turn = turns.requestedWith(request.getKeysList());
       if (turn != null) {
         asked.setTurn(turn);
       }
@@ -276,7 +311,9 @@ final class StoreSnapshot implements Snapshot {
   }
 
   private CompletableFuture<ReadReply> send(ReadRequest request) {
-    return calls.call(StoreGrpc.getReadMethod(), request, route);
+    // All contenders must queue at one replica.
+    return calls.call(
+        StoreGrpc.getReadMethod(), request, request.hasTurn() ? Calls.Route.LEADER : route);
   }
 
   /** The rows of a range; fetches a page when the one before is used up. */

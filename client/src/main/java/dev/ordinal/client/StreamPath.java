@@ -10,12 +10,12 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.netty.util.collection.LongObjectHashMap;
-import io.netty.util.collection.LongObjectMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,9 @@ final class StreamPath implements CommitPath {
   private final Events events;
   private final ClientLoop loop;
   private final ClientCall<CommitFrame, CommitReplyFrame> call;
-  private final LongObjectMap<PendingCommit> unanswered = new LongObjectHashMap<>();
+
+  /** By tag, in the order of sending. */
+  private final Map<Long, PendingCommit> unanswered = new LinkedHashMap<>();
 
   private long sent;
 
@@ -102,10 +104,7 @@ final class StreamPath implements CommitPath {
    */
   @Override
   public boolean isStalled(Duration timeout, long nowNanos) {
-    long first = NONE;
-    for (PendingCommit commit : unanswered.values()) {
-      first = Math.min(first, commit.lastCopy());
-    }
+    long first = unanswered.isEmpty() ? NONE : unanswered.values().iterator().next().lastCopy();
     if (first != oldest) {
       oldest = first;
       waitingSinceNanos = nowNanos;

@@ -53,6 +53,16 @@ public final class Transaction {
     Limits.checkSize(message.getSerializedSize());
   }
 
+  /** Carries a {@link ConditionalTransaction} along the commit path. Programs never see it. */
+  Transaction(
+      List<dev.ordinal.proto.store.v1.Step> steps, Map<String, String> labels, boolean session) {
+    this.header = new Header(HistoryId.ANY, null, Mode.KEYS, Policy.all(), labels);
+    this.groups = List.of();
+    this.session = session;
+    this.message = TransactionCodec.encode(header, groups).toBuilder().addAllSteps(steps).build();
+    Limits.checkSize(message.getSerializedSize());
+  }
+
   /** A transaction that read at {@code view}'s order ID. */
   public static Builder reading(ReadView view) {
     return new Builder(view.history(), view.order());

@@ -112,7 +112,7 @@ final class TransactionCodec {
     return message.build();
   }
 
-  private static dev.ordinal.proto.store.v1.Operation encode(Operation operation) {
+  static dev.ordinal.proto.store.v1.Operation encode(Operation operation) {
     var message = dev.ordinal.proto.store.v1.Operation.newBuilder().setKey(operation.key().bytes());
     boolean blind = false;
     if (operation instanceof Operation.Put put) {

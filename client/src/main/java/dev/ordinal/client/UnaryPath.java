@@ -113,7 +113,7 @@ final class UnaryPath implements CommitPath {
     public void onClose(Status status, @Nullable Metadata trailers) {
       CommitAnswer answer =
           status.isOk() && reply != null
-              ? new CommitAnswer.Final(OutcomeCodec.committed(reply.getCommitted()))
+              ? new CommitAnswer.Final(OutcomeCodec.outcome(reply))
               : new RpcStatus(status, trailers).commitAnswer(address);
       loop.run(() -> answer(commit, answer));
     }

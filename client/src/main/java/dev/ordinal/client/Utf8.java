@@ -1,6 +1,8 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.charset.StandardCharsets;
 
 /** Encodes text as UTF-8, strictly. */
 final class Utf8 {
@@ -11,6 +13,11 @@ final class Utf8 {
    * question mark.
    */
   static ByteString of(String text) {
+    return UnsafeByteOperations.unsafeWrap(array(text));
+  }
+
+  /** The same as a new array. */
+  static byte[] array(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
         int letter = text.codePointAt(i);
@@ -22,6 +29,6 @@ final class Utf8 {
         i++;
       }
     }
-    return ByteString.copyFromUtf8(text);
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -4,31 +4,36 @@ import com.google.protobuf.ByteString;
 
 /** Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. */
 public final class Value implements Content {
-  /** The largest value, in bytes: 1 MiB. */
-  public static final int BYTES_MAX = 1 << 20;
+  /** The largest value, in bytes: 1.5 MiB. A store below feature level 0.3 takes 1 MiB. */
+  public static final int BYTES_MAX = 3 << 19;
 
   private static final int SHOWN_MAX = 64;
 
   private final ByteString bytes;
 
   private Value(ByteString bytes) {
+    this.bytes = bytes;
+  }
+
+  private static Value checked(ByteString bytes) {
     if (bytes.size() > BYTES_MAX) {
       throw new IllegalArgumentException(
           "a value has at most %d bytes, this one %d".formatted(BYTES_MAX, bytes.size()));
     }
-    this.bytes = bytes;
+    return new Value(bytes);
   }
 
   /** The value of {@code text} in UTF-8. */
   public static Value of(String text) {
-    return new Value(Utf8.of(text));
+    return checked(Utf8.of(text));
   }
 
   /** The value of a copy of {@code bytes}. */
   public static Value of(byte[] bytes) {
-    return new Value(ByteString.copyFrom(bytes));
+    return checked(ByteString.copyFrom(bytes));
   }
 
+  /** For replies. It has no limit, because a later store may take larger values. */
   static Value of(ByteString bytes) {
     return new Value(bytes);
   }

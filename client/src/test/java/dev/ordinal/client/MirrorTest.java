@@ -141,6 +141,32 @@ class MirrorTest {
   }
 
   @Test
+  void aMirrorThatPrefersTheLeaderMovesThereWithoutLoadingAgain() {
+    ModelJournal journal = new ModelJournal();
+    try (ScriptedStore leader = new ScriptedStore(journal);
+        ScriptedStore follower = new ScriptedStore(journal);
+        OrdinalClient both = OrdinalClient.connect(List.of(leader.address(), follower.address()));
+        Mirror moving = both.mirror(List.of(Key.of("node/")))) {
+      await()
+          .until(() -> {
+            leader.dropSubscribers();
+            return !follower.subscriptions().isEmpty();
+          });
+      follower.publish(state(10, true, row("node/a", "1", 4)));
+      moving.awaitLoaded().join();
+      int before = leader.subscriptions().size();
+
+      moving.preferLeader();
+      moving.awaitOrder(OrderId.of(10)).join();
+
+      await().until(() -> leader.subscriptions().size() > before);
+      assertThat(leader.subscriptions().get(before).getAfterOrder()).isEqualTo(10);
+      leader.publish(record(12, put("node/a", "9", 4)));
+      assertThat(contents(moving.awaitOrder(OrderId.of(12)).join())).containsExactly("node/a=9");
+    }
+  }
+
+  @Test
   void aProgressMarkMovesTheOrderAlone() {
     store.publish(progress(40));
     assertThat(mirror.awaitOrder(OrderId.of(40)).join().order()).isEqualTo(OrderId.of(40));

@@ -117,6 +117,18 @@ class TransactTest {
     assertThat(next.getTurn().getKey()).isEqualTo(TOTAL.bytes());
   }
 
+  @Test
+  void aLoopOfPlainReadsAndCommitsAsksForATurnAfterItsSecondConflict() {
+    for (int attempt = 1; attempt <= 3; attempt++) {
+      Snapshot snapshot = client.snapshot();
+      snapshot.get(TOTAL);
+      client.commit(put(TOTAL, "1")).orThrow();
+      client.commit(Transaction.reading(snapshot).read(TOTAL).put(TOTAL, Value.of("2")).build());
+    }
+
+    assertThat(store.reads()).extracting(ReadRequest::hasTurn).containsExactly(false, false, true);
+  }
+
   /** It would keep those waiting who do change it. */
   @Test
   void whoOnlyReadsAContendedKeyAsksForNoTurnTheNextTime() {

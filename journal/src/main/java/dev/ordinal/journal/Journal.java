@@ -14,11 +14,13 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.journal.state.Holding;
 import dev.ordinal.journal.state.LatestInterlude;
+import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.PendingTimers;
 import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.CollectionFigures;
+import dev.ordinal.journal.store.IndexFigures;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Ownership;
@@ -181,6 +183,19 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the IDs of the live leases that clients were granted, ascending. Unlike {@link #leases}
+   * it does not load their keys. Blocks while a slot is applied.
+   */
+  public List<Long> grantedLeases() {
+    applyLock.lock();
+    try {
+      return machine.grantedLeases();
+    } finally {
+      applyLock.unlock();
+    }
+  }
+
   /** Returns the name of a session, or null if it is not open. Never waits for a write. */
   public @Nullable String sessionName(long session) {
     SessionHeader header = store.session(session);
@@ -246,6 +261,11 @@ public final class Journal implements AutoCloseable {
   /** Returns a live lease with its keys, or null. Never waits for a write. */
   public @Nullable LeaseImage lease(long lease) {
     return store.lease(lease);
+  }
+
+  /** The same without its keys, which is much faster for a lease with many. */
+  public @Nullable LeaseHeader leaseHeader(long lease) {
+    return store.leaseHeader(lease);
   }
 
   /**
@@ -326,6 +346,11 @@ public final class Journal implements AutoCloseable {
   /** Returns statistics of the garbage collection below the floor. */
   public CollectionFigures collection() {
     return store.collection();
+  }
+
+  /** Returns statistics of the index of keys. */
+  public IndexFigures index() {
+    return store.index();
   }
 
   /** Flushes and closes the state. Call it after the last slot has been applied. */

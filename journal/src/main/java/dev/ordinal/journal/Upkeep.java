@@ -79,6 +79,14 @@ final class Upkeep implements AutoCloseable {
   void start() {
     long nanos = SavePolicy.PERIOD.toNanos();
     var _ = threads.scheduleWithFixedDelay(guarded(this::tick), nanos, nanos, TimeUnit.NANOSECONDS);
+    threads.execute(guarded(this::loadIndex));
+  }
+
+  /** One step at a time, so that saves get their turn. */
+  private void loadIndex() {
+    if (store.loadIndex()) {
+      threads.execute(guarded(this::loadIndex));
+    }
   }
 
   /** Reports a failure of {@code task}, and then stops all background work. */

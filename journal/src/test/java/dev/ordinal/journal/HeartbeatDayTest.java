@@ -60,7 +60,9 @@ class HeartbeatDayTest {
     Path dir = parent.resolve("state");
     RocksStateStore.format(dir, OWNER.cluster(), Head.initial(OWNER.history(), HORIZON));
     StateMemory memory =
-        HEARTBEATS > 1_000_000 ? StateMemory.SMALL : new StateMemory(8 << 20, 2 << 20, 0, 1 << 20);
+        HEARTBEATS > 1_000_000
+            ? StateMemory.SMALL
+            : new StateMemory(8 << 20, 2 << 20, 1 << 20, 1 << 20, 12 << 20);
     try (Journal journal =
         Journal.open(
             RocksStateStore.open(dir, OWNER, memory),

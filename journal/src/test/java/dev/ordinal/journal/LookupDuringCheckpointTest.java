@@ -3,6 +3,8 @@ package dev.ordinal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.MemoryDatabase;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LookupDuringCheckpointTest {
   private static final long CHECKPOINT_BYTES = 4_096;
+  private static final StateMemory MEMORY =
+      new StateMemory(2 << 20, 1 << 20, 1 << 20, 1 << 20, CHECKPOINT_BYTES);
   private static final long TTL = 60_000;
 
   private final StalledDisk disk = new StalledDisk();
@@ -38,8 +42,7 @@ class LookupDuringCheckpointTest {
   @BeforeEach
   void saveOneLeaseAndSession() {
     RowStateStore.format(disk, 0, Head.initial(1, Horizon.Limits.SMALL));
-    journal =
-        Journal.openWithoutThreads(new RowStateStore(disk, StateMemory.SMALL, CHECKPOINT_BYTES));
+    journal = Journal.openWithoutThreads(new RowStateStore(disk, MEMORY));
     apply(
         new Command.GrantLease(1, TTL),
         put("saved", "", new Tenure.Leased(1)),
@@ -77,6 +80,20 @@ class LookupDuringCheckpointTest {
     assertThat(journal.sessionName(3)).isNull();
   }
 
+  @Test
+  void slotsAreAppliedDuringACheckpointOnceItsRecordsAreSaved() {
+    apply(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_3)));
+    long _ = journal.flush();
+    apply(put("large", "x".repeat(4 * (int) CHECKPOINT_BYTES), Tenure.FOREVER));
+    long before = journal.head().order().order();
+    disk.writesBeforeStall = 1;
+    stall(journal::flush);
+
+    apply(put("next", "", Tenure.FOREVER));
+
+    assertThat(journal.head().order().order()).isEqualTo(before + 1);
+  }
+
   /** Returns when {@code writer} waits for the disk, on another thread. */
   private void stall(Runnable writer) {
     disk.stalls = true;
@@ -99,9 +116,12 @@ class LookupDuringCheckpointTest {
     private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     private volatile boolean stalls;
 
+    /** Set before the writer starts. */
+    private int writesBeforeStall;
+
     @Override
     public void write(RowBatch batch) {
-      if (stalls) {
+      if (stalls && writesBeforeStall-- <= 0) {
         waiting.complete(true);
         resumed.join();
       }

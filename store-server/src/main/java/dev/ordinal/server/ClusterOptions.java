@@ -43,7 +43,7 @@ final class ClusterOptions {
       showDefaultValue = CommandLine.Help.Visibility.NEVER,
       paramLabel = "small|large",
       description =
-          "The memory profile: small needs 512 MiB, large 2 GiB. Format all nodes with"
+          "The profile: small needs at least 512 MiB, large 2 GiB. Format all nodes with"
               + " the same profile. By default, format uses small, and server uses the"
               + " profile of its data directory.")
   private Profile profile = Profile.SMALL;

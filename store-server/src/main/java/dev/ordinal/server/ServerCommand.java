@@ -6,8 +6,11 @@ import dev.ordinal.consensus.driver.DriverSettings.Threading;
 import dev.ordinal.consensus.driver.Halt;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ConfigRefused;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.config.JvmMemory;
+import dev.ordinal.server.config.MemoryPlan;
+import dev.ordinal.server.config.MemorySize;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.config.ServerConfig.Consensus;
@@ -21,6 +24,7 @@ import dev.ordinal.server.wiring.ServerSupervisor;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -44,6 +48,9 @@ final class ServerCommand implements Callable<Integer> {
   static final String NAME = "server";
   private static final String OFF = "off";
 
+  /** The launcher sets it to the default of {@code --memory}, for which it has sized the JVM. */
+  private static final String SHARE_PROPERTY = "ordinal.memory.mib";
+
   private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
 
   private final Stores stores;
@@ -61,6 +68,15 @@ final class ServerCommand implements Callable<Integer> {
           "A properties file whose keys are these options without the leading dashes."
               + " The command line overrides it.")
   private @Nullable String config;
+
+  @Option(
+      names = "--memory",
+      paramLabel = "SIZE",
+      description =
+          "The memory for heap, buffers and caches together, such as 512m or 8g. By default, a"
+              + " quarter of the machine or half of the container, whichever is less; with"
+              + " --profile, that of the profile.")
+  private @Nullable String memory;
 
   @Option(
       names = "--address",
@@ -98,6 +114,27 @@ final class ServerCommand implements Callable<Integer> {
           "The address that serves /metrics, /health and /ready, or off. By default,"
               + " the client port plus 200.")
   private @Nullable String listenMetrics;
+
+  @Option(
+      names = "--listen-etcd",
+      paramLabel = "HOST:PORT|off",
+      description = "The address that serves etcd's v3 API, as gRPC and as JSON.")
+  private String listenEtcd = OFF;
+
+  @Option(
+      names = "--advertise-etcd",
+      paramLabel = "HOST:PORT",
+      description =
+          "The address in etcd's member list. By default that of --listen-etcd, with the"
+              + " advertised client host in place of 0.0.0.0.")
+  private @Nullable String advertiseEtcd;
+
+  @Within(min = 1, max = 2_048)
+  @Option(
+      names = "--etcd-max-txn-ops",
+      paramLabel = "N",
+      description = "The most operations in a transaction of etcd's API, as etcd's --max-txn-ops.")
+  private int etcdTxnOpsMax = EtcdSettings.TXN_OPS_DEFAULT;
 
   @Option(
       names = "--dial-from",
@@ -245,11 +282,8 @@ final class ServerCommand implements Callable<Integer> {
     if (config != null) {
       LOG.info("configured by {}", config);
     }
-    ServerConfig given = config();
-    JvmMemory memory = JvmMemory.ofThisProcess();
-    // The directory's profile fixes the conflict horizon, whatever the option says.
-    memory.require(formattedProfile());
-    memory.require(given.profile());
+    ServerConfig given = config(JvmMemory.ofThisProcess());
+    LOG.info("plans for {} MiB of memory", given.memory().totalMib());
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
     Thread.sleep(Long.MAX_VALUE);
@@ -267,15 +301,16 @@ final class ServerCommand implements Callable<Integer> {
     Runtime.getRuntime().halt(ServerExit.of(failure).code());
   }
 
-  ServerConfig config() {
+  ServerConfig config(JvmMemory jvm) {
     try {
       return new ServerConfig(
           cluster.node(),
           addressing(),
           consensus(),
-          isGiven("--profile") ? cluster.profile() : formattedProfile(),
+          memory(jvm),
           new ServerConfig.ClientLimits(streamCredit, readThreads, readQueueMax, subscribersMax),
-          encryption.read());
+          encryption.read(),
+          etcd());
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }
@@ -283,6 +318,14 @@ final class ServerCommand implements Callable<Integer> {
 
   private boolean isGiven(String option) {
     return FileDefaults.isGiven(Objects.requireNonNull(spec), option);
+  }
+
+  private MemoryPlan memory(JvmMemory jvm) {
+    // The directory's profile fixes the conflict window, whatever the option says.
+    Profile profile = Collections.max(List.of(cluster.profile(), formattedProfile()));
+    long shareMib = isGiven("--profile") ? 0 : Long.getLong(SHARE_PROPERTY, 0);
+    Long askedMib = memory == null ? null : MemorySize.mibOf(memory);
+    return jvm.plan(profile, askedMib, shareMib);
   }
 
   /** Opening a directory without a profile explains what is wrong with it. */
@@ -319,6 +362,19 @@ final class ServerCommand implements Callable<Integer> {
     return listenMetrics.equals(OFF)
         ? new Addressing.Metrics.Nowhere()
         : new Addressing.Metrics.At(HostPort.parse(listenMetrics));
+  }
+
+  private @Nullable EtcdSettings etcd() {
+    if (!listenEtcd.equals(OFF)) {
+      return new EtcdSettings(
+          HostPort.parse(listenEtcd),
+          advertiseEtcd == null ? null : HostPort.parse(advertiseEtcd),
+          etcdTxnOpsMax);
+    }
+    if (advertiseEtcd != null) {
+      throw new ConfigRefused("advertise-etcd has no effect without listen-etcd: give both");
+    }
+    return null;
   }
 
   private Consensus consensus() {

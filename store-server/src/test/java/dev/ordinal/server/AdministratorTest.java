@@ -76,7 +76,7 @@ class AdministratorTest {
         config.node(),
         config.addressing(),
         config.consensus(),
-        config.profile(),
+        config.memory(),
         config.clientLimits(),
         new ServerConfig.Tls(both, both));
   }
@@ -168,7 +168,7 @@ class AdministratorTest {
             new ServerConfig.Node(data, 1, null),
             usual.addressing(),
             usual.consensus(),
-            usual.profile(),
+            usual.memory(),
             usual.clientLimits(),
             ServerConfig.Tls.NONE);
     ManagedChannel channel =

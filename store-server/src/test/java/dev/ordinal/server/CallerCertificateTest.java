@@ -64,7 +64,7 @@ class CallerCertificateTest {
         usual.node(),
         usual.addressing(),
         usual.consensus(),
-        usual.profile(),
+        usual.memory(),
         usual.clientLimits(),
         tls);
   }

@@ -97,7 +97,7 @@ class EncryptionTest {
         config.node(),
         config.addressing(),
         config.consensus(),
-        config.profile(),
+        config.memory(),
         config.clientLimits(),
         tls);
   }

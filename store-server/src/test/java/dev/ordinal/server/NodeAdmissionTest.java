@@ -272,7 +272,7 @@ class NodeAdmissionTest {
         usual.node(),
         usual.addressing(),
         usual.consensus(),
-        usual.profile(),
+        usual.memory(),
         usual.clientLimits(),
         own);
   }
@@ -288,7 +288,7 @@ class NodeAdmissionTest {
     var self = new ServerConfig.Node(folder, node, cluster.id());
     var config =
         new ServerConfig(
-            self, place, usual.consensus(), usual.profile(), usual.clientLimits(), named(name));
+            self, place, usual.consensus(), usual.memory(), usual.clientLimits(), named(name));
     joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }

@@ -103,7 +103,7 @@ class RenewalTest {
         config.node(),
         config.addressing(),
         config.consensus(),
-        config.profile(),
+        config.memory(),
         config.clientLimits(),
         tls);
   }

@@ -10,6 +10,7 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.config.Addressing;
+import dev.ordinal.server.config.MemoryPlan;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Stores;
@@ -75,7 +76,7 @@ final class AgedReplica implements AutoCloseable {
             LOG_BYTES_MAX,
             usual.rates(),
             usual.threading()),
-        Profile.SMALL,
+        MemoryPlan.of(Profile.SMALL),
         ServerConfig.ClientLimits.DEFAULT,
         ServerConfig.Tls.NONE);
   }

@@ -103,6 +103,11 @@ public final class ChaosMain extends Verb {
   private boolean histories;
 
   @Option(
+      names = "--etcd",
+      description = "Clients use etcd's API on all replicas, instead of the native API.")
+  private boolean etcd;
+
+  @Option(
       names = "--image",
       paramLabel = "NAME",
       description =
@@ -223,13 +228,16 @@ public final class ChaosMain extends Verb {
   }
 
   private Testbed testbed() {
+    if (etcd && (image != null || plantedBugs != null)) {
+      throw usage("--etcd does not go with --image or --planted-bugs: leave one out");
+    }
     if (image != null) {
       return new Testbed.Containers(image, otherImage, serverOptions);
     }
     if (otherImage != null) {
       throw usage("--other-image needs --image: versions are mixed in containers");
     }
-    return new Testbed.Processes(serverOptions, null);
+    return new Testbed.Processes(serverOptions, null, etcd);
   }
 
   private Scenario scenario(long number, Testbed testbed, ReportFolder reports) {

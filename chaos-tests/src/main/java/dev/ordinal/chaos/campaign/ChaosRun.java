@@ -10,8 +10,9 @@ import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.chaos.history.Anomaly;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
-import dev.ordinal.chaos.load.Agreement;
+import dev.ordinal.chaos.load.EtcdLoad;
 import dev.ordinal.chaos.load.Load;
+import dev.ordinal.chaos.load.RecordedLoad;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.journal.settings.FeatureLevel;
@@ -46,7 +47,7 @@ public final class ChaosRun {
   private final Scenario scenario;
   private final Consumer<String> progress;
   private final Random random;
-  private final Load load;
+  private final RecordedLoad load;
   private final FaultScene scene;
   private final List<Episode> episodes = new ArrayList<>();
   private final List<String> wrong = new ArrayList<>();
@@ -56,7 +57,11 @@ public final class ChaosRun {
   private long endedNanos;
 
   private ChaosRun(
-      Scenario scenario, Consumer<String> progress, long beganNanos, Load load, FaultScene scene) {
+      Scenario scenario,
+      Consumer<String> progress,
+      long beganNanos,
+      RecordedLoad load,
+      FaultScene scene) {
     this.scenario = scenario;
     this.progress = progress;
     this.beganNanos = beganNanos;
@@ -66,7 +71,8 @@ public final class ChaosRun {
   }
 
   /**
-   * Runs {@code scenario} on {@code cluster}, which is new and stays up.
+   * Runs {@code scenario} on {@code cluster}, which is new and stays up. If it serves etcd's API,
+   * the clients use that.
    *
    * @param progress receives a line for each step
    */
@@ -74,11 +80,18 @@ public final class ChaosRun {
       throws InterruptedException {
     long beganNanos = System.nanoTime();
     try (OrdinalClient operator = OrdinalClient.builder(cluster.addresses()).name("chaos").build();
-        Load load = Load.start(cluster.addresses(), scenario.clients(), scenario.seed())) {
+        RecordedLoad load = startLoad(scenario, cluster)) {
       FaultScene scene = new FaultScene(cluster, operator, load, new Random(~scenario.seed()));
       ChaosRun run = new ChaosRun(scenario, progress, beganNanos, load, scene);
       return run.carryOut();
     }
+  }
+
+  private static RecordedLoad startLoad(Scenario scenario, ChaosCluster cluster) {
+    return cluster.etcdEndpoints().isEmpty()
+        ? Load.start(cluster.addresses(), scenario.clients(), scenario.seed())
+        : new EtcdLoad(
+            cluster.addresses(), cluster.etcdEndpoints(), scenario.clients(), scenario.seed());
   }
 
   private RunResult carryOut() throws InterruptedException {
@@ -191,7 +204,7 @@ public final class ChaosRun {
   private void judge(History history) {
     endedNanos = System.nanoTime();
     Judges.judge(history).stream().map(Anomaly::toString).forEach(wrong::add);
-    wrong.addAll(Agreement.findings(scene.cluster().addresses(), history));
+    wrong.addAll(load.disagreements(scene.cluster().addresses(), history));
   }
 
   private void awaitCommits(long more, String when) {

@@ -36,25 +36,27 @@ sealed interface Testbed {
    *
    * @param serverOptions what replicas are told beside who they are
    * @param patch classes that stand before those of the same name; null: none
+   * @param etcd whether the clients use etcd's API
    */
-  record Processes(List<String> serverOptions, @Nullable Path patch) implements Testbed {
+  record Processes(List<String> serverOptions, @Nullable Path patch, boolean etcd)
+      implements Testbed {
     public Processes {
       serverOptions = List.copyOf(serverOptions);
     }
 
     @Override
     public String words() {
-      return Testbed.words(serverOptions);
+      return ((etcd ? "--etcd " : "") + Testbed.words(serverOptions)).strip();
     }
 
     @Override
     public Testbed with(PlantedBug bug, Path classes) {
-      return new Processes(bug.serverOptions(), classes);
+      return new Processes(bug.serverOptions(), classes, etcd);
     }
 
     @Override
     public Faults faults() {
-      return Faults.ofProcesses();
+      return etcd ? Faults.withEtcdClients() : Faults.ofProcesses();
     }
 
     /** Their disks can be made to fail. */
@@ -66,7 +68,10 @@ sealed interface Testbed {
       }
       words.addAll(Launcher.ofThisProgram().words());
       words.add("faulty");
-      return ProcessCluster.start(new Launcher(words, serverOptions), nodes, folder);
+      Launcher launcher = new Launcher(words, serverOptions);
+      return etcd
+          ? ProcessCluster.startWithEtcd(launcher, nodes, folder)
+          : ProcessCluster.start(launcher, nodes, folder);
     }
   }
 

@@ -31,6 +31,11 @@ public interface ChaosCluster extends AutoCloseable {
   /** The addresses for clients, in order of nodes; they lead through {@link #network()}. */
   List<String> addresses();
 
+  /** The addresses of etcd's API; empty if it is off. They do not lead through the network. */
+  default List<String> etcdEndpoints() {
+    return List.of();
+  }
+
   @Override
   void close();
 }

@@ -23,10 +23,13 @@ public enum DiskWrite {
   STATE_NEWEST,
   /** The state is made durable, at least every 30 s. */
   STATE_FLUSH,
+  /** Values are copied out of collected records, before these are dropped. */
+  STATE_VALUES,
   /** Generations of the past are taken off the list, or their files are dropped. */
   STATE_COLLECT;
 
   private static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] LAYOUT_ROW = "layout".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * Which kind of write to the state {@code rows} are, by the layout in docs/internals/storage.md.
@@ -38,6 +41,9 @@ public enum DiskWrite {
     }
     if (Arrays.equals(edits.getLast().row(), HEAD_ROW)) {
       return STATE;
+    }
+    if (Arrays.equals(edits.getLast().row(), LAYOUT_ROW)) {
+      return STATE_VALUES;
     }
     return edits.getFirst().family() == StateFamily.NEWEST ? STATE_NEWEST : STATE_COLLECT;
   }

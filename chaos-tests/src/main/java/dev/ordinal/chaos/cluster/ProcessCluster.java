@@ -2,6 +2,7 @@ package dev.ordinal.chaos.cluster;
 
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.Ports;
 import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.local.Supervisor;
 import java.nio.file.Path;
@@ -36,9 +37,20 @@ public final class ProcessCluster implements ChaosCluster {
    */
   public static ProcessCluster start(Launcher launcher, int nodes, Path folder)
       throws InterruptedException {
+    return start(launcher, LocalCluster.Layout.onFreePorts(folder, nodes));
+  }
+
+  /** As {@link #start(Launcher, int, Path)}, with replicas that also serve etcd's API. */
+  public static ProcessCluster startWithEtcd(Launcher launcher, int nodes, Path folder)
+      throws InterruptedException {
+    return start(
+        launcher, LocalCluster.Layout.onFreePorts(folder, nodes).withEtcd(Ports.free(nodes)));
+  }
+
+  private static ProcessCluster start(Launcher launcher, LocalCluster.Layout layout)
+      throws InterruptedException {
     LoopbackNetwork network = new LoopbackNetwork();
     try {
-      LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, nodes);
       return new ProcessCluster(network, LocalCluster.start(launcher, layout, network));
     } catch (RuntimeException | InterruptedException | Error failed) {
       network.close();
@@ -70,6 +82,11 @@ public final class ProcessCluster implements ChaosCluster {
   @Override
   public List<String> addresses() {
     return replicas.addresses();
+  }
+
+  @Override
+  public List<String> etcdEndpoints() {
+    return replicas.etcdEndpoints();
   }
 
   @Override

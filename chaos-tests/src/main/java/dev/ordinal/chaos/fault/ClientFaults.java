@@ -116,7 +116,7 @@ final class ClientFaults {
 
   /** Others must be able to continue, whatever the dead schedulers had reserved. */
   private static Harm killSchedulers(FaultScene scene) throws IOException {
-    long told = scene.load().killSchedulers(SCHEDULERS, scene.cluster().addresses());
+    long told = scene.nativeLoad().killSchedulers(SCHEDULERS, scene.cluster().addresses());
     return new Harm(
         "killed %d schedulers after %d acknowledged commits".formatted(SCHEDULERS, told),
         () -> told > 0);

@@ -6,6 +6,7 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.Network;
 import dev.ordinal.chaos.load.Load;
+import dev.ordinal.chaos.load.RecordedLoad;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -24,7 +25,15 @@ import org.awaitility.core.ConditionFactory;
  * @param random selects the affected nodes
  */
 public record FaultScene(
-    ChaosCluster cluster, OrdinalClient operator, Load load, RandomGenerator random) {
+    ChaosCluster cluster, OrdinalClient operator, RecordedLoad load, RandomGenerator random) {
+  /** For the faults that {@link Faults#withEtcdClients} leaves out. */
+  Load nativeLoad() {
+    if (load instanceof Load clients) {
+      return clients;
+    }
+    throw new IllegalStateException("this fault needs clients of the native API");
+  }
+
   /** The time that a store has to recover after the faults are removed. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

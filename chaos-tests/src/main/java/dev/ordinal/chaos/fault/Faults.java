@@ -32,6 +32,13 @@ public final class Faults {
     return with(NetworkFaults.delays());
   }
 
+  /** Those of {@link #ofProcesses}, without the two that add native clients to the history. */
+  public static Faults withEtcdClients() {
+    Faults faults = ofProcesses();
+    faults.byName.keySet().removeAll(List.of("kill-schedulers", "rot-lock"));
+    return faults;
+  }
+
   public List<Fault> all() {
     return List.copyOf(byName.values());
   }

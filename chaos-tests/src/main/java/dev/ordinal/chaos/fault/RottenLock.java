@@ -26,7 +26,7 @@ final class RottenLock {
   private RottenLock() {}
 
   static Harm strike(FaultScene scene) throws IOException {
-    scene.load().takeLocks();
+    scene.nativeLoad().takeLocks();
     Machine victim = scene.follower();
     victim.stop();
     int flipped = flip(victim.disk().resolve("state"));
@@ -35,7 +35,7 @@ final class RottenLock {
     // It may have found the damage already, and be down.
     scene.awaitHealthy();
     MemberFaults.lead(scene, victim);
-    scene.load().takeLocks();
+    scene.nativeLoad().takeLocks();
     return Harm.certain(
         "flipped a bit under locks in %d tables of node %d, and let it lead"
             .formatted(flipped, victim.node()),

@@ -43,12 +43,12 @@ final class Attempt {
     return claims;
   }
 
-  private void require(Condition condition) {
+  private void require(SeenGuard condition) {
     boolean exists = content(condition.key()) != null;
     boolean holds =
         switch (condition) {
-          case Condition.Exists _ -> exists;
-          case Condition.Absent _ -> !exists;
+          case SeenGuard.Exists _ -> exists;
+          case SeenGuard.Absent _ -> !exists;
         };
     check(holds, condition);
   }

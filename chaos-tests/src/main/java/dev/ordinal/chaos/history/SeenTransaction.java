@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param reading what must not have changed since; null: nothing
  */
 public record SeenTransaction(
-    String id, @Nullable Reading reading, List<Condition> conditions, List<SeenChange> changes) {
+    String id, @Nullable Reading reading, List<SeenGuard> conditions, List<SeenChange> changes) {
   public SeenTransaction {
     conditions = List.copyOf(conditions);
     changes = List.copyOf(changes);

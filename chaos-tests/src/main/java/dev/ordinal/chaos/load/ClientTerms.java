@@ -1,12 +1,12 @@
 package dev.ordinal.chaos.load;
 
-import dev.ordinal.chaos.history.Condition;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.Option;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
+import dev.ordinal.chaos.history.SeenGuard;
 import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTenure;
 import dev.ordinal.chaos.history.SeenTransaction;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 
 /** The words of histories in those of the Java client, and back. */
 public final class ClientTerms {
-  private static final String ID = "id";
+  static final String ID = "id";
   private static final String CAUSE = "cause";
 
   /** In the place of an ID: the record is of somebody who writes no history. */
@@ -107,14 +107,14 @@ public final class ClientTerms {
     };
   }
 
-  private static Guard guard(Condition condition) {
+  private static Guard guard(SeenGuard condition) {
     return switch (condition) {
-      case Condition.Exists(String key) -> Guard.exists(key(key));
-      case Condition.Absent(String key) -> Guard.absent(key(key));
+      case SeenGuard.Exists(String key) -> Guard.exists(key(key));
+      case SeenGuard.Absent(String key) -> Guard.absent(key(key));
     };
   }
 
-  private static Operation operation(SeenChange change) {
+  static Operation operation(SeenChange change) {
     return switch (change) {
       case SeenChange.Put(String key, String text) -> Operation.put(key(key), value(text));
       case SeenChange.Attach(String key, String text, SeenTenure tenure) ->
@@ -200,15 +200,15 @@ public final class ClientTerms {
   }
 
   /** No key is empty: the first possible one begins every range that has no lower limit. */
-  private static KeyRange range(Range range) {
+  static KeyRange range(Range range) {
     return KeyRange.between(key(range.from().isEmpty() ? "\0" : range.from()), key(range.until()));
   }
 
-  private static Key key(String text) {
+  static Key key(String text) {
     return Key.of(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private static Value value(String text) {
+  static Value value(String text) {
     return Value.of(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 

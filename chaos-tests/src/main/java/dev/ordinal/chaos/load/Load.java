@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Real clients that use a store and write down what they are told, for the judges. The store is
  * used by nobody else, and keeps its whole journal.
  */
-public final class Load implements AutoCloseable {
+public final class Load implements RecordedLoad {
   /** By prefix; each is followed by one who stays and one who moves. */
   private static final List<String> FOLLOWED =
       List.of(Subscriber.EVERYTHING, AppendJudge.LISTS, "note/");
@@ -129,20 +129,17 @@ public final class Load implements AutoCloseable {
         && commit.outcome() instanceof Told.Committed;
   }
 
-  /** Commits acknowledged so far. */
+  @Override
   public long acknowledged() {
     return context.recorder().acknowledged();
   }
 
-  /** The highest order ID of those; 0: there are none. */
+  @Override
   public long lastAcknowledged() {
     return context.recorder().lastAcknowledged();
   }
 
-  /**
-   * Stops the clients, waits for what is under way, reads everything once more, and reads the
-   * journal. The store must be healthy again.
-   */
+  @Override
   public History finish() {
     end();
     for (Future<?> each : running) {
@@ -162,14 +159,16 @@ public final class Load implements AutoCloseable {
     return context.recorder().history(journal.finish(known).entries(), heard);
   }
 
-  /**
-   * Stops the clients, and returns what they did and were told, where {@link #finish} fails: the
-   * journal is not in it, nor what subscribers heard.
-   */
+  @Override
   public History unfinished() {
     end();
     clients.forEach(LoadClient::leaveInDoubt);
     return context.recorder().history(List.of(), List.of());
+  }
+
+  @Override
+  public List<String> disagreements(List<String> addresses, History history) {
+    return Agreement.findings(addresses, history);
   }
 
   private SeenOperation.Read read(ClientPlan plan) {

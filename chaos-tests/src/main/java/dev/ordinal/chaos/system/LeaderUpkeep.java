@@ -4,6 +4,8 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
@@ -14,7 +16,8 @@ import java.util.OptionalLong;
 
 /**
  * What leaders propose by themselves: ticks, by which sessions and leases end, and the floor that
- * the policy asks for, below which the past is collected. Not in calm, which is to end.
+ * the policy asks for, below which the past is collected. In some runs they also raise the feature
+ * level. Not in calm, which is to end.
  */
 final class LeaderUpkeep implements Asker {
   /** From which slot a leader measures, and since when. */
@@ -22,12 +25,14 @@ final class LeaderUpkeep implements Asker {
 
   private final RunContext context;
   private final Chance chance;
+  private final boolean upgrades;
   private final long restMax;
   private final long graceMillisMax;
   private final long ordersMax;
   private final Map<Integer, Measured> measured = new HashMap<>();
 
-  private LeaderUpkeep(RunContext context, Chance chance) {
+  private LeaderUpkeep(RunContext context, Chance chance, boolean upgrades) {
+    this.upgrades = upgrades;
     this.context = context;
     this.chance = chance;
     this.restMax = chance.pick(2, 20) * Conditions.TICK;
@@ -36,8 +41,8 @@ final class LeaderUpkeep implements Asker {
   }
 
   /** Takes care until calm. */
-  static void start(RunContext context, Chance chance) {
-    new LeaderUpkeep(context, chance).rest();
+  static void start(RunContext context, Chance chance, boolean upgrades) {
+    new LeaderUpkeep(context, chance, upgrades).rest();
   }
 
   private void rest() {
@@ -58,6 +63,9 @@ final class LeaderUpkeep implements Asker {
     if (twin != null && context.gateway().leads(node)) {
       tick(node, twin);
       retain(node, twin);
+      if (upgrades && twin.journal().head().settings().level() != FeatureLevel.NEWEST) {
+        propose(node, new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.NEWEST)));
+      }
     }
   }
 

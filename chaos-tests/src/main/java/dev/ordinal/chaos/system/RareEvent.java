@@ -32,6 +32,8 @@ public enum RareEvent {
   KILLED_BEFORE_A_FLUSH,
   /** A replica was killed before it removed the past. */
   KILLED_WHILE_COLLECTING,
+  /** A replica was killed before it had copied the live values out of collected records. */
+  KILLED_WHILE_MOVING,
   /** Members came, went or changed their part. */
   MEMBERS_CHANGED,
   /** Keys were gone because their time was over, or their lease. */

@@ -3,6 +3,7 @@ package dev.ordinal.chaos.system;
 import dev.ordinal.chaos.history.LeaseCall;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
@@ -40,6 +41,12 @@ record RunContext(
   /** The store of the process that answers at {@code node}; null: none does. */
   @Nullable StoreTwin twinAt(int node) {
     return twins.get(gateway.diskAt(node));
+  }
+
+  /** Whether the newest feature level has been decided. */
+  boolean hasNewestLevel() {
+    return twins.values().stream()
+        .anyMatch(twin -> twin.journal().head().settings().level() == FeatureLevel.NEWEST);
   }
 
   /** What a leader can say of {@code command} before it enters the log; null: nothing. */

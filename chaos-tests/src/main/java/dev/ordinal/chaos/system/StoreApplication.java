@@ -34,13 +34,16 @@ final class StoreApplication implements Application {
   private final Chance chance;
   private final Recorder recorder;
   private final Head initial;
+  private final boolean upgrades;
   private final Map<Integer, StoreTwin> twins = new HashMap<>();
   private final Map<Long, Outcome> outcomes = new HashMap<>();
   private final List<StoreClient> clients = new ArrayList<>();
   private final List<Follower> followers = new ArrayList<>();
   private @Nullable RunContext context;
 
-  StoreApplication(Conditions conditions, Chance chance, Trace trace, long begin) {
+  StoreApplication(
+      Conditions conditions, Chance chance, Trace trace, long begin, boolean upgrades) {
+    this.upgrades = upgrades;
     this.conditions = conditions;
     this.chance = chance;
     this.recorder = new Recorder(trace, begin);
@@ -76,7 +79,7 @@ final class StoreApplication implements Application {
     for (int holder = chance.between(0, LEASE_HOLDERS_MAX); holder > 0; holder--) {
       LeaseHolder.start(last + holder, opened, chance.split(), workload);
     }
-    LeaderUpkeep.start(opened, chance.split());
+    LeaderUpkeep.start(opened, chance.split(), upgrades);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTransaction;
 import dev.ordinal.chaos.history.Span;
 import dev.ordinal.chaos.history.Told;
+import dev.ordinal.chaos.load.ConditionalTerms;
 import dev.ordinal.chaos.workload.ClientPlan;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.journal.outcome.Outcome;
@@ -117,7 +118,11 @@ final class StoreClient {
       act();
       return;
     }
-    Submission alone = new Submission(transaction, seen, context.nanos(), null, 0);
+    boolean conditional =
+        context.hasNewestLevel()
+            && ConditionalTerms.canExpress(transaction, seen)
+            && chance.oneIn(2);
+    Submission alone = new Submission(transaction, seen, conditional, context.nanos(), null, 0);
     if (chance.oneIn(10) && !context.gateway().isCalm()) {
       submit(alone);
     } else {
@@ -133,16 +138,19 @@ final class StoreClient {
   private record Submission(
       SeenTransaction transaction,
       List<SeenRow> seen,
+      boolean conditional,
       long began,
       @Nullable ClientSession session,
       long sequence) {
     Submission in(ClientSession other) {
-      return new Submission(transaction, seen, began, other, other.enter());
+      return new Submission(transaction, seen, conditional, began, other, other.enter());
     }
 
     Command command() {
       Origin origin = session == null ? Origin.NONE : session.origin(sequence);
-      return Terms.submission(transaction, origin);
+      return conditional
+          ? Terms.conditional(transaction, seen, origin)
+          : Terms.submission(transaction, origin);
     }
 
     /** Nobody will ask for its outcome again. */
@@ -208,6 +216,8 @@ final class StoreClient {
         }
         yield committed;
       }
+      case Outcome.Evaluated(long order, boolean changed, _) ->
+          changed ? new Told.Committed(order, List.of(0)) : new Told.Refused(order);
       case Outcome.Refused(_, long currentOrder) -> new Told.Refused(currentOrder);
       case Outcome.TooOld _ -> {
         context.recorder().saw(RareEvent.TOO_OLD);

@@ -46,6 +46,8 @@ final class StoreTwin implements Application.State {
           new KillPoint(DiskWrite.STATE_SUPERSEDED, 1, RareEvent.KILLED_BETWEEN_PIECES),
           new KillPoint(DiskWrite.STATE_NEWEST, 0, RareEvent.KILLED_IN_A_CHECKPOINT),
           new KillPoint(DiskWrite.STATE_FLUSH, 0, RareEvent.KILLED_BEFORE_A_FLUSH),
+          new KillPoint(DiskWrite.STATE_VALUES, 0, RareEvent.KILLED_WHILE_MOVING),
+          new KillPoint(DiskWrite.STATE_VALUES, 1, RareEvent.KILLED_WHILE_MOVING),
           new KillPoint(DiskWrite.STATE_COLLECT, 0, RareEvent.KILLED_WHILE_COLLECTING),
           new KillPoint(DiskWrite.STATE_COLLECT, 1, RareEvent.KILLED_WHILE_COLLECTING));
 
@@ -83,8 +85,13 @@ final class StoreTwin implements Application.State {
   /** With little memory, so that short runs reach what a real replica reaches after gigabytes. */
   private StateStore open() {
     StateMemory memory =
-        new StateMemory(2 << 20, 1 << 20, chance.pick(0, 2 << 10), chance.pick(0, 2 << 10));
-    return new RowStateStore(database, memory, chance.pick(1 << 9, 4 << 10, 1 << 20));
+        new StateMemory(
+            2 << 20,
+            1 << 20,
+            chance.pick(0, 4 << 10, 64 << 10),
+            chance.pick(0, 2 << 10),
+            chance.pick(1 << 9, 4 << 10, 1 << 20));
+    return new RowStateStore(database, memory);
   }
 
   Journal journal() {
@@ -119,6 +126,7 @@ final class StoreTwin implements Application.State {
     recorder.applied(store.recordsAfter(before, Integer.MAX_VALUE));
     if (chance.oneIn(3)) {
       collect();
+      boolean _ = store.loadIndex();
     }
     return journal.head().slot().digest().hashCode();
   }
@@ -161,6 +169,9 @@ final class StoreTwin implements Application.State {
       KillPoint point = chance.pick(KILL_POINTS);
       database.killBefore(point.step(), point.spared());
       try {
+        if (point.step() == DiskWrite.STATE_VALUES) {
+          collect();
+        }
         flush();
       } catch (SimulatedDatabase.Killed _) {
         recorder.saw(point.event());

@@ -8,6 +8,7 @@ import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTransaction;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.chaos.load.ClientTerms;
+import dev.ordinal.chaos.load.ConditionalTerms;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.GroupOutcome;
@@ -21,7 +22,6 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
 import dev.ordinal.journal.transaction.Origin;
-import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,14 +44,21 @@ final class Terms {
   /** {@code transaction} as its client sends it, by the client's own code. */
   static Command.Submit submission(SeenTransaction transaction, Origin origin) {
     byte[] sent = ClientTerms.transaction(transaction, new HistoryId(HISTORY)).build().toBytes();
+    return submission(sent, origin);
+  }
+
+  /** The same as a conditional transaction, see {@link ConditionalTerms#canExpress}. */
+  static Command.Submit conditional(
+      SeenTransaction transaction, List<SeenRow> seen, Origin origin) {
+    return submission(ConditionalTerms.transaction(transaction, seen).toBytes(), origin);
+  }
+
+  private static Command.Submit submission(byte[] sent, Origin origin) {
     Command command = CommandCodec.decode(CommandCodec.submit(ByteString.copyFrom(sent)));
     if (!(command instanceof Command.Submit submission)) {
       throw new IllegalArgumentException("no transaction: " + command);
     }
-    Transaction read = submission.transaction();
-    return new Command.Submit(
-        new Transaction(
-            origin, read.snapshot(), read.mode(), read.policy(), read.groups(), read.labels()));
+    return new Command.Submit(submission.transaction().from(origin));
   }
 
   /** What became of each group of a transaction that took effect, as histories say it. */

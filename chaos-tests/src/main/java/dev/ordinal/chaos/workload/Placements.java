@@ -1,10 +1,10 @@
 package dev.ordinal.chaos.workload;
 
-import dev.ordinal.chaos.history.Condition;
 import dev.ordinal.chaos.history.Option;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
+import dev.ordinal.chaos.history.SeenGuard;
 import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTransaction;
 import dev.ordinal.chaos.workload.ClientPlan.Freshness;
@@ -80,7 +80,7 @@ final class Placements {
     for (int node : nodes) {
       ways.add(
           new Option(
-              List.of(new Condition.Absent(closed(node))),
+              List.of(new SeenGuard.Absent(closed(node))),
               List.of(new SeenChange.Add(free(node), -1), new SeenChange.Put(task, free(node)))));
     }
     return ways;
@@ -105,7 +105,7 @@ final class Placements {
           return new SeenTransaction(
               id,
               null,
-              List.of(new Condition.Exists(task.key())),
+              List.of(new SeenGuard.Exists(task.key())),
               List.of(new SeenChange.Delete(Range.of(task.key())), new SeenChange.Add(node, 1)));
         });
   }

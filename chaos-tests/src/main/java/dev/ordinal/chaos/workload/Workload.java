@@ -1,12 +1,12 @@
 package dev.ordinal.chaos.workload;
 
 import dev.ordinal.chaos.history.AppendJudge;
-import dev.ordinal.chaos.history.Condition;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.RegisterJudge;
 import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
+import dev.ordinal.chaos.history.SeenGuard;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTenure;
@@ -101,7 +101,7 @@ public final class Workload {
             new SeenTransaction(
                 id,
                 null,
-                List.of(new Condition.Absent(key)),
+                List.of(new SeenGuard.Absent(key)),
                 List.of(new SeenChange.Put(key, lockText(id)))));
   }
 
@@ -240,7 +240,7 @@ public final class Workload {
           return new SeenTransaction(
               id,
               reading,
-              List.of(new Condition.Absent(key)),
+              List.of(new SeenGuard.Absent(key)),
               List.of(new SeenChange.Put(key, id)));
         });
   }

@@ -182,7 +182,7 @@ class JournalJudgeTest {
   @Test
   void conditionsHoldWhereATransactionTakesEffect() {
     SeenTransaction create =
-        new SeenTransaction("b", null, List.of(new Condition.Absent("k")), List.of(put("k", "2")));
+        new SeenTransaction("b", null, List.of(new SeenGuard.Absent("k")), List.of(put("k", "2")));
     assertThat(kinds(List.of(PUT_ONE, commit(span(3, 4), create, at(2))), ONE, TWO))
         .containsExactly(Kind.MISFIT);
     assertThat(kinds(List.of(PUT_ONE, commit(span(3, 4), create, refusedAt(1))), ONE)).isEmpty();
@@ -242,7 +242,7 @@ class JournalJudgeTest {
   }
 
   private static Option take(String key) {
-    return new Option(List.of(new Condition.Absent(key)), List.of(put(key, "1")));
+    return new Option(List.of(new SeenGuard.Absent(key)), List.of(put(key, "1")));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordinal.chaos.limits;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.ordinal.proto.store.v1.Alternative;
+import dev.ordinal.proto.store.v1.Branch;
 import dev.ordinal.proto.store.v1.ChangeRetentionRequest;
 import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CommitFrame;
@@ -19,6 +20,7 @@ import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.RetentionChange;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
+import dev.ordinal.proto.store.v1.Step;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
@@ -48,7 +50,11 @@ record Limit(
     return List.of(
         ofCommit("transaction bytes", 4 * MIB, Limit::value, 40 * MIB),
         ofCommit("key bytes", 4_096, n -> operation(key(n)), 3 * MIB),
-        ofCommit("value bytes", MIB, Limit::value, 10 * MIB),
+        ofCommit("value bytes", 3 * MIB / 2, Limit::value, 10 * MIB),
+        ofCommit("steps", 4_096, n -> empty(Transaction.STEPS_FIELD_NUMBER, n), MILLIONS),
+        ofCommit(
+            "conditions", 4_096, n -> branch(empty(Branch.CONDITIONS_FIELD_NUMBER, n)), MILLIONS),
+        ofCommit("nested branches", 32, Limit::nested, 45),
         ofCommit("groups", 1_024, n -> empty(Transaction.GROUPS_FIELD_NUMBER, n), MILLIONS),
         ofCommit("read keys", 4_096, n -> group(empty(Group.READ_KEYS_FIELD_NUMBER, n)), MILLIONS),
         ofCommit("ranges", 1_024, n -> group(empty(Group.READ_RANGES_FIELD_NUMBER, n)), MILLIONS),
@@ -150,6 +156,18 @@ record Limit(
 
   private static byte[] operation(byte[] fields) {
     return alternative(Wire.field(Alternative.OPERATIONS_FIELD_NUMBER, fields));
+  }
+
+  private static byte[] branch(byte[] fields) {
+    return Wire.field(Transaction.STEPS_FIELD_NUMBER, Wire.field(Step.BRANCH_FIELD_NUMBER, fields));
+  }
+
+  private static byte[] nested(int depth) {
+    Branch outer = Branch.getDefaultInstance();
+    for (int i = 1; i < depth; i++) {
+      outer = Branch.newBuilder().addThen(Step.newBuilder().setBranch(outer)).build();
+    }
+    return branch(outer.toByteArray());
   }
 
   private static byte[] key(int bytes) {

@@ -2,13 +2,13 @@ package dev.ordinal.chaos.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.chaos.history.Condition;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.Option;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
+import dev.ordinal.chaos.history.SeenGuard;
 import dev.ordinal.chaos.history.SeenTransaction;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.client.Alternative;
@@ -52,7 +52,7 @@ class ClientTermsTest {
   @Test
   void eachMemberOfAGangIsAGroupWithItsWays() {
     Option first =
-        new Option(List.of(new Condition.Absent("k")), List.of(new SeenChange.Put("k", "t")));
+        new Option(List.of(new SeenGuard.Absent("k")), List.of(new SeenChange.Put("k", "t")));
     Option next = new Option(List.of(), List.of(new SeenChange.Add("n", -1)));
     SeenChange gang = new SeenChange.Gang(1, List.of(List.of(first, next), List.of(next)));
     dev.ordinal.client.Transaction sent =
@@ -96,7 +96,7 @@ class ClientTermsTest {
 
   private static Group sent(Reading reading, SeenChange change) {
     SeenTransaction transaction =
-        new SeenTransaction("1.1", reading, List.of(new Condition.Absent("k")), List.of(change));
+        new SeenTransaction("1.1", reading, List.of(new SeenGuard.Absent("k")), List.of(change));
     return ClientTerms.transaction(transaction, new HistoryId(1)).build().groups().getFirst();
   }
 

@@ -7,6 +7,7 @@ import dev.ordinal.simulation.mutants.MutantHunt;
 import dev.ordinal.simulation.mutants.Mutants;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,7 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class SystemMutantsTest {
   static List<Mutant> mutants() {
-    return Mutants.read(SystemRun.class, "journal.diff");
+    return Stream.of("journal.diff", "conditions.diff")
+        .flatMap(file -> Mutants.read(SystemRun.class, file).stream())
+        .toList();
   }
 
   @ParameterizedTest

@@ -27,13 +27,21 @@ public final class NettyTls {
     return context(credentials, false, callers, "h2");
   }
 
+  /**
+   * For a port that serves gRPC and HTTP/1.1, where certificates are optional. A caller that offers
+   * both protocols gets HTTP/1.1: gRPC clients offer only HTTP/2.
+   */
+  public static SslContext grpcAndHttpServer(TlsCredentials credentials) {
+    return context(credentials, false, ClientAuth.OPTIONAL, "http/1.1", "h2");
+  }
+
   /** For HTTP ports. */
   static SslContext httpServer(TlsCredentials credentials) {
     return context(credentials, false, ClientAuth.NONE, "http/1.1");
   }
 
   private static SslContext context(
-      TlsCredentials credentials, boolean client, ClientAuth callers, String protocol) {
+      TlsCredentials credentials, boolean client, ClientAuth callers, String... protocols) {
     return new JdkSslContext(
         credentials.context(),
         client,
@@ -43,7 +51,7 @@ public final class NettyTls {
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-            protocol),
+            protocols),
         callers,
         PROTOCOLS,
         false);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,6 +21,9 @@ final class Outbox {
   private long durable;
 
   private final Map<Integer, Coalescer> peers = new TreeMap<>();
+
+  /** The peers whose messages are not delayed, and how many callers ask for that. */
+  private final Map<Integer, Integer> expedited = new ConcurrentHashMap<>();
 
   /** {@code durable} is the last group on the disk. */
   Outbox(PeerTransport transport, long durable, LongSupplier nanoClock) {
@@ -46,7 +50,17 @@ final class Outbox {
 
   /** Sends a message that waits for no write. */
   void sendNow(int to, Message message) {
-    peer(to).send(message, nanoClock.getAsLong());
+    Coalescer peer = peer(to);
+    peer.send(message, nanoClock.getAsLong());
+    if (expedited.containsKey(to)) {
+      peer.flush();
+    }
+  }
+
+  /** See {@link ReplicaDriver#expedite}. Thread-safe. */
+  Runnable expedite(int peer) {
+    expedited.merge(peer, 1, Integer::sum);
+    return () -> expedited.computeIfPresent(peer, (_, count) -> count == 1 ? null : count - 1);
   }
 
   /**

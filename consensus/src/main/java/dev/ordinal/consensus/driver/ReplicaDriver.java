@@ -155,6 +155,14 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     request(new Event.TransferRequested(ticket, target), ticket, 0);
   }
 
+  /**
+   * Sends entries and decisions to {@code peer} without delay, because a client waits for them
+   * there. This lasts until the result is run, which must happen once. Thread-safe.
+   */
+  public Runnable expedite(int peer) {
+    return outbox.expedite(peer);
+  }
+
   private long nanosSinceStart() {
     return System.nanoTime() - startNanos;
   }

@@ -21,6 +21,7 @@ public final class StateHasher {
   private static final long TIE = 0;
   private static final long VALUE = 1;
   private static final long COUNTER = 2;
+  private static final long LEASED = 3;
 
   private final MessageDigest content = sha256();
   private final ByteBuffer numbers = ByteBuffer.allocate(8 * Long.BYTES);
@@ -60,6 +61,9 @@ public final class StateHasher {
   /** Adds the next row, in the order of keys. */
   public void add(Row row) {
     Version version = row.version();
+    if (version.lease() != Version.NO_LEASE) {
+      add(content, LEASED, version.lease());
+    }
     boolean isCounter = version.state() instanceof KeyState.Counter;
     add(content, isCounter ? COUNTER : VALUE, row.key().length(), version.order());
     add(content, version.age().createdAt(), version.age().writes());

@@ -68,6 +68,9 @@ public final class BackupCodec {
             .setModifiedAt(version.order())
             .setCreatedAt(version.age().createdAt())
             .setWrites(version.age().writes());
+    if (version.lease() != Version.NO_LEASE) {
+      message.setLease(version.lease());
+    }
     return switch (version.state()) {
       case KeyState.Stored(Value value) -> message.setValue(wrap(value.bytes())).build();
       case KeyState.Counter counter -> message.setCounter(RecordCodec.toMessage(counter)).build();
@@ -84,7 +87,8 @@ public final class BackupCodec {
         };
     KeyAge age = new KeyAge(message.getCreatedAt(), message.getWrites());
     return new Row(
-        Key.wrap(message.getKey().toByteArray()), new Version(message.getModifiedAt(), state, age));
+        Key.wrap(message.getKey().toByteArray()),
+        new Version(message.getModifiedAt(), state, age, message.getLease()));
   }
 
   /** The stored form: a {@code ChangeList} of the interlude and the record's own side effects. */

@@ -8,6 +8,7 @@ import com.google.protobuf.Parser;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.store.v1.Alternative;
+import dev.ordinal.proto.store.v1.Branch;
 import dev.ordinal.proto.store.v1.Group;
 import dev.ordinal.proto.store.v1.KeepAlive;
 import dev.ordinal.proto.store.v1.Tick;
@@ -38,6 +39,7 @@ public final class CommandCodec {
     Descriptor transaction = Transaction.getDescriptor();
     Descriptor group = Group.getDescriptor();
     Descriptor alternative = Alternative.getDescriptor();
+    Descriptor branch = Branch.getDescriptor();
     Descriptor keepAlive = KeepAlive.getDescriptor();
     return List.of(
         ElementLimits.Rule.of(
@@ -65,6 +67,16 @@ public final class CommandCodec {
             alternative.findFieldByNumber(Alternative.OPERATIONS_FIELD_NUMBER)),
         ElementLimits.Rule.of(
             "ranges", limits.rangesMax(), group.findFieldByNumber(Group.READ_RANGES_FIELD_NUMBER)),
+        ElementLimits.Rule.of(
+            "steps",
+            limits.operationsMax(),
+            transaction.findFieldByNumber(Transaction.STEPS_FIELD_NUMBER),
+            branch.findFieldByNumber(Branch.THEN_FIELD_NUMBER),
+            branch.findFieldByNumber(Branch.OTHERWISE_FIELD_NUMBER)),
+        ElementLimits.Rule.of(
+            "conditions",
+            limits.partsMax(),
+            branch.findFieldByNumber(Branch.CONDITIONS_FIELD_NUMBER)),
         ElementLimits.Rule.of(
             "kept alive",
             Limits.KEPT_ALIVE_MAX,
@@ -178,7 +190,7 @@ public final class CommandCodec {
       case CLOSE_SESSION -> new Command.CloseSession(message.getCloseSession().getSession());
       case GRANT_LEASE -> {
         var grant = message.getGrantLease();
-        yield new Command.GrantLease(grant.getLease(), grant.getTtlMillis());
+        yield new Command.GrantLease(grant.getLease(), grant.getTtlMillis(), grant.getOnlyIfNew());
       }
       case REVOKE_LEASE -> new Command.RevokeLease(message.getRevokeLease().getLease());
       case KEEP_ALIVE -> {

@@ -45,8 +45,12 @@ public final class CommandEncoder {
       case Command.Configure(var change) -> SettingsCodec.encode(change, message);
       case Command.CloseSession(long session) ->
           message.getCloseSessionBuilder().setSession(session);
-      case Command.GrantLease(long lease, long ttlMillis) ->
-          message.getGrantLeaseBuilder().setLease(lease).setTtlMillis(ttlMillis);
+      case Command.GrantLease(long lease, long ttlMillis, boolean onlyIfNew) -> {
+        var grant = message.getGrantLeaseBuilder().setLease(lease).setTtlMillis(ttlMillis);
+        if (onlyIfNew) {
+          grant.setOnlyIfNew(true);
+        }
+      }
       case Command.RevokeLease(long lease) -> message.getRevokeLeaseBuilder().setLease(lease);
       case Command.KeepAlive keepAlive -> {
         return CommandCodec.encode(keepAlive);
@@ -91,6 +95,7 @@ public final class CommandEncoder {
           message.setPolicy(dev.ordinal.proto.store.v1.Policy.AT_LEAST).setAtLeast(count);
     }
     transaction.groups().forEach(group -> encode(group, message.addGroupsBuilder()));
+    transaction.steps().forEach(step -> message.addSteps(StepEncoder.encode(step)));
     for (var label : transaction.labels()) {
       message.addLabelsBuilder().setName(label.name()).setValue(label.value());
     }
@@ -130,7 +135,7 @@ public final class CommandEncoder {
     return message.build();
   }
 
-  private static dev.ordinal.proto.store.v1.Operation.Builder encode(Operation operation) {
+  static dev.ordinal.proto.store.v1.Operation.Builder encode(Operation operation) {
     return switch (operation) {
       case Operation.Put(Key key, var value, boolean blind, Tenure tenure) ->
           on(key, blind).setPut(encode(tenure).setValue(ByteString.copyFrom(value.bytes())));
@@ -167,11 +172,11 @@ public final class CommandEncoder {
     };
   }
 
-  private static ByteString end(KeyRange range) {
+  static ByteString end(KeyRange range) {
     return range.end() == null ? ByteString.EMPTY : bytes(range.end());
   }
 
-  private static ByteString bytes(Key key) {
+  static ByteString bytes(Key key) {
     return ByteString.copyFrom(key.bytes());
   }
 }

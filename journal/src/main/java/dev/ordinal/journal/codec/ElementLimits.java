@@ -8,7 +8,11 @@ import com.google.protobuf.WireFormat;
 import dev.ordinal.journal.transaction.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * parsed, because two bytes on the wire can become a hundred in memory.
  */
 public final class ElementLimits {
+  /** The nesting at which protobuf's parser gives up too. */
+  private static final int DEPTH_MAX = 100;
+
   private final List<Rule> rules;
   private final List<@Nullable Field> root;
 
@@ -44,10 +51,10 @@ public final class ElementLimits {
    */
   private record Field(int rule, boolean packed, List<@Nullable Field> inside) {}
 
-  /** Applies {@code rules} to {@code message}, which must not be recursive. */
+  /** Applies {@code rules} to {@code message}. */
   public ElementLimits(Descriptor message, List<Rule> rules) {
     this.rules = List.copyOf(rules);
-    this.root = fields(message);
+    this.root = fields(message, new HashMap<>());
   }
 
   /** Whether no rule applies to the message. */
@@ -55,16 +62,25 @@ public final class ElementLimits {
     return root.isEmpty();
   }
 
-  /** Indexed by wire tag; null for fields that are not counted. */
-  private List<@Nullable Field> fields(Descriptor message) {
-    List<@Nullable Field> fields = new ArrayList<>();
+  /**
+   * Indexed by wire tag; null for fields that are not counted.
+   *
+   * @param known the result for each message so far, which lets a message contain itself
+   */
+  private List<@Nullable Field> fields(
+      Descriptor message, Map<Descriptor, List<@Nullable Field>> known) {
+    List<@Nullable Field> fields = known.get(message);
+    if (fields != null) {
+      return fields;
+    }
+    fields = new ArrayList<>();
+    known.put(message, fields);
     for (FieldDescriptor field : message.getFields()) {
       int rule = rule(field);
-      List<@Nullable Field> inside =
-          field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-              ? fields(field.getMessageType())
-              : List.of();
-      if (rule >= 0 || !inside.isEmpty()) {
+      boolean countsInside = countsInside(field, new HashSet<>());
+      if (rule >= 0 || countsInside) {
+        List<@Nullable Field> inside =
+            countsInside ? fields(field.getMessageType(), known) : List.of();
         int tag = field.getNumber() << 3;
         put(fields, tag | field.getLiteType().getWireType(), new Field(rule, false, inside));
         if (field.isPackable()) {
@@ -73,6 +89,14 @@ public final class ElementLimits {
       }
     }
     return fields;
+  }
+
+  /** Whether {@code field} is a message in which a rule applies, at any depth. */
+  private boolean countsInside(FieldDescriptor field, Set<Descriptor> visited) {
+    return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+        && visited.add(field.getMessageType())
+        && field.getMessageType().getFields().stream()
+            .anyMatch(inner -> rule(inner) >= 0 || countsInside(inner, visited));
   }
 
   private static void put(List<@Nullable Field> fields, int tag, Field field) {
@@ -99,7 +123,7 @@ public final class ElementLimits {
   public Limits.@Nullable Breach breach(byte[] message) throws InvalidProtocolBufferException {
     long[] counts = new long[rules.size()];
     try {
-      count(CodedInputStream.newInstance(message), root, counts);
+      count(CodedInputStream.newInstance(message), root, counts, 0);
     } catch (InvalidProtocolBufferException e) {
       throw e;
     } catch (IOException e) {
@@ -114,8 +138,12 @@ public final class ElementLimits {
     return null;
   }
 
-  private static void count(CodedInputStream in, List<@Nullable Field> fields, long[] counts)
+  private static void count(
+      CodedInputStream in, List<@Nullable Field> fields, long[] counts, int depth)
       throws IOException {
+    if (depth > DEPTH_MAX) {
+      throw new InvalidProtocolBufferException("messages are nested too deep");
+    }
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       Field field = tag > 0 && tag < fields.size() ? fields.get(tag) : null;
       if (field == null) {
@@ -132,7 +160,7 @@ public final class ElementLimits {
           in.skipField(tag);
         } else {
           int outer = in.pushLimit(in.readRawVarint32());
-          count(in, field.inside, counts);
+          count(in, field.inside, counts, depth + 1);
           in.popLimit(outer);
         }
       }

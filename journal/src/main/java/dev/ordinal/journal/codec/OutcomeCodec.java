@@ -9,6 +9,7 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.proto.store.v1.Committed;
+import dev.ordinal.proto.store.v1.Evaluated;
 import dev.ordinal.proto.store.v1.Refusal.Kind;
 import dev.ordinal.proto.store.v1.SessionClosed;
 import dev.ordinal.proto.store.v1.SlotFull;
@@ -39,6 +40,8 @@ public final class OutcomeCodec {
         var refused = message.getRefusedBuilder().setCurrentOrder(currentOrder);
         groups.forEach(group -> refused.addGroups(toMessage(group)));
       }
+      case Outcome.Evaluated evaluated -> message.setEvaluated(toMessage(evaluated));
+      case Outcome.LeaseExists(long lease) -> message.getLeaseExistsBuilder().setLease(lease);
       case Outcome.TooOld(long horizon, long currentOrder) ->
           message.getTooOldBuilder().setHorizon(horizon).setCurrentOrder(currentOrder);
       case Outcome.OutOfRange(long currentOrder, long history) ->
@@ -76,6 +79,18 @@ public final class OutcomeCodec {
       case Outcome.HoldRefused refused -> message.setHoldRefused(RetentionCodec.toMessage(refused));
     }
     return message.build();
+  }
+
+  public static Evaluated toMessage(Outcome.Evaluated outcome) {
+    return Evaluated.newBuilder()
+        .setOrder(outcome.order())
+        .setChanged(outcome.changed())
+        .addAllPath(outcome.path())
+        .build();
+  }
+
+  private static Outcome fromMessage(Evaluated message) {
+    return new Outcome.Evaluated(message.getOrder(), message.getChanged(), message.getPathList());
   }
 
   public static Committed toMessage(Outcome.Committed outcome) {
@@ -150,6 +165,8 @@ public final class OutcomeCodec {
       case REFUSED ->
           new Outcome.Refused(
               groups(message.getRefused().getGroupsList()), message.getRefused().getCurrentOrder());
+      case EVALUATED -> fromMessage(message.getEvaluated());
+      case LEASE_EXISTS -> new Outcome.LeaseExists(message.getLeaseExists().getLease());
       case TOO_OLD ->
           new Outcome.TooOld(
               message.getTooOld().getHorizon(), message.getTooOld().getCurrentOrder());

@@ -10,6 +10,7 @@ import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
 import dev.ordinal.journal.record.SideEffects;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Label;
@@ -100,6 +101,9 @@ public final class RecordCodec {
       kept.setKey(UnsafeByteOperations.unsafeWrap(effect.key().bytes()));
       kept.setPriorOrder(effect.priorOrder());
       kept.setCreatedAt(effect.age().createdAt()).setWrites(effect.age().writes());
+      if (effect.lease() != Version.NO_LEASE) {
+        kept.setLease(effect.lease());
+      }
       switch (effect.state()) {
         case KeyState.Stored(Value value) ->
             kept.setValue(UnsafeByteOperations.unsafeWrap(value.bytes()));
@@ -150,7 +154,8 @@ public final class RecordCodec {
         Key.wrap(message.getKey().toByteArray()),
         state,
         message.getPriorOrder(),
-        new KeyAge(message.getCreatedAt(), message.getWrites()));
+        new KeyAge(message.getCreatedAt(), message.getWrites()),
+        message.getLease());
   }
 
   static KeyState.Counter fromMessage(Counter counter) {

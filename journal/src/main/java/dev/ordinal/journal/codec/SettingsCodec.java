@@ -18,6 +18,8 @@ final class SettingsCodec {
       case SettingsChange.RaiseLevel(FeatureLevel level) ->
           message.getSettingsBuilder().setFeatureLevel(level.number());
       case SettingsChange.SetQuota(long bytes) -> message.getSettingsBuilder().setQuotaBytes(bytes);
+      case SettingsChange.MarkCompacted(long order) ->
+          message.getSettingsBuilder().setCompactionMark(order);
       case SettingsChange.NoteBackup(LastBackup(long order, long millis)) ->
           message
               .getSettingsBuilder()
@@ -33,6 +35,7 @@ final class SettingsCodec {
       case FEATURE_LEVEL ->
           new SettingsChange.RaiseLevel(FeatureLevel.of(message.getFeatureLevel()));
       case QUOTA_BYTES -> new SettingsChange.SetQuota(message.getQuotaBytes());
+      case COMPACTION_MARK -> new SettingsChange.MarkCompacted(message.getCompactionMark());
       case BACKUP ->
           new SettingsChange.NoteBackup(
               new LastBackup(

@@ -36,6 +36,7 @@ import static dev.ordinal.proto.store.v1.Transaction.POLICY_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Transaction.READ_ORDER_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Transaction.SEQUENCE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Transaction.SESSION_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Transaction.STEPS_FIELD_NUMBER;
 
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
@@ -52,6 +53,7 @@ import dev.ordinal.journal.transaction.Policy;
 import dev.ordinal.journal.transaction.ReadKey;
 import dev.ordinal.journal.transaction.ReadRange;
 import dev.ordinal.journal.transaction.Snapshot;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
@@ -62,6 +64,7 @@ import dev.ordinal.proto.store.v1.DeleteRange;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.SetBounds;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +115,14 @@ final class TransactionDecoder {
         mode((int) in.uint64(MODE_FIELD_NUMBER)),
         policy((int) in.uint64(POLICY_FIELD_NUMBER), (int) in.uint64(AT_LEAST_FIELD_NUMBER)),
         in.messages(GROUPS_FIELD_NUMBER, this::group),
-        in.messages(LABELS_FIELD_NUMBER, this::label));
+        in.messages(LABELS_FIELD_NUMBER, this::label),
+        steps());
+  }
+
+  private List<Step> steps() throws IOException {
+    return in.next() == STEPS_FIELD_NUMBER
+        ? new StepDecoder(in, this::operation).steps(STEPS_FIELD_NUMBER)
+        : List.of();
   }
 
   private static Mode mode(int number) {
@@ -262,14 +272,14 @@ final class TransactionDecoder {
     };
   }
 
-  private static Key key(byte[] bytes) {
+  static Key key(byte[] bytes) {
     if (bytes.length == 0) {
       throw new IllegalArgumentException("a key needs at least 1 byte, was empty");
     }
     return Key.wrap(bytes);
   }
 
-  private static KeyRange range(byte[] start, byte[] end) {
+  static KeyRange range(byte[] start, byte[] end) {
     return new KeyRange(Key.wrap(start), end.length == 0 ? null : Key.wrap(end));
   }
 }

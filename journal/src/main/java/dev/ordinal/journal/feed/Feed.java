@@ -4,6 +4,8 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.store.StateStore;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -16,6 +18,8 @@ public final class Feed {
   private final StateStore store;
   private final Tail tail;
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+  private final Set<SnapshotPin> pins = ConcurrentHashMap.newKeySet();
 
   /** The last published order ID. */
   private volatile long head;
@@ -77,14 +81,30 @@ public final class Feed {
     subscriptions.remove(subscription);
   }
 
+  /** Keeps the present snapshot, and all later ones, readable until the pin is closed. */
+  public SnapshotPin pin() {
+    SnapshotPin pin = new SnapshotPin(this);
+    pins.add(pin);
+    // Only now: a collection that missed the pin has chosen an order ID at or below this one.
+    pin.moveTo(store.head().order().order());
+    return pin;
+  }
+
+  void remove(SnapshotPin pin) {
+    pins.remove(pin);
+  }
+
   /**
-   * The cursor of the slowest subscriber, which delays garbage collection for a limited time.
-   * {@link Long#MAX_VALUE} if there is no subscriber.
+   * The oldest order ID that a subscriber or a pin needs, which delays garbage collection for a
+   * limited time. {@link Long#MAX_VALUE} if there is none.
    */
   public long lowestPin() {
     long lowest = Long.MAX_VALUE;
     for (Subscription subscription : subscriptions) {
       lowest = Math.min(lowest, subscription.cursor());
+    }
+    for (SnapshotPin pin : pins) {
+      lowest = Math.min(lowest, pin.order());
     }
     return lowest;
   }

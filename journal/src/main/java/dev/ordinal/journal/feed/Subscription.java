@@ -44,6 +44,9 @@ public final class Subscription implements AutoCloseable {
 
   private long reported;
 
+  /** The size of the selected part of the last record. It predicts the next ones. */
+  private long lastBytes = RECORDS_BYTES_MAX;
+
   /** Whether the next record was garbage collected. */
   private boolean lost;
 
@@ -129,9 +132,10 @@ public final class Subscription implements AutoCloseable {
     long bytes = 0;
     int lookedAt = 0;
     while (cursor < head && !lost && lookedAt < LOOKED_AT_MAX && bytes < RECORDS_BYTES_MAX) {
-      for (JournalRecord next : nextRecords()) {
+      for (JournalRecord next : nextRecords(RECORDS_BYTES_MAX - bytes)) {
         JournalRecord part = selectedPart(next);
         long partBytes = Tail.bytesOf(part);
+        lastBytes = partBytes;
         if (next.order() > head || (!selected.isEmpty() && bytes + partBytes > RECORDS_BYTES_MAX)) {
           return selected;
         }
@@ -146,9 +150,10 @@ public final class Subscription implements AutoCloseable {
     return selected;
   }
 
-  private List<JournalRecord> nextRecords() {
+  /** Fetches about as many as fit into {@code room}: any more would be read and decoded again. */
+  private List<JournalRecord> nextRecords(long room) {
     try {
-      return feed.recordsAfter(cursor, FETCHED_MAX);
+      return feed.recordsAfter(cursor, Math.clamp(room / lastBytes, 1, FETCHED_MAX));
     } catch (NotRetained e) {
       lost = true;
       return List.of();

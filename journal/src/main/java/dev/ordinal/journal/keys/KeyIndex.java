@@ -110,7 +110,8 @@ public abstract class KeyIndex {
     }
   }
 
-  static int hash(byte[] bytes, int from, int length) {
+  /** The seeded hash of a key. It differs between processes. */
+  public static int hash(byte[] bytes, int from, int length) {
     long hash = SECRET + length;
     int at = from;
     int end = from + length;

@@ -18,7 +18,22 @@ public sealed interface Outcome {
     }
   }
 
-  /** Fewer groups were accepted than the policy asks for: nothing took effect, no order ID. */
+  /**
+   * A conditional transaction took {@code path}, and performed the writes on it.
+   *
+   * @param order its own order ID if it {@code changed} a key; otherwise the last one, which it saw
+   * @param path for each branch that was reached, depth first, whether its conditions held
+   */
+  record Evaluated(long order, boolean changed, List<Boolean> path) implements Outcome {
+    public Evaluated {
+      path = List.copyOf(path);
+    }
+  }
+
+  /**
+   * Fewer groups were accepted than the policy asks for: nothing took effect, no order ID. A
+   * conditional transaction counts as one group.
+   */
   record Refused(List<GroupOutcome> groups, long currentOrder) implements Outcome {
     public Refused {
       groups = List.copyOf(groups);
@@ -46,8 +61,8 @@ public sealed interface Outcome {
   record RulesChanged(long currentOrder) implements Outcome {}
 
   /**
-   * The transaction deletes a range, and its slot has changed too many keys already. It was not
-   * validated, no session records it, and it can be sent again.
+   * The transaction can cost much more than its size, and its slot has cost too much already. It
+   * was not validated, no session records it, and it can be sent again.
    */
   record SlotFull() implements Outcome {}
 
@@ -58,6 +73,9 @@ public sealed interface Outcome {
   record SessionClosed() implements Outcome {}
 
   record LeaseGranted(long lease, long ttlMillis) implements Outcome {}
+
+  /** The grant was only for a new lease, and this one exists. It was not changed. */
+  record LeaseExists(long lease) implements Outcome {}
 
   /** No lease was made: the {@code leasesMax} leases that exist fill the store's bounds. */
   record LeasesFull(int leasesMax) implements Outcome {}

@@ -37,7 +37,7 @@ public sealed interface Refusal {
    */
   record Bound(Key key, long shortfall, long present) implements Refusal {}
 
-  /** A guard on existence or on a value does not hold. */
+  /** A guard on existence or on a value does not hold, or an update names a missing key. */
   record GuardFailed(Key key) implements Refusal {}
 
   /** A counter at {@code present} is {@code shortfall} off what a guard asks for. */
@@ -67,6 +67,9 @@ public sealed interface Refusal {
    */
   record LeaseFull(long lease) implements Refusal {}
 
-  /** A delete-range matches more keys than one transaction may write. */
+  /**
+   * A delete-range matches more keys than one transaction may write, or a condition would read more
+   * than it may. If the values that updates keep are too large, the range is the last one's key.
+   */
   record RangeTooLarge(KeyRange range) implements Refusal {}
 }

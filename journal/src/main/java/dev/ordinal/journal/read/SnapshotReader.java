@@ -4,6 +4,7 @@ import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.store.StateStore;
@@ -19,9 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotReader {
   private final StateStore store;
+  private final long pinnedFrom;
 
   public SnapshotReader(StateStore store) {
+    this(store, Long.MAX_VALUE);
+  }
+
+  /**
+   * A reader that ignores the floor from the order ID {@code pinnedFrom} on. Its caller delays the
+   * garbage collection of these snapshots.
+   */
+  public SnapshotReader(StateStore store, long pinnedFrom) {
     this.store = store;
+    this.pinnedFrom = pinnedFrom;
   }
 
   /** The last order ID that can be read at. */
@@ -33,6 +44,18 @@ public final class SnapshotReader {
   public ScanPage scan(KeyRange range, long order, PageLimit limit) {
     requireVisible(order);
     return complete(order, store.scan(range, order, limit));
+  }
+
+  /** Like {@link #scan}, but reads no values. The page has up to {@code rowsMax} keys. */
+  public KeyPage scanKeys(KeyRange range, long order, int rowsMax) {
+    requireVisible(order);
+    return complete(order, store.scanKeys(range, order, rowsMax));
+  }
+
+  /** The number of keys in {@code range} at {@code order}. It visits each key, but no value. */
+  public long count(KeyRange range, long order) {
+    requireVisible(order);
+    return complete(order, store.count(range, order));
   }
 
   /**
@@ -63,6 +86,11 @@ public final class SnapshotReader {
     return complete(order, store.get(key, order));
   }
 
+  /** See {@link StateStore#isInMemory}. */
+  public boolean isInMemory(Key key, long order) {
+    return store.isInMemory(key, order);
+  }
+
   /** Returns {@code found}, unless garbage collection passed {@code order} during the read. */
   private <T extends @Nullable Object> T complete(long order, T found) {
     if (store.collectedThrough() > order) {
@@ -82,7 +110,7 @@ public final class SnapshotReader {
       throw new IllegalArgumentException(
           "order ID %d cannot be read: this replica has 0 to %d".formatted(order, last));
     }
-    if (order < head.retention().floor()) {
+    if (order < Math.min(pinnedFrom, head.retention().floor())) {
       throw notRetained(order, head);
     }
   }

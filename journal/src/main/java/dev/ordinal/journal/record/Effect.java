@@ -7,8 +7,14 @@ import dev.ordinal.journal.transaction.Key;
  *
  * @param priorOrder the order ID of the key's previous version; 0 if it did not exist
  * @param age the age of the new version; unknown for a deletion
+ * @param lease the lease of the new version, see {@link Version}
  */
-public record Effect(Key key, KeyState state, long priorOrder, KeyAge age) {
+public record Effect(Key key, KeyState state, long priorOrder, KeyAge age, long lease) {
+  /** An effect without a lease. */
+  public Effect(Key key, KeyState state, long priorOrder, KeyAge age) {
+    this(key, state, priorOrder, age, Version.NO_LEASE);
+  }
+
   /** An effect without an age, as before feature level 0.2. */
   public Effect(Key key, KeyState state, long priorOrder) {
     this(key, state, priorOrder, KeyAge.UNKNOWN);
@@ -16,6 +22,6 @@ public record Effect(Key key, KeyState state, long priorOrder, KeyAge age) {
 
   /** What the key holds after the transaction at {@code order}. */
   public Version version(long order) {
-    return new Version(order, state, age);
+    return new Version(order, state, age, lease);
   }
 }

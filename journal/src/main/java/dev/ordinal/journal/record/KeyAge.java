@@ -20,12 +20,16 @@ public record KeyAge(long createdAt, long writes) {
    *     the first write, so that all replicas agree
    */
   public static KeyAge after(@Nullable Version prior, long order) {
-    if (prior == null) {
-      return new KeyAge(order, 1);
-    }
-    KeyAge before = prior.age();
-    return before.equals(UNKNOWN)
-        ? new KeyAge(prior.order(), 2)
-        : new KeyAge(before.createdAt, before.writes + 1);
+    return prior == null ? first(order) : prior.knownAge().next();
+  }
+
+  /** The age of a key that {@code order} creates. */
+  public static KeyAge first(long order) {
+    return new KeyAge(order, 1);
+  }
+
+  /** The age after one more write. */
+  public KeyAge next() {
+    return new KeyAge(createdAt, writes + 1);
   }
 }

@@ -23,8 +23,6 @@ import java.time.Duration;
  *     on the write buffer are multiples of it
  */
 public record SavePolicy(long checkpointBytes) {
-  public static final long CHECKPOINT_BYTES = 12L << 20;
-
   /** The interval of {@link Trigger#TIMER}, and of the check {@link #isFlushDue}. */
   public static final Duration PERIOD = Duration.ofMillis(500);
 

@@ -14,7 +14,8 @@ public enum FeatureLevel {
 
   /**
    * The horizon follows the floor, and the quota can be set. Leases, sessions and the effects of a
-   * slot are bounded in bytes.
+   * slot are bounded in bytes. Transactions can be conditional, values can have 1.5 MiB, and each
+   * version keeps its lease.
    */
   V0_3(2, "0.3");
 

@@ -19,6 +19,16 @@ public sealed interface SettingsChange {
     }
   }
 
+  /** Raises {@link StoreSettings#compactionMark} to {@code order}, at most to the last order ID. */
+  record MarkCompacted(long order) implements SettingsChange {
+    public MarkCompacted {
+      if (order < 0) {
+        throw new IllegalArgumentException(
+            "a compaction mark must be from 0 to 2^63 - 1, was " + Long.toUnsignedString(order));
+      }
+    }
+  }
+
   /** Records a backup, unless a recorded one reaches a higher order ID. */
   record NoteBackup(LastBackup backup) implements SettingsChange {}
 }

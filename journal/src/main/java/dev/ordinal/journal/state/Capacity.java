@@ -7,27 +7,38 @@ import dev.ordinal.journal.transaction.Limits;
  *
  * @param sessionsMax open sessions; one more evicts the least recently used
  * @param outcomesMax stored outcomes per session; one more evicts the lowest sequence
- * @param deletedKeysMax the most keys that a transaction with range deletions may write
+ * @param deletedKeysMax the most keys that a transaction with range deletions may write, and that
+ *     its conditions on ranges may visit
  */
 record Capacity(
     int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing leasing, Bytes bytes) {
   /** The most sessions that one tick expires. Each drops its outcomes. */
   static final int SESSIONS_ENDED_MAX = 64;
 
-  static final Capacity STANDARD =
-      new Capacity(
-          100_000,
-          256,
-          Limits.STANDARD.operationsMax(),
-          new Leasing(100_000, 200_000, Limits.STANDARD.operationsMax(), 1 << 20, 1024),
-          new Bytes(48L << 20, 32L << 20, 4L << 20));
+  /** The limits of a store with the profile {@code small}. */
+  static final Capacity STANDARD = with(LeaseBounds.SMALL);
+
+  static Capacity with(LeaseBounds leases) {
+    return new Capacity(
+        100_000,
+        256,
+        Limits.STANDARD.operationsMax(),
+        new Leasing(
+            LeaseBounds.LEASES_MAX,
+            leases.keysMax(),
+            LeaseBounds.LEASE_KEYS_MAX,
+            LeaseBounds.LEASE_KEY_BYTES_MAX,
+            1024),
+        new Bytes(leases.bytesMax(), 32L << 20, 4L << 20));
+  }
 
   /**
    * The limits of leases. All leases that expire in one tick share one order ID, so together they
    * have the limits of one lease.
    *
    * @param leasesMax live leases, including the implicit ones for keys with a time to live
-   * @param keysMax keys attached to all leases; each claim on a counter counts as one
+   * @param keysMax keys attached to all leases; each claim on a counter counts as one. Below
+   *     feature level 0.3 it is at most that of {@link LeaseBounds#SMALL}
    * @param leaseKeysMax keys attached to one lease, and keys changed by one tick
    * @param leaseKeyBytesMax the same in bytes of keys
    * @param endsMax leases that one tick expires
@@ -41,8 +52,9 @@ record Capacity(
    *
    * @param leasesMax of all leases with their keys and claims; more is refused
    * @param sessionsMax of all sessions; more closes those that were touched longest ago
-   * @param slotMax of the keys that a slot has changed; beyond it, range deletions wait for another
-   *     slot, because a short command can delete megabytes of keys
+   * @param slotMax of the keys that a slot has changed, and of the ranges and values that its
+   *     transactions read. Beyond it, transactions that read more of them wait for another slot,
+   *     because a short command can cost megabytes
    */
   record Bytes(long leasesMax, long sessionsMax, long slotMax) {}
 }

@@ -6,6 +6,7 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -37,6 +38,10 @@ final class Digests {
     bytes.clear().add(before.bytes()).add(order).add(effects.size());
     for (Effect effect : effects) {
       bytes.add(effect.key());
+      // Only a leased value adds bytes, so the digests of earlier feature levels stay the same.
+      if (effect.lease() != Version.NO_LEASE) {
+        bytes.add((byte) 4).add(effect.lease());
+      }
       add(effect.state());
     }
     return finish();
@@ -104,6 +109,8 @@ final class Digests {
         addAll(endedLeases);
         addAll(endedSessions);
       }
+      case Outcome.Evaluated evaluated -> addEvaluated(evaluated);
+      case Outcome.LeaseExists(long lease) -> bytes.add((byte) 25).add(lease);
       case Outcome.TickOutdated(long mark) -> bytes.add((byte) 11).add(mark);
       case Outcome.RulesChanged(long currentOrder) -> bytes.add((byte) 22).add(currentOrder);
       case Outcome.SlotFull() -> bytes.add((byte) 23);
@@ -111,6 +118,12 @@ final class Digests {
       case Outcome.HoldRefused(var reason, long floor, long currentOrder) ->
           bytes.add((byte) 21).add(code(reason)).add(floor).add(currentOrder);
     }
+  }
+
+  private void addEvaluated(Outcome.Evaluated outcome) {
+    bytes.add((byte) 24).add(outcome.order()).add((byte) (outcome.changed() ? 1 : 0));
+    bytes.add(outcome.path().size());
+    outcome.path().forEach(held -> bytes.add((byte) (held ? 1 : 0)));
   }
 
   private static byte code(Outcome.HoldRefused.Reason reason) {

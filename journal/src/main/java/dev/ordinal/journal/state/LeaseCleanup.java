@@ -1,6 +1,7 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.Claims;
@@ -34,7 +35,9 @@ final class LeaseCleanup {
     NavigableMap<Key, Write> writes = new TreeMap<>();
     deleted.forEach(key -> writes.put(key, Write.DELETED));
     claimed.forEach((key, claim) -> {
-      if (!(present.state(key) instanceof KeyState.Counter(long value, var bounds))) {
+      VersionHeader header = present.header(key);
+      if (header == null
+          || !(header.counter() instanceof KeyState.Counter(long value, var bounds))) {
         throw new IllegalStateException("%s has a claim, but is not a counter".formatted(key));
       }
       Claims others = Claims.unchanged(present.leases().claimed(key));

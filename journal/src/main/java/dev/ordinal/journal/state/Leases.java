@@ -3,6 +3,7 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.SideEffects.Terms;
 import dev.ordinal.journal.record.SideEffects.Tie;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
@@ -45,6 +46,7 @@ final class Leases implements LeaseView {
   private long bytes;
 
   private long bytesMax = Long.MAX_VALUE;
+  private int keysMax;
 
   private final NavigableMap<Long, Lease> touchedInSlot = new TreeMap<>();
   private List<LeaseChange> changes = new ArrayList<>();
@@ -58,6 +60,7 @@ final class Leases implements LeaseView {
   Leases(StateView stored, Capacity.Leasing capacity, Holdings holdings) {
     this.holdings = holdings;
     this.capacity = capacity;
+    this.keysMax = Math.min(capacity.keysMax(), LeaseBounds.SMALL.keysMax());
     this.madeCount = stored.head().leasesMade();
     for (LeaseImage image : stored.leases()) {
       Lease lease = new Lease(image.header());
@@ -77,9 +80,10 @@ final class Leases implements LeaseView {
     }
   }
 
-  /** From now on nothing is added that would take the leases beyond {@code max} bytes. */
-  void boundBytes(long max) {
+  /** Switches to the bounds of feature level 0.3: {@code max} bytes, and the capacity's keys. */
+  void useNewBounds(long max) {
     bytesMax = max;
+    keysMax = capacity.keysMax();
   }
 
   long bytes() {
@@ -111,6 +115,11 @@ final class Leases implements LeaseView {
       changes.add(new LeaseChange.Saved(lease.header()));
     }
     return changes;
+  }
+
+  /** The IDs of the leases that clients were granted, ascending. */
+  List<Long> grantedIds() {
+    return List.copyOf(byId.tailMap(0L, false).keySet());
   }
 
   List<Terms> allTerms() {
@@ -279,6 +288,7 @@ final class Leases implements LeaseView {
       }
       Lease next =
           switch (write.tenure()) {
+            case null -> byKey.get(key);
             case Tenure.Forever() -> null;
             case Tenure.Leased(long lease) -> byId.get(lease);
             case Tenure.Limited(long ttl) -> ownByTtl.computeIfAbsent(ttl, _ -> make(ttl, owner));
@@ -365,6 +375,12 @@ final class Leases implements LeaseView {
   }
 
   @Override
+  public long leaseOf(Key key) {
+    Lease lease = byKey.get(key);
+    return lease == null ? Version.NO_LEASE : lease.id();
+  }
+
+  @Override
   public boolean isAttached(long lease, Key key) {
     Lease last = byKey.get(key);
     return (last != null && last.id() == lease) || claims.of(lease, key) != 0;
@@ -391,7 +407,6 @@ final class Leases implements LeaseView {
   @Override
   public StoreRoom room() {
     int keys = byKey.size() + claims.size();
-    return new StoreRoom(
-        capacity.keysMax() - keys, capacity.leasesMax() - byId.size(), bytesMax - bytes);
+    return new StoreRoom(keysMax - keys, capacity.leasesMax() - byId.size(), bytesMax - bytes);
   }
 }

@@ -196,11 +196,14 @@ final class Sessions {
   /** Whether the transaction before this one in its session was committed at {@code order}. */
   boolean follows(Origin origin, long order) {
     Session session = byId.get(origin.session());
-    return session != null
-        && session.recorded().contains(origin.sequence() - 1)
-        && recordedOutcome(session.id(), origin.sequence() - 1)
-            instanceof Outcome.Committed(long at, var _)
-        && at == order;
+    if (session == null || !session.recorded().contains(origin.sequence() - 1)) {
+      return false;
+    }
+    Outcome previous = recordedOutcome(session.id(), origin.sequence() - 1);
+    return (previous instanceof Outcome.Committed committed && committed.order() == order)
+        || (previous instanceof Outcome.Evaluated(long at, boolean changed, _)
+            && changed
+            && at == order);
   }
 
   boolean isOpen(long session) {

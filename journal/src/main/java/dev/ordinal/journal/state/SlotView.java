@@ -1,25 +1,31 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.CurrentState;
 import dev.ordinal.journal.validation.LeaseView;
+import dev.ordinal.journal.validation.Write;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The state during a slot: the stored state, overlaid with the slot's commits so far. */
 final class SlotView implements CurrentState {
   private final StateView stored;
   private final LeaseView leases;
+  private final RangeCache ranges;
 
   /** What the slot wrote so far. */
   private final Map<Key, Version> written = new HashMap<>();
@@ -27,7 +33,8 @@ final class SlotView implements CurrentState {
   /** The same entries in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
 
-  SlotView(StateView stored, LeaseView leases) {
+  SlotView(StateView stored, LeaseView leases, RangeCache ranges) {
+    this.ranges = ranges;
     this.stored = stored;
     this.leases = leases;
   }
@@ -38,32 +45,41 @@ final class SlotView implements CurrentState {
   }
 
   @Override
-  public KeyState state(Key key) {
-    Version version = version(key);
-    return version == null ? KeyState.DELETED : version.state();
-  }
-
-  /** The present version of {@code key}; null: it does not exist. */
-  @Nullable Version version(Key key) {
+  public @Nullable VersionHeader header(Key key) {
     Version changed = written.get(key);
     if (changed == null) {
-      return stored.latest(key);
+      return stored.header(key);
     }
-    return changed.state().exists() ? changed : null;
+    return changed.state().exists() ? VersionHeader.of(changed) : null;
+  }
+
+  @Override
+  public @Nullable Value value(Key key) {
+    Version changed = written.get(key);
+    Version version = changed != null ? changed : stored.latest(key);
+    return version != null && version.state() instanceof KeyState.Stored(Value value)
+        ? value
+        : null;
   }
 
   @Override
   public List<Key> existing(KeyRange range, int max) {
-    NavigableMap<Key, Version> over = within(range);
-    NavigableSet<Key> merged = new TreeSet<>(stored.existingIn(range, max + over.size()));
-    over.forEach((key, version) -> {
-      if (version.state().exists()) {
-        merged.add(key);
-      } else {
-        merged.remove(key);
-      }
-    });
-    return merged.stream().limit(max).toList();
+    return ranges.existing(range, max, this::read);
+  }
+
+  private RangeCache.Page read(KeyRange range, int max) {
+    List<Key> saved = stored.existingIn(range, max);
+    KeyRange read =
+        saved.size() < max ? range : new KeyRange(range.start(), saved.getLast().successor());
+    List<Key> keys = new ArrayList<>(saved);
+    keys.removeIf(written::containsKey);
+    within(read)
+        .forEach((key, version) -> {
+          if (version.state().exists()) {
+            keys.add(key);
+          }
+        });
+    return new RangeCache.Page(read, keys);
   }
 
   private NavigableMap<Key, Version> within(KeyRange range) {
@@ -77,11 +93,36 @@ final class SlotView implements CurrentState {
         : all.subMap(range.start(), true, range.end(), false);
   }
 
+  /**
+   * What {@code writes} change at {@code order}: deleting what does not exist changes nothing. The
+   * leases must already have their new keys.
+   */
+  List<Effect> effects(NavigableMap<Key, Write> writes, long order, FeatureLevel level) {
+    boolean keepsAge = level.isAtLeast(FeatureLevel.V0_2);
+    boolean keepsLease = level.isAtLeast(FeatureLevel.V0_3);
+    List<Effect> effects = new ArrayList<>(writes.size());
+    for (Map.Entry<Key, Write> write : writes.entrySet()) {
+      Key key = write.getKey();
+      KeyState state = write.getValue().state();
+      VersionHeader prior = header(key);
+      if (prior != null || state.exists()) {
+        long priorOrder = prior == null ? 0 : prior.order();
+        KeyAge next = prior == null ? KeyAge.first(order) : prior.knownAge().next();
+        KeyAge age = keepsAge && state.exists() ? next : KeyAge.UNKNOWN;
+        boolean mayBeLeased = !(write.getValue().tenure() instanceof Tenure.Forever);
+        long lease = keepsLease && mayBeLeased ? leases.leaseOf(key) : Version.NO_LEASE;
+        effects.add(new Effect(key, state, priorOrder, age, lease));
+      }
+    }
+    return effects;
+  }
+
   /** Adds what the transaction at {@code order} did. */
   void committed(long order, List<Effect> effects) {
     for (Effect effect : effects) {
       Version version = effect.version(order);
       written.put(effect.key(), version);
+      ranges.apply(effect);
       if (sorted != null) {
         sorted.put(effect.key(), version);
       }

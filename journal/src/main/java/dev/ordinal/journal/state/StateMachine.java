@@ -1,14 +1,13 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
-import dev.ordinal.journal.record.KeyAge;
-import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
 import dev.ordinal.journal.record.RecordSize;
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.settings.FeatureLevel;
@@ -17,13 +16,14 @@ import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Mode;
-import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.ConflictIndex;
+import dev.ordinal.journal.validation.Evaluation;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.journal.validation.Modifications;
 import dev.ordinal.journal.validation.Validator;
@@ -60,6 +60,7 @@ public final class StateMachine {
   private final SideLog sideLog;
   private final Capacity.Bytes bounds;
   private final Digests digests = new Digests();
+  private final RangeCache ranges = new RangeCache();
 
   /** After the last slot that was applied. */
   private Head head;
@@ -67,7 +68,7 @@ public final class StateMachine {
   /** Whether access control is on. */
   private boolean hasRules;
 
-  /** The size of the keys that this slot has changed, by {@link Horizon.Limits#bytesOf}. */
+  /** What this slot has cost so far, see {@link Capacity.Bytes#slotMax}. */
   private long slotBytes;
 
   /** The stamp of the command that is being applied. */
@@ -92,7 +93,7 @@ public final class StateMachine {
 
   private void followLevel() {
     if (isInForce(FeatureLevel.V0_3)) {
-      leases.boundBytes(bounds.leasesMax());
+      leases.useNewBounds(bounds.leasesMax());
       sessions.boundBytes(bounds.sessionsMax());
     }
   }
@@ -101,7 +102,7 @@ public final class StateMachine {
    * Opens the state machine at {@code stored}, and rebuilds the conflict index from the records.
    */
   public static StateMachine open(StateView stored) {
-    Capacity capacity = Capacity.STANDARD;
+    Capacity capacity = Capacity.with(LeaseBounds.of(stored.head().horizon().limits()));
     long history = stored.head().history();
     return open(
         stored, capacity, index -> new Validator(index, history, capacity.deletedKeysMax()));
@@ -138,6 +139,11 @@ public final class StateMachine {
 
   public HeapUse heapUse() {
     return new HeapUse(leases.bytes(), bounds.leasesMax(), sessions.bytes(), bounds.sessionsMax());
+  }
+
+  /** The IDs of the live leases that clients were granted, ascending. */
+  public List<Long> grantedLeases() {
+    return leases.grantedIds();
   }
 
   /** The expiries and renewals that wait for a tick. */
@@ -199,7 +205,7 @@ public final class StateMachine {
     leases.begin();
     slotBytes = 0;
     stampsLeft = 0;
-    Work work = new Work(slot, new SlotView(stored, leases), new ArrayList<>());
+    Work work = new Work(slot, new SlotView(stored, leases, ranges), new ArrayList<>());
     List<Outcome> outcomes = new ArrayList<>(commands.size());
     for (Command command : commands) {
       if (stampsLeft > 0) {
@@ -230,7 +236,10 @@ public final class StateMachine {
       case Command.Stamped stamped -> applyStamped(stamped, work);
       case Command.OpenSession open -> sessions.open(open);
       case Command.CloseSession close -> sessions.close(close);
-      case Command.GrantLease grant -> leases.grant(grant);
+      case Command.GrantLease grant ->
+          grant.onlyIfNew() && isInForce(FeatureLevel.V0_3) && leases.isAlive(grant.lease())
+              ? new Outcome.LeaseExists(grant.lease())
+              : leases.grant(grant);
       case Command.RevokeLease(long lease) -> revoke(lease, work);
       case Command.KeepAlive(List<Long> kept, List<Long> open) ->
           new Outcome.KeptAlive(leases.keepAlive(kept), sessions.keepAlive(open));
@@ -315,7 +324,7 @@ public final class StateMachine {
 
   /** Also drops expired holds and returns the floor, as version 0.2 does for its own level. */
   private Outcome configure(SettingsChange change) {
-    head = head.under(head.settings().after(change));
+    head = head.under(head.settings().after(change, head.order().order()));
     followLevel();
     keep(RetentionStep.live(head));
     return new Outcome.Retains(head.retention().floor());
@@ -335,9 +344,13 @@ public final class StateMachine {
   }
 
   private Outcome submit(Transaction transaction, long owner, Work work) {
-    if (slotBytes > bounds.slotMax()
-        && isInForce(FeatureLevel.V0_3)
-        && transaction.hasOperation(Operation.DeleteRange.class::isInstance)) {
+    if (!isInForce(FeatureLevel.V0_3)) {
+      // The leader proposes no such transaction, because older replicas cannot read it.
+      String tooNew = Limits.whyNeedsLevel(transaction);
+      if (tooNew != null) {
+        return new Outcome.Malformed(tooNew);
+      }
+    } else if (slotBytes > bounds.slotMax() && transaction.canAmplify()) {
       return new Outcome.SlotFull();
     }
     // Check this first: admit() may drop the outcome of the previous transaction.
@@ -355,9 +368,14 @@ public final class StateMachine {
   }
 
   private Outcome validate(Transaction transaction, long owner, Work work) {
-    return switch (validator.validate(transaction, work.present())) {
-      case Verdict.Refuse(Outcome refusal) -> refusal;
-      case Verdict.Commit(var groups, var writes) -> {
+    if (transaction.isConditional()) {
+      return evaluate(transaction, owner, work);
+    }
+    Verdict verdict = validator.validate(transaction, work.present(), isInForce(FeatureLevel.V0_3));
+    slotBytes += verdict.bytesRead();
+    return switch (verdict) {
+      case Verdict.Refuse(Outcome refusal, _) -> refusal;
+      case Verdict.Commit(var groups, var writes, _) -> {
         leases.wrote(writes, owner);
         yield new Outcome.Committed(
             commit(transaction.origin(), transaction.labels(), writes, work), groups);
@@ -365,29 +383,28 @@ public final class StateMachine {
     };
   }
 
-  /** What {@code writes} change: deleting what does not exist changes nothing. */
-  private List<Effect> effects(NavigableMap<Key, Write> writes, SlotView present) {
-    long order = head.order().order() + 1;
-    boolean counts = isInForce(FeatureLevel.V0_2);
-    List<Effect> effects = new ArrayList<>(writes.size());
-    for (Map.Entry<Key, Write> write : writes.entrySet()) {
-      KeyState state = write.getValue().state();
-      Version prior = present.version(write.getKey());
-      if (prior != null || state.exists()) {
-        long priorOrder = prior == null ? 0 : prior.order();
-        KeyAge age = counts && state.exists() ? KeyAge.after(prior, order) : KeyAge.UNKNOWN;
-        effects.add(new Effect(write.getKey(), state, priorOrder, age));
-      }
+  private Outcome evaluate(Transaction transaction, long owner, Work work) {
+    Evaluation evaluation = validator.evaluate(transaction, work.present());
+    slotBytes += evaluation.bytesRead();
+    long last = head.order().order();
+    Refusal refusal = evaluation.refusal();
+    if (refusal != null) {
+      return new Outcome.Refused(List.of(new GroupOutcome.Rejected(refusal)), last);
     }
-    return effects;
+    if (!evaluation.changesAKey()) {
+      return new Outcome.Evaluated(last, false, evaluation.path());
+    }
+    leases.wrote(evaluation.writes(), owner);
+    long order = commit(transaction.origin(), transaction.labels(), evaluation.writes(), work);
+    return new Outcome.Evaluated(order, true, evaluation.path());
   }
 
   /** Returns the order ID. */
   private long commit(
       Origin origin, List<Label> labels, NavigableMap<Key, Write> writes, Work work) {
-    List<Effect> effects = effects(writes, work.present());
     Head.OrderTip last = head.order();
     long order = last.order() + 1;
+    List<Effect> effects = work.present().effects(writes, order, head.settings().level());
     Digest digest = digests.ofRecord(last.digest(), order, effects);
     index.committed(order, origin.session(), effects);
     long bytes = last.bytes() + RecordSize.of(labels, effects);

@@ -3,6 +3,7 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -21,6 +22,12 @@ public interface StateView {
    * replica collects them at its own time, and outcomes must not depend on that (I12, I21).
    */
   @Nullable Version latest(Key key);
+
+  /** The header of {@link #latest}. Prefer it: it comes from memory, and a value may not. */
+  default @Nullable VersionHeader header(Key key) {
+    Version version = latest(key);
+    return version == null ? null : VersionHeader.of(version);
+  }
 
   /** The first {@code max} existing keys of {@code range}, ascending, at the last order ID. */
   List<Key> existingIn(KeyRange range, int max);

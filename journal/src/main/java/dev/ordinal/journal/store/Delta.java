@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import com.carrotsearch.hppc.LongArrayList;
 import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
@@ -27,6 +28,11 @@ final class Delta {
   private static final long CHANGE_BYTES = 256;
 
   private final List<JournalRecord> records = new ArrayList<>();
+
+  /** By record, the first order ID of its row in the journal. References need it before a save. */
+  private final LongArrayList rowFirsts = new LongArrayList();
+
+  private long lastRowBytes;
   private final Map<OutcomeId, Recorded> outcomes = new HashMap<>();
 
   /** Empty: the session was removed. */
@@ -50,9 +56,16 @@ final class Delta {
 
   synchronized void add(Changes slot) {
     for (JournalRecord record : slot.records()) {
+      long size = RecordSize.of(record.labels(), record.effects());
+      if (records.isEmpty() || lastRowBytes + size > JournalRows.ROW_BYTES) {
+        rowFirsts.add(record.order());
+        lastRowBytes = 0;
+      } else {
+        rowFirsts.add(rowFirsts.get(rowFirsts.size() - 1));
+      }
       records.add(record);
-      bytes += RecordSize.of(record.labels(), record.effects());
-      bytes += CHANGE_BYTES * (1L + record.effects().size());
+      lastRowBytes += size;
+      bytes += size + CHANGE_BYTES * (1L + record.effects().size());
     }
     slot.sessions().forEach(this::add);
     for (LeaseChange change : slot.leases()) {
@@ -98,6 +111,11 @@ final class Delta {
     return index >= 0 && index < records.size() ? records.get((int) index) : null;
   }
 
+  /** The first order ID of the row that will hold a record of this delta. Apply thread only. */
+  long rowFirst(long order) {
+    return rowFirsts.get((int) (order - rowFirsts.get(0)));
+  }
+
   /** Returns null if this delta does not change the outcome. */
   synchronized @Nullable Recorded outcome(long session, long sequence) {
     return outcomes.get(new OutcomeId(session, sequence));
@@ -119,8 +137,14 @@ final class Delta {
   }
 
   /** Adds the changed rows to {@code rows}. The delta must be sealed. */
-  void putInto(RowBatch rows) {
-    JournalRows.put(records, rows);
+  void putInto(RowBatch rows, ValueLayout layout) {
+    int from = 0;
+    for (int until = 1; until <= records.size(); until++) {
+      if (until == records.size() || rowFirsts.get(until) != rowFirsts.get(from)) {
+        JournalRows.put(records.subList(from, until), layout.hasReferences(), rows);
+        from = until;
+      }
+    }
     outcomes.forEach((id, recorded) -> {
       byte[] row = SessionBytes.outcomeRow(id.session, id.sequence);
       if (recorded.outcome != null) {

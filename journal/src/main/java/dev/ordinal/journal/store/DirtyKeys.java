@@ -1,30 +1,46 @@
 package dev.ordinal.journal.store;
 
+import com.carrotsearch.hppc.IntArrayList;
+import dev.ordinal.journal.keys.KeyIndex;
 import dev.ordinal.journal.record.Effect;
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Consumer;
+import dev.ordinal.journal.transaction.KeyRange;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys written since the last checkpoint, with all their versions. One thread adds, and any
- * thread may read. A checkpoint writes about two rows for a key, however often it changed.
+ * The keys written since the last checkpoint, with the rows of all their versions. One thread adds,
+ * and any thread may read.
+ *
+ * <p>Keys and rows are entries of one {@link ByteLog}. A key links to its newest row, and each row
+ * to the one before. The last row of that chain is the version that the key had at the last
+ * checkpoint, without its value. Keys are sorted only when a save or a scan asks for it.
  */
 final class DirtyKeys {
+  /** The heap of a key in the hash index and in the sorted runs. */
+  private static final int KEY_OVERHEAD_BYTES = 48;
 
-  private final Map<Key, KeyHistory> histories = new ConcurrentHashMap<>();
+  private final ByteLog log = new ByteLog();
 
-  /** The same entries in key order, for scans and checkpoints. */
-  private final NavigableMap<Key, KeyHistory> sorted = new ConcurrentSkipListMap<>();
+  private final KeyIndex positions =
+      new KeyIndex() {
+        @Override
+        protected boolean matches(long position, byte[] key, int from, int length) {
+          return log.compare((int) position, key, from, from + length) == 0;
+        }
+      };
 
-  /** The estimated heap size. */
-  private long bytes;
+  /** The positions of the keys that {@link #sorted} lacks. */
+  private final IntArrayList unsorted = new IntArrayList();
+
+  /** Guards {@link #sorted}. It is not the monitor, so that adding never waits for sorting. */
+  private final Object sortLock = new Object();
+
+  private SortedRuns sorted = new SortedRuns(log);
+  private long keys;
+
+  /** No version is older, so an earlier read need not walk the chain of a hot key. */
+  private volatile long firstOrder = Long.MAX_VALUE;
 
   /** Counts superseded versions and tombstones, which garbage collection will remove. */
   private long removable;
@@ -32,32 +48,42 @@ final class DirtyKeys {
   private long tombstones;
 
   /**
-   * Adds what the transaction at {@code order} did to a key.
+   * Adds what a transaction did to a key.
    *
-   * @param newest looks up the newest version of a key that is not dirty yet. That may be a
-   *     tombstone, or have order ID 0 if there is none
-   * @param bytesMax the heap size beyond which that version is not kept in memory
+   * @param row the version that it wrote
+   * @param replaced gives the row that an effect replaces, without its value, if its key is not
+   *     dirty yet
    */
-  void add(Effect effect, long order, Function<Key, Version> newest, long bytesMax) {
-    KeyHistory history = histories.get(effect.key());
-    if (history == null) {
-      history = new KeyHistory(newest.apply(effect.key()), bytesMax - bytes);
-      histories.put(effect.key(), history);
-      sorted.put(effect.key(), history);
-      bytes += effect.key().length();
-    } else {
-      bytes -= history.bytes();
+  void add(Effect effect, byte[] row, Function<Effect, byte[]> replaced) {
+    Key key = effect.key();
+    int position = (int) positions.find(key);
+    byte[] before = position == 0 ? replaced.apply(effect) : log.content(log.link(position));
+    long priorOrder = StateBytes.exists(before) ? StateBytes.order(before) : 0;
+    if (effect.priorOrder() != priorOrder) {
+      throw new IllegalStateException(
+          "a write of %s expects the previous version at order ID %d, but it is at %d"
+              .formatted(key, effect.priorOrder(), priorOrder));
     }
-    history.add(effect, order);
-    bytes += history.bytes();
+    if (keys == 0) {
+      firstOrder = StateBytes.order(row);
+    }
+    synchronized (this) {
+      if (position == 0) {
+        position = log.append(log.append(0, before), key.bytes());
+        positions.put(key, Integer.toUnsignedLong(position));
+        unsorted.add(position);
+        keys++;
+      }
+      log.setLink(position, log.append(log.link(position), row));
+    }
     int deleted = effect.state().exists() ? 0 : 1;
     tombstones += deleted;
-    removable += (effect.priorOrder() == 0 ? 0 : 1) + deleted;
+    removable += (priorOrder == 0 ? 0 : 1) + deleted;
   }
 
   /** The estimated heap size. Not safe while another thread adds. */
   long bytes() {
-    return bytes;
+    return log.bytes() + keys * KEY_OVERHEAD_BYTES;
   }
 
   /** The number of deletions. Not safe while another thread adds. */
@@ -65,49 +91,86 @@ final class DirtyKeys {
     return tombstones;
   }
 
-  /** The first key from {@code from} on; null: there is none. */
-  @Nullable Key first(Key from) {
-    return sorted.ceilingKey(from);
-  }
-
-  /** See {@link KeyHistory#at}; also null if {@code key} is not here. */
-  @Nullable Version at(Key key, long order, LongFunction<Version> journal) {
-    KeyHistory history = histories.get(key);
-    return history == null ? null : history.at(order, journal);
-  }
-
-  void forEach(Consumer<Key> action) {
-    histories.keySet().forEach(action);
-  }
-
   long removable() {
     return removable;
   }
 
-  /**
-   * The first step of a checkpoint: writes the superseded versions. These rows are valid even if a
-   * crash prevents the second step.
-   *
-   * @param pieceBytes the approximate size of a write batch. One transaction can delete gigabytes
-   */
-  void writeSuperseded(Generations generations, StateDatabase database, long pieceBytes) {
-    RowBatch rows = new RowBatch();
-    for (Map.Entry<Key, KeyHistory> each : sorted.entrySet()) {
-      each.getValue().putSuperseded(rows, each.getKey(), generations, database);
-      if (rows.bytes() >= pieceBytes) {
-        database.write(rows);
-        rows = new RowBatch();
+  /** The row of {@code key} at {@code order}; null if it was not written here by then. */
+  byte @Nullable [] at(Key key, long order) {
+    int position;
+    synchronized (this) {
+      position = (int) positions.find(key);
+    }
+    return position == 0 ? null : at(position, order);
+  }
+
+  private byte @Nullable [] at(int key, long order) {
+    if (order < firstOrder) {
+      return null;
+    }
+    for (int row = newestRow(key); log.link(row) != 0; row = log.link(row)) {
+      if (log.leadingLong(row) <= order) {
+        return log.content(row);
       }
     }
-    if (!rows.edits().isEmpty()) {
-      database.write(rows);
+    return null;
+  }
+
+  private synchronized int newestRow(int key) {
+    return log.link(key);
+  }
+
+  /** Sorts the keys that were added since the last call. */
+  SortedRuns sort() {
+    synchronized (sortLock) {
+      sorted = sorted.with(takeUnsorted());
+      return sorted;
     }
   }
 
-  /** Returns the rows of a checkpoint's second step: the newest version of each key. */
-  RowBatch newest() {
-    RowBatch rows = new RowBatch();
-    sorted.forEach((key, history) -> history.putNewest(rows, key));
-    return rows;
+  private synchronized int[] takeUnsorted() {
+    int[] taken = unsorted.toArray();
+    unsorted.clear();
+    return taken;
+  }
+
+  /** Iterates over the keys of {@code range} that were added before this call. */
+  Cursor in(KeyRange range) {
+    return new Cursor(range);
+  }
+
+  /** An iterator in key order. */
+  final class Cursor {
+    private final SortedRuns.Cursor runs;
+    private final @Nullable Key end;
+    private int position;
+    private @Nullable Key key;
+
+    private Cursor(KeyRange range) {
+      runs = sort().from(range.start().bytes());
+      end = range.end();
+      advance();
+    }
+
+    void advance() {
+      position = runs.next();
+      Key next = position == 0 ? null : Key.wrap(log.content(position));
+      key = next == null || (end != null && next.compareTo(end) >= 0) ? null : next;
+    }
+
+    /** Null at the end. */
+    @Nullable Key key() {
+      return key;
+    }
+
+    /** See {@link DirtyKeys#at}. */
+    byte @Nullable [] rowAt(long order) {
+      return at(position, order);
+    }
+
+    /** All rows of the key. The dirty keys must be sealed. */
+    KeyHistory history() {
+      return new KeyHistory(log, log.link(position));
+    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,7 +49,7 @@ final class Format4Cleaner {
             next = row;
             return false;
           }
-          if (isDeletion(StateBytes.newest(value))) {
+          if (!StateBytes.exists(value)) {
             found.add(row);
           }
           return true;
@@ -62,10 +61,6 @@ final class Format4Cleaner {
     return kept.format4Through() == 0 || kept.collectedThrough() < kept.format4Through();
   }
 
-  private static boolean isDeletion(Version version) {
-    return !version.state().exists();
-  }
-
   /**
    * Adds to {@code removal} the tombstones that have not been overwritten since the scan. Returns
    * whether the cleanup is then complete.
@@ -73,7 +68,7 @@ final class Format4Cleaner {
   boolean remove(List<byte[]> deletions, Generations kept, RowBatch removal) {
     for (byte[] row : deletions) {
       byte[] value = database.get(StateFamily.NEWEST, row);
-      if (value != null && isDeletion(StateBytes.newest(value))) {
+      if (value != null && !StateBytes.exists(value)) {
         removal.delete(StateFamily.NEWEST, row);
       }
     }

@@ -1,27 +1,37 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.RecordSize;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * The row format of the journal. Consecutive records share a row, whose key is the order ID of the
- * first.
+ * The row format of the journal. Reading one value reads its whole row, so rows are small. Short
+ * records share a row. Since format 8, a long record is split into <em>parts</em>, each a record
+ * with some of the effects.
  *
  * <pre>
- *   row      BE64 order ID of the first record
- *   value    0x00, then of each record: BE32 length, {@link RecordCodec}
- *            or one record alone, which never begins with 0x00
+ *   BE64 order ID of the first record    0x00, then of each record: BE32 length, record
+ *   BE64 order ID                        one record, which never begins with 0x00, 0x01 or 0x02
+ *   BE64 order ID                        0x01, BE32 number of further parts, the first part
+ *   BE64 order ID, 0x00, BE32 number     0x02, a further part
  * </pre>
  */
 final class JournalRows {
-  /** The target size of a row. It is small, because reading one record reads its whole row. */
-  private static final int ROW_BYTES = 8 << 10;
+  /** The target size of a row. */
+  static final int ROW_BYTES = 4 << 10;
 
   private static final byte SEVERAL = 0;
+  private static final byte FIRST_PART = 1;
+  private static final byte FURTHER_PART = 2;
+
+  /** About the size of an encoded effect without its key and value. */
+  private static final int EFFECT_BYTES = 24;
 
   private JournalRows() {}
 
@@ -29,43 +39,148 @@ final class JournalRows {
     return ByteBuffer.allocate(Long.BYTES).putLong(order).array();
   }
 
-  /** Puts {@code records}, which follow each other, into {@code rows}. */
-  static void put(List<JournalRecord> records, RowBatch rows) {
-    List<RecordCodec.Measured> row = new ArrayList<>();
-    int bytes = 1;
-    long first = 0;
-    for (JournalRecord each : records) {
-      if (row.isEmpty()) {
-        first = each.order();
-      }
-      RecordCodec.Measured measured = new RecordCodec.Measured(each);
-      row.add(measured);
-      bytes += Integer.BYTES + measured.length();
-      if (bytes >= ROW_BYTES) {
-        rows.put(StateFamily.JOURNAL, key(first), encode(row, bytes));
-        row.clear();
-        bytes = 1;
-      }
-    }
-    if (!row.isEmpty()) {
-      rows.put(StateFamily.JOURNAL, key(first), encode(row, bytes));
-    }
+  /**
+   * The key of the row at a <em>place</em>, which says where an effect of {@code order} is. An even
+   * place is twice the number of records before it in its row. An odd one is twice the number of
+   * its part, plus 1. So one point lookup finds a value; a backward seek takes ten times as long.
+   */
+  static byte[] key(long order, int place) {
+    return place % 2 == 0 ? key(order - place / 2) : partKey(order, place / 2);
   }
 
-  private static byte[] encode(List<RecordCodec.Measured> records, int bytes) {
+  static byte[] partKey(long order, int part) {
+    ByteBuffer row = ByteBuffer.allocate(Long.BYTES + 1 + Integer.BYTES);
+    return row.putLong(order).put((byte) 0).putInt(part).array();
+  }
+
+  /** The place of each effect of {@code record}, whose row begins with {@code firstOrder}. */
+  static int[] places(JournalRecord record, long firstOrder) {
+    int[] places = new int[record.effects().size()];
+    Arrays.fill(places, 2 * (int) (record.order() - firstOrder));
+    if (isLong(record)) {
+      List<List<Effect>> parts = parts(record.effects());
+      int from = parts.getFirst().size();
+      for (int part = 1; part < parts.size(); part++) {
+        Arrays.fill(places, from, from + parts.get(part).size(), 2 * part + 1);
+        from += parts.get(part).size();
+      }
+    }
+    return places;
+  }
+
+  private static boolean isLong(JournalRecord record) {
+    return record.effects().size() > 1
+        && RecordSize.of(List.of(), record.effects()) > 2 * ROW_BYTES;
+  }
+
+  /** A key that sorts after all rows of {@code order}, and before those of the next order ID. */
+  static byte[] end(long order) {
+    return ByteBuffer.allocate(Long.BYTES + 1).putLong(order).put((byte) 1).array();
+  }
+
+  /** The order ID of the first record in a row. */
+  static long order(byte[] key) {
+    return ByteBuffer.wrap(key).getLong();
+  }
+
+  static boolean isFurtherPart(byte[] key) {
+    return key.length > Long.BYTES;
+  }
+
+  /** Whether the row holds records with their lengths, from {@link #recordsAt} on. */
+  static boolean hasSeveral(byte[] value) {
+    return value.length > 0 && value[0] == SEVERAL;
+  }
+
+  /** Where the records of a row begin. */
+  static int recordsAt(byte[] value) {
+    return switch (value.length == 0 ? -1 : value[0]) {
+      case SEVERAL, FURTHER_PART -> 1;
+      case FIRST_PART -> 1 + Integer.BYTES;
+      default -> 0;
+    };
+  }
+
+  /** The number of rows after this one that belong to its record. */
+  static int furtherParts(byte[] value) {
+    boolean isFirstPart = value.length > Integer.BYTES && value[0] == FIRST_PART;
+    return isFirstPart ? ByteBuffer.wrap(value).getInt(1) : 0;
+  }
+
+  /** Puts consecutive records into one row. With {@code splits}, a long one may take several. */
+  static void put(List<JournalRecord> records, boolean splits, RowBatch rows) {
+    if (splits && records.size() == 1 && isLong(records.getFirst())) {
+      putParts(records.getFirst(), rows);
+      return;
+    }
+    List<RecordCodec.Measured> measured = new ArrayList<>(records.size());
+    int bytes = 1;
+    for (JournalRecord each : records) {
+      measured.add(new RecordCodec.Measured(each));
+      bytes += Integer.BYTES + measured.getLast().length();
+    }
     ByteBuffer row = ByteBuffer.allocate(bytes).put(SEVERAL);
-    for (RecordCodec.Measured each : records) {
+    for (RecordCodec.Measured each : measured) {
       each.putInto(row.putInt(each.length()));
     }
-    return row.array();
+    rows.put(StateFamily.JOURNAL, key(records.getFirst().order()), row.array());
   }
 
-  /** Up to {@code countMax} records of a row, those after {@code order}, ascending. */
+  private static void putParts(JournalRecord whole, RowBatch rows) {
+    List<List<Effect>> parts = parts(whole.effects());
+    RecordCodec.Measured first = new RecordCodec.Measured(with(whole, parts.getFirst()));
+    ByteBuffer row = ByteBuffer.allocate(1 + Integer.BYTES + first.length());
+    first.putInto(row.put(FIRST_PART).putInt(parts.size() - 1));
+    rows.put(StateFamily.JOURNAL, key(whole.order()), row.array());
+    for (int number = 1; number < parts.size(); number++) {
+      RecordCodec.Measured part =
+          new RecordCodec.Measured(
+              new JournalRecord(
+                  whole.order(), whole.origin(), List.of(), parts.get(number), whole.digest(), 0));
+      row = ByteBuffer.allocate(1 + part.length());
+      part.putInto(row.put(FURTHER_PART));
+      rows.put(StateFamily.JOURNAL, partKey(whole.order(), number), row.array());
+    }
+  }
+
+  private static List<List<Effect>> parts(List<Effect> effects) {
+    List<List<Effect>> parts = new ArrayList<>();
+    int from = 0;
+    long bytes = 0;
+    for (int i = 0; i < effects.size(); i++) {
+      Effect effect = effects.get(i);
+      long more = EFFECT_BYTES + effect.key().length() + PageLimit.bytesOf(effect.state());
+      if (i > from && bytes + more > ROW_BYTES) {
+        parts.add(effects.subList(from, i));
+        from = i;
+        bytes = 0;
+      }
+      bytes += more;
+    }
+    parts.add(effects.subList(from, effects.size()));
+    return parts;
+  }
+
+  /** {@code record} with other effects. */
+  static JournalRecord with(JournalRecord record, List<Effect> effects) {
+    return new JournalRecord(
+        record.order(),
+        record.origin(),
+        record.labels(),
+        effects,
+        record.digest(),
+        record.bytesBefore(),
+        record.side());
+  }
+
+  /** Up to {@code countMax} records of a row, those after {@code order}. A part counts as one. */
   static List<JournalRecord> after(long order, int countMax, byte[] key, byte[] value) {
-    long next = ByteBuffer.wrap(key).getLong();
+    long next = order(key);
     try {
-      if (value.length == 0 || value[0] != SEVERAL) {
-        return next > order ? List.of(RecordCodec.decode(value)) : List.of();
+      if (!hasSeveral(value)) {
+        return next > order
+            ? List.of(RecordCodec.decode(Arrays.copyOfRange(value, recordsAt(value), value.length)))
+            : List.of();
       }
       List<JournalRecord> records = new ArrayList<>();
       ByteBuffer rest = ByteBuffer.wrap(value, 1, value.length - 1);
@@ -82,7 +197,11 @@ final class JournalRows {
       }
       return records;
     } catch (IllegalArgumentException | BufferUnderflowException e) {
-      throw StorageFailure.unreadable("a row of the journal", String.valueOf(e.getMessage()));
+      throw unreadable(e);
     }
+  }
+
+  static StorageFailure unreadable(Exception cause) {
+    return StorageFailure.unreadable("a row of the journal", String.valueOf(cause.getMessage()));
   }
 }

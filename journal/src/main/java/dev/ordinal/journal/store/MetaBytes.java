@@ -22,6 +22,7 @@ import java.util.List;
 final class MetaBytes {
   static final byte[] OWNER_ROW = "owner".getBytes(StandardCharsets.US_ASCII);
   static final byte[] GENERATIONS_ROW = "generations".getBytes(StandardCharsets.US_ASCII);
+  static final byte[] LAYOUT_ROW = "layout".getBytes(StandardCharsets.US_ASCII);
 
   /** Format 4 and older only: the last garbage collected order ID. */
   static final byte[] COLLECTED_ROW = "collected".getBytes(StandardCharsets.US_ASCII);
@@ -29,7 +30,7 @@ final class MetaBytes {
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
   /** The newest format that this program reads. It is written from feature level 0.3 on. */
-  static final int FORMAT = 7;
+  static final int FORMAT = 8;
 
   /** The format that is written at lower feature levels, so that version 0.2 can still read it. */
   static final int FORMAT_0_2 = 6;
@@ -112,13 +113,13 @@ final class MetaBytes {
     if (formatAt(settings.level()) == FORMAT_0_2) {
       return new byte[] {level};
     }
-    ByteBuffer bytes = ByteBuffer.allocate(2 + (5 + times.setbacks().size()) * Long.BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(2 + (6 + times.setbacks().size()) * Long.BYTES);
     bytes.put(level).putLong(settings.quotaBytes());
     bytes.putLong(settings.lastBackup().order()).putLong(settings.lastBackup().completeAtMillis());
     bytes.putLong(times.lastMillis()).putLong(times.floorMillis());
     bytes.put((byte) times.setbacks().size());
     times.setbacks().forEach(bytes::putLong);
-    return bytes.array();
+    return bytes.putLong(settings.compactionMark()).array();
   }
 
   private static byte[] encode(List<Hold> holds) {
@@ -189,7 +190,22 @@ final class MetaBytes {
     return formatAt(level) == FORMAT_0_2
         ? new StoreSettings(level, StoreSettings.AUTOMATIC_QUOTA)
         : new StoreSettings(
-            level, buffer.getLong(), new LastBackup(buffer.getLong(), buffer.getLong()));
+            level,
+            buffer.getLong(),
+            new LastBackup(buffer.getLong(), buffer.getLong()),
+            compactionMark(buffer));
+  }
+
+  /** Takes the mark off the end of the row, behind the times. Formats before 8 have none. */
+  private static long compactionMark(ByteBuffer buffer) {
+    ByteBuffer rest = buffer.duplicate();
+    WallTimes _ = times(rest);
+    if (!rest.hasRemaining()) {
+      return 0;
+    }
+    long mark = rest.getLong();
+    buffer.limit(buffer.limit() - Long.BYTES);
+    return mark;
   }
 
   private static List<Hold> holds(ByteBuffer buffer) {

@@ -8,7 +8,7 @@ import dev.ordinal.journal.transaction.Value;
  * values reach {@code bytesMax}. So even a larger row fits into a page.
  *
  * @param isBulk whether the page is one of very many that are each read once, as for a backup. It
- *     is then read ahead from the disk, and evicts nothing from the block cache
+ *     is then read ahead from the disk, and its cursors do not fill the block cache
  */
 public record PageLimit(int rowsMax, long bytesMax, boolean isBulk) {
   public PageLimit {

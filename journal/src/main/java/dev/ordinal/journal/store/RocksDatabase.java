@@ -3,10 +3,10 @@ package dev.ordinal.journal.store;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -42,7 +42,7 @@ final class RocksDatabase implements StateDatabase {
   private final RocksDB database;
   private final SizeMeter meter;
   private final List<ColumnFamilyHandle> handles = new ArrayList<>();
-  private final Map<StateFamily, ColumnFamilyHandle> families = new EnumMap<>(StateFamily.class);
+  private final Map<StateFamily, ColumnFamilyHandle> families = new ConcurrentHashMap<>();
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
   private final FlushOptions waiting = new FlushOptions().setWaitForFlush(true);
   private final ReadOptions reading = new ReadOptions();
@@ -61,7 +61,7 @@ final class RocksDatabase implements StateDatabase {
         .setErrorIfExists(create);
     List<StateFamily> known =
         Arrays.stream(StateFamily.values())
-            .filter(family -> mode != Mode.READ || present.contains(family.label()))
+            .filter(family -> present.contains(family.label()) || isCreatedOnOpen(family, mode))
             .toList();
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
     descriptors.add(
@@ -90,6 +90,29 @@ final class RocksDatabase implements StateDatabase {
       families.put(family, opened.next());
     }
     merger = new TableMerger(database, families);
+  }
+
+  private static boolean isCreatedOnOpen(StateFamily family, Mode mode) {
+    return mode != Mode.READ && family != StateFamily.VALUES;
+  }
+
+  /** Creates {@link StateFamily#VALUES}. The format that allows it must be durable first. */
+  private synchronized ColumnFamilyHandle createValues() throws RocksDBException {
+    StateFamily family = StateFamily.VALUES;
+    if (lacks(family)) {
+      database.flush(waiting, List.copyOf(families.values()));
+      byte[] name = StateFamily.encode(family.label());
+      ColumnFamilyHandle created =
+          database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(family)));
+      handles.add(created);
+      merger.add(family, created);
+      families.put(family, created);
+    }
+    return handle(family);
+  }
+
+  private boolean lacks(StateFamily family) {
+    return family == StateFamily.VALUES && !families.containsKey(family);
   }
 
   static RocksDatabase create(Path dir, StateMemory memory) throws RocksDBException {
@@ -181,7 +204,7 @@ final class RocksDatabase implements StateDatabase {
   public byte @Nullable [] get(StateFamily family, byte[] row) {
     closeGuard.enter();
     try {
-      return database.get(handle(family), reading, row);
+      return lacks(family) ? null : database.get(handle(family), reading, row);
     } catch (RocksDBException e) {
       throw unread(e);
     } finally {
@@ -202,7 +225,9 @@ final class RocksDatabase implements StateDatabase {
   private Cursor cursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
     closeGuard.enter();
     try {
-      return new RocksCursor(family, end, isBulk);
+      // The default family is always empty.
+      return new RocksCursor(
+          lacks(family) ? database.getDefaultColumnFamily() : handle(family), end, isBulk);
     } catch (RuntimeException e) {
       closeGuard.leave();
       throw e;
@@ -214,7 +239,7 @@ final class RocksDatabase implements StateDatabase {
     private final ReadOptions bounded = new ReadOptions();
     private final RocksIterator rows;
 
-    private RocksCursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
+    private RocksCursor(ColumnFamilyHandle family, byte @Nullable [] end, boolean isBulk) {
       if (isBulk) {
         bounded.setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
       }
@@ -222,7 +247,7 @@ final class RocksDatabase implements StateDatabase {
       if (bound != null) {
         bounded.setIterateUpperBound(bound);
       }
-      rows = database.newIterator(handle(family), bounded);
+      rows = database.newIterator(family, bounded);
     }
 
     @Override
@@ -281,7 +306,7 @@ final class RocksDatabase implements StateDatabase {
     closeGuard.enter();
     try (WriteBatch batch = new WriteBatch(rows.bytes())) {
       for (RowBatch.Edit edit : rows.edits()) {
-        ColumnFamilyHandle family = handle(edit.family());
+        ColumnFamilyHandle family = lacks(edit.family()) ? createValues() : handle(edit.family());
         switch (edit.kind()) {
           case PUT -> batch.put(family, edit.row(), edit.value());
           case DELETE -> batch.delete(family, edit.row());
@@ -310,8 +335,9 @@ final class RocksDatabase implements StateDatabase {
     }
   }
 
+  /** Under the monitor, or it could miss a new family and still flush rows that rely on it. */
   @Override
-  public void flush() {
+  public synchronized void flush() {
     closeGuard.enter();
     try {
       database.flush(waiting, List.copyOf(families.values()));

@@ -1,7 +1,7 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.state.Head;
+import java.lang.foreign.Arena;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -10,9 +10,14 @@ import java.util.function.UnaryOperator;
 public final class RocksStateStore extends RowStateStore {
   private final RocksDatabase files;
 
-  private RocksStateStore(RocksDatabase files, StateDatabase database, StateMemory memory) {
-    super(database, memory, SavePolicy.CHECKPOINT_BYTES);
+  /** The index is outside the heap, so that its size does not lengthen garbage collections. */
+  private final Arena indexMemory;
+
+  private RocksStateStore(
+      RocksDatabase files, StateDatabase database, StateMemory memory, Arena indexMemory) {
+    super(database, memory, bytes -> indexMemory.allocate(bytes, Long.BYTES).asByteBuffer());
     this.files = files;
+    this.indexMemory = indexMemory;
   }
 
   /**
@@ -39,13 +44,15 @@ public final class RocksStateStore extends RowStateStore {
   public static RocksStateStore open(
       Path dir, StateOwner owner, StateMemory memory, UnaryOperator<StateDatabase> between) {
     RocksDatabase files = StateDirectory.open(dir, owner, memory);
+    Arena indexMemory = Arena.ofShared();
     try {
       StateDirectory.raiseFormat(files, owner);
-      RocksStateStore store = new RocksStateStore(files, between.apply(files), memory);
+      RocksStateStore store = new RocksStateStore(files, between.apply(files), memory, indexMemory);
       files.mergeSoon();
       return store;
     } catch (RuntimeException e) {
       files.close();
+      indexMemory.close();
       throw e;
     }
   }
@@ -92,12 +99,14 @@ public final class RocksStateStore extends RowStateStore {
 
   /** The size on disk, without unflushed changes. */
   public StateSize size() {
-    return files.size();
+    StateSize size = files.size();
+    return new StateSize(size.fileBytes(), size.liveBytes() + referencedBytes());
   }
 
   @Override
   public void compact() {
     checkpoint();
+    moveAllValues();
     long _ = flush();
     files.purgeSoon();
   }
@@ -105,5 +114,13 @@ public final class RocksStateStore extends RowStateStore {
   @Override
   public boolean isCompacting() {
     return files.isPurging();
+  }
+
+  @Override
+  synchronized void release() {
+    super.release();
+    if (indexMemory.scope().isAlive()) {
+      indexMemory.close();
+    }
   }
 }

@@ -4,20 +4,27 @@ import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.SessionImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Value;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,53 +39,64 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class RowStateStore implements StateStore permits RocksStateStore {
 
-  private static final int REPLAYED_RECORDS = 1024;
+  /** A step of loading the index reads a row for each so many of its bytes, within limits. */
+  private static final int INDEX_BYTES_PER_ROW = 1 << 10;
 
-  /** The page size of scans that need only the keys. */
-  private static final long KEYS_PAGE_BYTES = 1L << 20;
+  private static final int LOADED_ROWS_MAX = 20_000;
 
   private final StateDatabase database;
-  private final ReadCache readCache;
   private final JournalReader journal;
-  private final VersionReader reader;
   private final StateWriter writer;
+  private final VersionIndex index;
+  private final IndexLoader loader;
+  private final ValueCache cache;
+  private final KeyReader reader;
 
-  /** Apply thread only. */
-  private final ApplyCache applyCache;
+  /** Opens the state in {@code database}, and takes ownership of the database. */
+  public RowStateStore(StateDatabase database, StateMemory memory) {
+    this(database, memory, ByteBuffer::allocate);
+  }
 
-  /**
-   * Opens the state in {@code database}, and takes ownership of the database.
-   *
-   * @param checkpointBytes see {@link SavePolicy#checkpointBytes}
-   */
-  public RowStateStore(StateDatabase database, StateMemory memory, long checkpointBytes) {
+  /** {@code indexMemory} allocates so many bytes for the index. */
+  RowStateStore(StateDatabase database, StateMemory memory, IntFunction<ByteBuffer> indexMemory) {
     this.database = database;
-    this.readCache = new ReadCache(memory.readCacheBytes());
-    this.applyCache = new ApplyCache(memory.applyCacheBytes());
     this.journal = new JournalReader(database);
-    this.writer = new StateWriter(database, new SavePolicy(checkpointBytes), readCache::remove);
-    this.reader = new VersionReader(database, writer::generations);
+    this.writer = new StateWriter(database, new SavePolicy(memory.checkpointBytes()));
+    this.index = new VersionIndex(memory.indexBytes(), indexMemory);
+    int stepRows = Math.clamp(memory.indexBytes() / INDEX_BYTES_PER_ROW, 1, LOADED_ROWS_MAX);
+    this.loader = new IndexLoader(database, index, stepRows);
+    this.cache = new ValueCache(memory.cacheBytes());
+    this.reader = new KeyReader(database, writer, index, cache);
     replay();
   }
 
   /** Rebuilds the dirty keys from the records after the last checkpoint. */
   private void replay() {
-    long order = writer.generations().writtenThrough();
-    while (order < head().order().order()) {
-      List<JournalRecord> records = recordsAfter(order, REPLAYED_RECORDS);
-      if (records.isEmpty()) {
-        throw JournalReader.missing(order + 1);
-      }
-      addVersions(records);
-      order = records.getLast().order();
+    journal.forEachRow(
+        writer.generations().writtenThrough(),
+        head().order().order(),
+        row -> {
+          row.forEach(each -> addVersions(each, row.getFirst().order(), this::replacedInReplay));
+          writer.relieveReplay(row.getLast().order());
+        });
+  }
+
+  /**
+   * The index is still empty, and a lookup for each key would delay the start by seconds. So the
+   * next checkpoint makes them, in the background. Only format 4 left tombstones to be looked up.
+   */
+  private byte[] replacedInReplay(Effect effect) {
+    if (effect.priorOrder() != 0) {
+      return StateBytes.unread(effect.priorOrder());
     }
+    return writer.generations().format4Through() == 0 ? StateBytes.NONE : newest(effect.key());
   }
 
   /** The state before the first slot, in a {@link MemoryDatabase}: for one thread only. */
   public static RowStateStore inMemory(Head initial) {
     StateDatabase database = new MemoryDatabase();
     format(database, 0, initial);
-    return new RowStateStore(database, StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
+    return new RowStateStore(database, StateMemory.SMALL);
   }
 
   /** Writes the metadata of a state without history into {@code empty}, and flushes it. */
@@ -100,31 +118,50 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public void write(Changes changes) {
-    writer.write(changes, () -> addVersions(changes.records()));
+    writer.write(
+        changes,
+        () -> {
+          Delta delta = writer.unsaved().delta();
+          for (JournalRecord each : changes.records()) {
+            addVersions(each, delta.rowFirst(each.order()), effect -> newest(effect.key()));
+          }
+        });
   }
 
-  private void addVersions(List<JournalRecord> records) {
-    for (JournalRecord each : records) {
-      for (Effect effect : each.effects()) {
-        writer.add(effect, each.order(), this::newest);
-        applyCache.put(effect.key(), effect.version(each.order()));
+  /** {@code rowFirst} is the first order ID of the record's row in the journal. */
+  private void addVersions(JournalRecord record, long rowFirst, Function<Effect, byte[]> replaced) {
+    int[] places = JournalRows.places(record, rowFirst);
+    for (int i = 0; i < places.length; i++) {
+      Effect effect = record.effects().get(i);
+      Version version = effect.version(record.order());
+      byte[] header = StateBytes.withoutValue(version, places[i]);
+      writer.unsaved().keys().add(effect, writer.layout().row(version, header), replaced);
+      index.put(effect.key(), effect.state().exists() ? header : StateBytes.NONE);
+      if (effect.state() instanceof KeyState.Stored(Value value)) {
+        cache.refresh(effect.key(), record.order(), value);
       }
     }
   }
 
-  /** The newest version or tombstone of {@code key}. Its order ID is 0 if there is none. */
-  private Version newest(Key key) {
-    Version version = applyCache.find(key);
-    if (version != null) {
-      return version;
+  /** The newest row of {@code key} without its value. It may be a tombstone. Apply thread only. */
+  private byte[] newest(Key key) {
+    byte[] row = index.find(key);
+    if (row == null) {
+      byte[] found = reader.row(key, Long.MAX_VALUE);
+      row = found == null ? StateBytes.NONE : StateBytes.withoutValue(found);
+      index.put(key, row);
     }
-    version = changed(key, Long.MAX_VALUE);
-    return applyCache.found(key, version != null ? version : reader.newest(key));
+    return row;
   }
 
-  /** Looks {@code key} up among the dirty keys. Null: the database must be asked. */
-  private @Nullable Version changed(Key key, long order) {
-    return reader.changed(writer.unsaved(), key, order, new JournalReader(database));
+  @Override
+  public boolean loadIndex() {
+    return loader.step();
+  }
+
+  @Override
+  public IndexFigures index() {
+    return index.figures();
   }
 
   @Override
@@ -139,7 +176,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public long nativeBytes() {
-    return database.nativeBytes();
+    return database.nativeBytes() + index.figures().bytes();
   }
 
   @Override
@@ -149,40 +186,44 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public @Nullable Version get(Key key, long order) {
-    Version newest = changed(key, Long.MAX_VALUE);
-    newest = newest != null ? newest : readCache.get(key, reader::newest);
-    if (newest == null || newest.order() <= order) {
-      return existing(reader.at(key, order, newest));
-    }
-    Version found = changed(key, order);
-    return existing(found != null ? found : reader.at(key, order, reader.newest(key)));
+    return reader.get(key, order);
   }
 
-  private static @Nullable Version existing(@Nullable Version version) {
-    return version != null && version.state().exists() ? version : null;
+  @Override
+  public boolean isInMemory(Key key, long order) {
+    return reader.isInMemory(key, order);
   }
 
   @Override
   public ScanPage scan(KeyRange range, long order, PageLimit limit) {
-    return reader.scan(writer.unsaved(), range, order, limit);
+    return reader.scan(range, order, limit);
+  }
+
+  @Override
+  public KeyPage scanKeys(KeyRange range, long order, int rowsMax) {
+    return reader.scanKeys(range, order, rowsMax);
+  }
+
+  @Override
+  public long count(KeyRange range, long order) {
+    return reader.count(range, order);
   }
 
   @Override
   public @Nullable Version latest(Key key) {
-    return existing(newest(key));
+    return StateBytes.exists(newest(key)) ? get(key, Long.MAX_VALUE) : null;
+  }
+
+  @Override
+  public @Nullable VersionHeader header(Key key) {
+    return StateBytes.header(newest(key));
   }
 
   @Override
   public List<Key> existingIn(KeyRange range, int max) {
-    List<Key> keys = new ArrayList<>();
-    Key start = range.start();
-    while (start != null && keys.size() < max) {
-      PageLimit limit = new PageLimit(max - keys.size(), KEYS_PAGE_BYTES);
-      ScanPage page = scan(new KeyRange(start, range.end()), Long.MAX_VALUE, limit);
-      page.rows().forEach(row -> keys.add(row.key()));
-      start = page.resumeAt();
-    }
-    return keys;
+    return max < 1
+        ? List.of()
+        : scanKeys(range, Long.MAX_VALUE, max).entries().stream().map(KeyPage.Entry::key).toList();
   }
 
   @Override
@@ -218,7 +259,17 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public @Nullable LeaseImage lease(long lease) {
-    byte[] end = lease == -1 ? null : LeaseBytes.headerRow(lease + 1);
+    return lease(lease, lease == -1 ? null : LeaseBytes.headerRow(lease + 1));
+  }
+
+  @Override
+  public @Nullable LeaseHeader leaseHeader(long lease) {
+    LeaseImage image = lease(lease, LeaseBytes.keyRow(lease, Key.EMPTY.successor()));
+    return image == null ? null : image.header();
+  }
+
+  /** Reads the lease's rows until {@code end}. */
+  private @Nullable LeaseImage lease(long lease, byte @Nullable [] end) {
     while (true) {
       WriteBuffer unsaved = writer.unsaved();
       List<LeaseImage> saved = LeaseBytes.images(database, LeaseBytes.headerRow(lease), end);
@@ -299,13 +350,23 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
         long _ = writer.flush();
       }
     } finally {
-      database.close();
+      release();
     }
   }
 
   /** Writes all buffered changes to the database, without flushing it. */
   final void checkpoint() {
     writer.writeBack(Trigger.DRAIN);
+  }
+
+  /** Copies what is needed out of all collected records, however busy the store is. */
+  final void moveAllValues() {
+    writer.moveAllValues();
+  }
+
+  /** The size of the present values that rows refer to. */
+  final long referencedBytes() {
+    return writer.layout().liveBytes();
   }
 
   /** Flushes without a checkpoint, as RocksDB does whenever a memtable is full. */
@@ -315,6 +376,11 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /** Closes as a crash would: what was not flushed is lost. */
   final void abandon() {
+    release();
+  }
+
+  /** Frees the database and all memory outside the heap. */
+  void release() {
     database.close();
   }
 }

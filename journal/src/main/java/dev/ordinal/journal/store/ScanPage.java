@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  *     turn out empty.
  */
 public record ScanPage(List<Row> rows, @Nullable Key resumeAt) {
-  static final ScanPage EMPTY = new ScanPage(List.of(), null);
-
   public ScanPage {
     rows = List.copyOf(rows);
   }

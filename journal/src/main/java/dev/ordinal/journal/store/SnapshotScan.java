@@ -1,7 +1,5 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.Row;
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
@@ -24,12 +22,13 @@ final class SnapshotScan implements AutoCloseable {
   private final Generations kept;
   private final long order;
   private final Newest newest;
-  private final WriteBuffer unsaved;
-  private final KeyRange range;
+
+  /** The active dirty keys, then the sealed ones. */
+  private final List<DirtyKeys.Cursor> dirty;
+
   private final List<Superseded> ended = new ArrayList<>();
 
-  /** The next key of {@link #unsaved}; null: there is none. */
-  private @Nullable Key changed;
+  private byte[] row = StateBytes.NONE;
 
   /** What to read. See {@link PageLimit} for {@code isBulk}. */
   record Query(KeyRange range, long order, boolean isBulk) {}
@@ -40,16 +39,18 @@ final class SnapshotScan implements AutoCloseable {
       Supplier<Generations> generations,
       WriteBuffer unsaved,
       Query query) {
-    this.range = query.range();
+    KeyRange range = query.range();
     this.reader = reader;
     this.journal = new JournalReader(database);
     this.order = query.order();
-    this.unsaved = unsaved;
-    this.changed = unsaved.first(range.start(), range);
+    this.dirty = List.of(unsaved.keys().in(range), unsaved.sealedKeys().in(range));
     // Open this cursor first: the generations listed afterwards have all that it superseded.
     this.newest = new Newest(database, query);
     this.kept = generations.get();
     try {
+      if (Objects.equals(range.start(), range.end())) {
+        return;
+      }
       newest.begin(range.start());
       if (order < kept.writtenThrough()) {
         for (Generation generation : kept.after(order)) {
@@ -64,45 +65,47 @@ final class SnapshotScan implements AutoCloseable {
     }
   }
 
-  /** The rows up to {@code limit}. */
-  ScanPage page(PageLimit limit) {
-    List<Row> rows = new ArrayList<>();
-    long bytes = 0;
-    for (Row row = next(); row != null; row = next()) {
-      rows.add(row);
-      bytes += row.key().length() + PageLimit.bytesOf(row.version().state());
-      if (rows.size() == limit.rowsMax() || bytes >= limit.bytesMax()) {
-        return new ScanPage(rows, row.key().successor());
-      }
-    }
-    return new ScanPage(rows, null);
-  }
-
-  /** The next existing key; null: there is none. */
-  private @Nullable Row next() {
+  /** Goes to the next existing key and returns it; null: there is none. */
+  @Nullable Key next() {
     for (Key key = least(); key != null; key = least()) {
-      Version version = take(key);
-      if (version != null && version.state().exists()) {
-        return new Row(key, version);
+      byte[] found = take(key);
+      if (found != null && StateBytes.exists(found)) {
+        row = found;
+        return key;
       }
     }
     return null;
   }
 
+  /** The row of the version of the key that {@link #next} has returned. */
+  byte[] row() {
+    return row;
+  }
+
   private @Nullable Key least() {
-    Key least = WriteBuffer.lesser(changed, newest.key);
+    Key least = newest.key;
+    for (DirtyKeys.Cursor each : dirty) {
+      least = lesser(least, each.key());
+    }
     for (Superseded each : ended) {
-      least = WriteBuffer.lesser(least, each.key);
+      least = lesser(least, each.key);
     }
     return least;
   }
 
-  /** Returns the version of {@code key}, and advances all cursors that are at this key. */
-  private @Nullable Version take(Key key) {
-    Version found = null;
-    if (Objects.equals(key, changed)) {
-      found = reader.changed(unsaved, key, order, journal);
-      changed = unsaved.first(key.successor(), range);
+  /** Null stands for the end of all keys. */
+  private static @Nullable Key lesser(@Nullable Key one, @Nullable Key other) {
+    return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
+  }
+
+  /** Returns the row of {@code key}, and advances all cursors that are at this key. */
+  private byte @Nullable [] take(Key key) {
+    byte[] found = null;
+    for (DirtyKeys.Cursor each : dirty) {
+      if (Objects.equals(key, each.key())) {
+        found = found != null ? found : each.rowAt(order);
+        each.advance();
+      }
     }
     boolean isKnown = found != null;
     for (Superseded each : ended) {
@@ -116,8 +119,8 @@ final class SnapshotScan implements AutoCloseable {
     }
     if (Objects.equals(key, newest.key)) {
       if (!isKnown) {
-        byte[] row = newest.rows.value();
-        found = StateBytes.orderOfNewest(row) <= order ? StateBytes.newest(row) : null;
+        byte[] last = newest.rows.value();
+        found = StateBytes.order(last) <= order ? last : null;
       }
       newest.advance();
     }

@@ -3,68 +3,71 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Value;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The row format of versions: order ID, age and state. In format 4, a superseded version has only
- * its state.
+ * The row format of versions. A row is either <em>inline</em>, with its whole state, or a
+ * {@linkplain ReferenceBytes reference}. Both begin with the order ID. In format 4, a superseded
+ * version has only its state.
  *
  * <pre>
+ *   inline   BE64 order ID, age, lease, state
+ *   age      0x10 BE64 created at, BE64 writes     nothing if it is unknown
+ *   lease    0x11 BE64 lease                       nothing if there is none
  *   state    0x00                                  deleted
  *            0x01 value                            stored
  *            0x02 BE64 value, BE64 low, BE64 high  counter
- *   newest   BE64 order ID, age, state
- *   age      0x10 BE64 created at, BE64 writes     nothing if it is unknown
  * </pre>
  */
 final class StateBytes {
   private static final byte DELETED = 0;
   private static final byte STORED = 1;
   private static final byte COUNTER = 2;
+  private static final byte UNREAD = 3;
   private static final byte AGE = 0x10;
+  private static final byte LEASE = 0x11;
   private static final int AGE_BYTES = 1 + 2 * Long.BYTES;
+  private static final int LEASE_BYTES = 1 + Long.BYTES;
   private static final int COUNTER_BYTES = 1 + 3 * Long.BYTES;
+
+  /** Stands for a key that has no row: a tombstone with order ID 0. It is never stored. */
+  static final byte[] NONE = inline(new Version(0, KeyState.DELETED));
 
   private StateBytes() {}
 
-  static byte[] ofNewest(Version version) {
-    byte[] row = new byte[lengthOfNewest(version)];
-    putNewest(ByteBuffer.wrap(row), 0, version);
-    return row;
-  }
-
-  static int lengthOfNewest(Version version) {
-    int age = version.age().equals(KeyAge.UNKNOWN) ? 0 : AGE_BYTES;
-    return Long.BYTES + age + length(version.state());
-  }
-
-  /** Writes the row to {@code at}, without moving the buffer's position. */
-  static void putNewest(ByteBuffer buffer, int at, Version version) {
-    int next = at + Long.BYTES;
-    buffer.putLong(at, version.order());
-    KeyAge age = version.age();
-    if (!age.equals(KeyAge.UNKNOWN)) {
-      buffer.put(next, AGE).putLong(next + 1, age.createdAt());
-      buffer.putLong(next + 1 + Long.BYTES, age.writes());
-      next += AGE_BYTES;
+  static byte[] inline(Version version) {
+    boolean hasAge = !version.age().equals(KeyAge.UNKNOWN);
+    boolean hasLease = version.lease() != Version.NO_LEASE;
+    int optional = (hasAge ? AGE_BYTES : 0) + (hasLease ? LEASE_BYTES : 0);
+    ByteBuffer row = ByteBuffer.allocate(Long.BYTES + optional + length(version.state()));
+    row.putLong(version.order());
+    if (hasAge) {
+      row.put(AGE).putLong(version.age().createdAt()).putLong(version.age().writes());
     }
-    put(buffer, next, version.state());
-  }
-
-  private static void put(ByteBuffer buffer, int at, KeyState state) {
-    switch (state) {
-      case KeyState.Deleted() -> buffer.put(at, DELETED);
-      case KeyState.Stored(Value value) -> buffer.put(at, STORED).put(at + 1, value.bytes());
+    if (hasLease) {
+      row.put(LEASE).putLong(version.lease());
+    }
+    switch (version.state()) {
+      case KeyState.Deleted() -> row.put(DELETED);
+      case KeyState.Stored(Value value) -> row.put(STORED).put(value.bytes());
       case KeyState.Counter(long value, Bounds bounds) ->
-          buffer
-              .put(at, COUNTER)
-              .putLong(at + 1, value)
-              .putLong(at + 1 + Long.BYTES, bounds.low())
-              .putLong(at + 1 + 2 * Long.BYTES, bounds.high());
+          row.put(COUNTER).putLong(value).putLong(bounds.low()).putLong(bounds.high());
     }
+    return row.array();
+  }
+
+  /** Stands for the row of an existing version that was not looked up. It is never stored. */
+  static byte[] unread(long order) {
+    return ByteBuffer.allocate(Long.BYTES + 1).putLong(order).put(UNREAD).array();
+  }
+
+  static boolean isUnread(byte[] row) {
+    return row.length == Long.BYTES + 1 && row[Long.BYTES] == UNREAD;
   }
 
   private static int length(KeyState state) {
@@ -75,49 +78,103 @@ final class StateBytes {
     };
   }
 
-  static Version newest(byte[] row) {
-    return newest(row, 0, row.length);
+  /** A reference if {@code version} has a value. Counters and tombstones are always inline. */
+  static byte[] withoutValue(Version version, int place) {
+    return version.state() instanceof KeyState.Stored
+        ? ReferenceBytes.encode(VersionHeader.of(version), place)
+        : inline(version);
   }
 
-  /** The version whose row has {@code length} bytes from {@code from} on. */
-  static Version newest(byte[] bytes, int from, int length) {
-    if (length <= Long.BYTES) {
-      throw StorageFailure.unreadable("the newest version of a key", length + " bytes long");
+  /** The same for any row. The place of an inline value is not known, so it is a guess. */
+  static byte[] withoutValue(byte[] row) {
+    if (ReferenceBytes.isReference(row)) {
+      int length = ReferenceBytes.decode(row).copyAt();
+      return length == row.length ? row : Arrays.copyOf(row, length);
     }
-    ByteBuffer buffer = ByteBuffer.wrap(bytes);
-    long order = buffer.getLong(from);
-    int next = from + Long.BYTES;
-    if (bytes[next] != AGE || length <= Long.BYTES + AGE_BYTES) {
-      return new Version(order, state(bytes, next, from + length));
-    }
-    KeyAge age = new KeyAge(buffer.getLong(next + 1), buffer.getLong(next + 1 + Long.BYTES));
-    return new Version(order, state(bytes, next + AGE_BYTES, from + length), age);
+    VersionHeader header = row[stateAt(row)] == STORED ? header(row) : null;
+    return header == null ? row : ReferenceBytes.encode(header, 0);
   }
 
-  static long orderOfNewest(byte[] row) {
+  static long order(byte[] row) {
+    requireOrder(row);
     return ByteBuffer.wrap(row).getLong(0);
   }
 
+  /** False for a tombstone. */
+  static boolean exists(byte[] row) {
+    return row[stateAt(row)] != DELETED;
+  }
+
+  /** The header in any row; null for a tombstone. */
+  static @Nullable VersionHeader header(byte[] row) {
+    if (ReferenceBytes.isReference(row)) {
+      return ReferenceBytes.decode(row).header();
+    }
+    int at = stateAt(row);
+    if (row[at] == STORED) {
+      return new VersionHeader(order(row), age(row), lease(row), row.length - at - 1, null);
+    }
+    return state(row, at) instanceof KeyState.Counter counter
+        ? new VersionHeader(order(row), age(row), lease(row), 0, counter)
+        : null;
+  }
+
+  /** The version in an inline row. */
+  static Version version(byte[] row) {
+    return new Version(order(row), state(row, stateAt(row)), age(row), lease(row));
+  }
+
+  /** The state in a row of format 4's history. */
   static KeyState superseded(byte[] row) {
     if (row.length == 0) {
       throw StorageFailure.unreadable("a superseded version of a key", "it is empty");
     }
-    return state(row, 0, row.length);
+    return state(row, 0);
   }
 
-  private static KeyState state(byte[] bytes, int from, int to) {
-    byte kind = bytes[from];
-    if (kind == STORED) {
-      return new KeyState.Stored(Value.wrap(Arrays.copyOfRange(bytes, from + 1, to)));
+  private static void requireOrder(byte[] row) {
+    if (row.length <= Long.BYTES) {
+      throw StorageFailure.unreadable("a version of a key", row.length + " bytes long");
     }
-    if (kind == DELETED && to == from + 1) {
+  }
+
+  private static int leaseAt(byte[] row) {
+    requireOrder(row);
+    boolean hasAge = row[Long.BYTES] == AGE && Long.BYTES + AGE_BYTES < row.length;
+    return hasAge ? Long.BYTES + AGE_BYTES : Long.BYTES;
+  }
+
+  private static int stateAt(byte[] row) {
+    int at = leaseAt(row);
+    return row[at] == LEASE && at + LEASE_BYTES < row.length ? at + LEASE_BYTES : at;
+  }
+
+  private static KeyAge age(byte[] row) {
+    if (leaseAt(row) == Long.BYTES) {
+      return KeyAge.UNKNOWN;
+    }
+    ByteBuffer buffer = ByteBuffer.wrap(row, Long.BYTES + 1, AGE_BYTES - 1);
+    return new KeyAge(buffer.getLong(), buffer.getLong());
+  }
+
+  private static long lease(byte[] row) {
+    int at = leaseAt(row);
+    return at == stateAt(row) ? Version.NO_LEASE : ByteBuffer.wrap(row).getLong(at + 1);
+  }
+
+  private static KeyState state(byte[] row, int from) {
+    byte kind = row[from];
+    if (kind == STORED) {
+      return new KeyState.Stored(Value.wrap(Arrays.copyOfRange(row, from + 1, row.length)));
+    }
+    if (kind == DELETED && row.length == from + 1) {
       return KeyState.DELETED;
     }
-    if (kind == COUNTER && to == from + COUNTER_BYTES) {
-      ByteBuffer buffer = ByteBuffer.wrap(bytes, from + 1, COUNTER_BYTES - 1);
+    if (kind == COUNTER && row.length == from + COUNTER_BYTES) {
+      ByteBuffer buffer = ByteBuffer.wrap(row, from + 1, COUNTER_BYTES - 1);
       return new KeyState.Counter(buffer.getLong(), new Bounds(buffer.getLong(), buffer.getLong()));
     }
     throw StorageFailure.unreadable(
-        "the state of a key", "kind %d with %d bytes".formatted(kind, to - from));
+        "the state of a key", "kind %d with %d bytes".formatted(kind, row.length - from));
   }
 }

@@ -53,7 +53,7 @@ final class StateDirectory {
 
   /**
    * Raises a state of format 4 or 5 to format 6, before rows are written that an older program
-   * would misread. Format 7 follows with the feature level.
+   * would misread. Format 8 follows with the feature level.
    */
   static void raiseFormat(RocksDatabase database, StateOwner owner) {
     if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) >= MetaBytes.FORMAT_0_2) {

@@ -7,12 +7,13 @@ import java.util.Locale;
 
 /** The column families of the state; docs/internals/storage-format.md has their rows. */
 public enum StateFamily {
-  /**
-   * The newest version of every existing key. Validating a put takes a point lookup of 1.5 µs here,
-   * and a Bloom filter rules out new keys. With all versions in one family it would take a seek of
-   * 10 µs.
-   */
+  /** The newest version of every existing key. {@link ValueLayout} says where its value is. */
   NEWEST,
+  /**
+   * By key, the values whose records were dropped. Only format 8 has it: an older program would
+   * report it as damage, so it is created with its first row.
+   */
+  VALUES,
   /** Older versions, by generation. A row is written once, and dropped with its file. */
   SUPERSEDED,
   /** The superseded versions of format 4 and older. */

@@ -45,7 +45,7 @@ public final class StateLoader implements AutoCloseable {
           throw new IllegalArgumentException("row %s follows row %s".formatted(row.key(), lastKey));
         }
         lastKey = row.key();
-        tables.put(row.key().bytes(), StateBytes.ofNewest(row.version()));
+        tables.put(row.key().bytes(), StateBytes.inline(row.version()));
       }
     } catch (RocksDBException e) {
       throw failed(dir, e);
@@ -64,7 +64,7 @@ public final class StateLoader implements AutoCloseable {
   /** Applies an effect of the record {@code order}. The version that it replaces is not kept. */
   public void apply(long order, Effect effect) {
     if (effect.state().exists()) {
-      put(StateFamily.NEWEST, effect.key().bytes(), StateBytes.ofNewest(effect.version(order)));
+      put(StateFamily.NEWEST, effect.key().bytes(), StateBytes.inline(effect.version(order)));
     } else {
       batch.delete(StateFamily.NEWEST, effect.key().bytes());
       writeIfFull();
@@ -96,7 +96,7 @@ public final class StateLoader implements AutoCloseable {
         range.start().bytes(),
         end == null ? null : end.bytes(),
         (key, version) -> {
-          each.accept(new Row(Key.wrap(key), StateBytes.newest(version)));
+          each.accept(new Row(Key.wrap(key), StateBytes.version(version)));
           return true;
         });
   }

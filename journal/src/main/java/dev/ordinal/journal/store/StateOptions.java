@@ -30,6 +30,9 @@ final class StateOptions implements AutoCloseable {
    */
   private static final double INDEX_SHARE = 0.8;
 
+  /** Less than a row of the journal, so that a block mostly holds one. */
+  private static final long JOURNAL_BLOCK_BYTES = JournalRows.ROW_BYTES * 3 / 4;
+
   private static final int BLOOM_BITS = 10;
   private static final double MEMTABLE_BLOOM_RATIO = 0.05;
 
@@ -92,7 +95,7 @@ final class StateOptions implements AutoCloseable {
 
   ColumnFamilyOptions family(StateFamily family) {
     return switch (family) {
-      case NEWEST ->
+      case NEWEST, VALUES ->
           versions(table().setFilterPolicy(bloom).setPartitionFilters(true).setBlockSize(4 * KIB))
               .setCompressionPerLevel(
                   List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
@@ -105,7 +108,8 @@ final class StateOptions implements AutoCloseable {
       case HISTORY -> versions(table());
       // Small flushes: syncs of the log wait while the disk takes one.
       case JOURNAL ->
-          droppedByFile(blobs(common(table()))).setWriteBufferSize(memory.memtableBytes() / 8);
+          droppedByFile(blobs(common(table().setBlockSize(JOURNAL_BLOCK_BYTES))))
+              .setWriteBufferSize(memory.memtableBytes() / 8);
       case SESSION, LEASE, META ->
           common(table()).setCompressionType(CompressionType.LZ4_COMPRESSION);
     };

@@ -4,7 +4,7 @@ package dev.ordinal.journal.store;
  * The size of a state on disk.
  *
  * @param fileBytes all its tables and blob files
- * @param liveBytes the newest versions of all keys, uncompressed. Overwriting or deleting them
- *     copies this much into the past. Versions that wait for a compaction count too
+ * @param liveBytes the newest versions of all keys, uncompressed. Dropping the past can copy this
+ *     much. Versions that wait for a compaction count too
  */
 public record StateSize(long fileBytes, long liveBytes) {}

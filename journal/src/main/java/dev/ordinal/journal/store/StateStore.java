@@ -2,6 +2,7 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Changes;
+import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateView;
@@ -46,11 +47,44 @@ public interface StateStore extends StateView, AutoCloseable {
   /** Returns a page of the keys in {@code range} at {@code order}, ascending. */
   ScanPage scan(KeyRange range, long order, PageLimit limit);
 
+  /** Like {@link #scan}, but reads no values. The page has up to {@code rowsMax} keys. */
+  KeyPage scanKeys(KeyRange range, long order, int rowsMax);
+
+  /** Counts the keys in {@code range} at {@code order}, without reading values. */
+  long count(KeyRange range, long order);
+
+  /**
+   * Loads some more keys into the index that saves puts a lookup. No answer depends on it. Returns
+   * whether there are more. Any thread may call it.
+   */
+  default boolean loadIndex() {
+    return false;
+  }
+
+  /** Statistics of that index. */
+  default IndexFigures index() {
+    return IndexFigures.NONE;
+  }
+
+  /**
+   * Whether {@link #get} would read no file now. It is a hint for threads that must not wait for
+   * the disk.
+   */
+  default boolean isInMemory(Key key, long order) {
+    return true;
+  }
+
   /** The session of this number; null if it is not open. Never waits for a write. */
   @Nullable SessionHeader session(long session);
 
   /** The lease of this number with its keys; null if it is not alive. Never waits for a write. */
   @Nullable LeaseImage lease(long lease);
+
+  /** The header of {@link #lease}. Prefer it: it does not read the saved keys. */
+  default @Nullable LeaseHeader leaseHeader(long lease) {
+    LeaseImage image = lease(lease);
+    return image == null ? null : image.header();
+  }
 
   /** Moves buffered records to the database, with a checkpoint if one is due. Thread-safe. */
   default void save() {}

@@ -1,19 +1,16 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.Effect;
-import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.saving.MovePolicy;
 import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.saving.SavePolicy.Action;
 import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
-import dev.ordinal.journal.transaction.Key;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,26 +23,40 @@ import org.jspecify.annotations.Nullable;
  * slots. Readers take neither, and use the volatile fields.
  */
 final class StateWriter {
-  /** A checkpoint writes its superseded versions in about this many batches. */
-  private static final int PIECES = 12;
+  /** A checkpoint writes its superseded versions in batches of this fraction of its size. */
+  private static final int PIECES = 24;
 
   /** A generation takes at most this fraction of the quota. */
   private static final int QUOTA_GENERATIONS = 16;
 
+  /** One garbage collection moves values for at most so many steps, so that flushes go on. */
+  private static final int MOVE_STEPS_MAX = 32;
+
+  private static final long ROOM_CHECK_NANOS = 1_000_000;
+
   private final StateDatabase database;
   private final Format4Cleaner format4;
   private final SavePolicy policy;
-  private final Consumer<Key> checkpointed;
+  private final ValueMover mover;
 
   /** Serializes changes to the database. Fair, so that long writes starve no thread. */
   private final ReentrantLock writeLock = new ReentrantLock(true);
 
   private volatile Generations generations;
 
+  /** Changed under {@link #writeLock}, after its row is written. */
+  private volatile ValueLayout layout;
+
+  /** The size of all records at the last garbage collection. Guarded by {@link #mover}. */
+  private long bytesAtCollection;
+
+  /** The values that were moved since moving last flushed. Guarded by {@link #mover}. */
+  private long unflushedMovedBytes;
+
   /** The head when the last generation began. Changed under {@link #writeLock}. */
   private volatile Head generationStart;
 
-  private volatile long generationBytesMax = Generation.BYTES_MAX;
+  private volatile long quotaBytes = Long.MAX_VALUE;
 
   /** Guarded by {@link #writeLock}. */
   private boolean flushedSinceCheckpoint = true;
@@ -61,8 +72,10 @@ final class StateWriter {
   /** The first failure of a change. The store is read-only after it. */
   private volatile @Nullable Throwable failure;
 
-  /** The last order ID whose files were dropped. Flushing thread only. */
-  private long droppedThrough;
+  /** The last order IDs whose files were dropped. Flushing thread only. */
+  private long droppedVersionsThrough;
+
+  private long droppedRecordsThrough;
 
   /** Whether the files of format 4 were dropped. Used by the thread that flushes. */
   private boolean droppedFormat4;
@@ -70,18 +83,18 @@ final class StateWriter {
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
-  /**
-   * Opens the state in {@code database}. {@code checkpointed} is called for each key that a
-   * checkpoint has written, while the key is still dirty.
-   */
-  StateWriter(StateDatabase database, SavePolicy policy, Consumer<Key> checkpointed) {
-    this.checkpointed = checkpointed;
+  StateWriter(StateDatabase database, SavePolicy policy) {
+    this.mover = new ValueMover(database, policy.checkpointBytes());
+    this.layout = ValueLayout.decode(database.get(StateFamily.META, MetaBytes.LAYOUT_ROW));
     this.policy = policy;
     this.database = database;
     this.format4 = new Format4Cleaner(database);
     this.head = MetaBytes.head(StateDirectory.required(database, MetaBytes.HEAD_ROW));
     this.generationStart = head;
     this.saved = head;
+    // A crash may have left records whose values are moved. They go before more is copied.
+    this.unflushedMovedBytes = layout.movedThrough() > 0 ? Generation.BYTES_MAX : 0;
+    this.bytesAtCollection = head.order().bytes();
     this.generations =
         Generations.decode(
             StateDirectory.required(database, MetaBytes.GENERATIONS_ROW), head.order().order());
@@ -113,18 +126,26 @@ final class StateWriter {
 
   /** See {@link RowStateStore#limitGenerations}. */
   void limitGenerations(long quotaBytes) {
-    generationBytesMax = Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
+    this.quotaBytes = quotaBytes;
+  }
+
+  private long generationBytesMax() {
+    return Math.clamp(quotaBytes / QUOTA_GENERATIONS, 1L << 20, Generation.BYTES_MAX);
+  }
+
+  ValueLayout layout() {
+    return layout;
   }
 
   /**
    * Buffers a slot on the heap. If the buffer is full, it is written back first (backpressure).
-   * {@code addVersions} must call {@link #add} for each of its effects.
+   * {@code addVersions} must add each of its effects to the dirty keys.
    */
   void write(Changes changes, Runnable addVersions) {
     GapCheck.require(head, changes);
     if (policy.needsBackpressure(unsaved.bytes())) {
       long began = System.nanoTime();
-      writeBack(Trigger.BACKPRESSURE);
+      makeRoom();
       longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
     }
     synchronized (this) {
@@ -136,10 +157,19 @@ final class StateWriter {
     }
   }
 
-  /** See {@link DirtyKeys#add}. */
-  void add(Effect effect, long order, Function<Key, Version> newest) {
-    long checkpointBytes = policy.checkpointBytes();
-    unsaved.keys().add(effect, order, newest, checkpointBytes + checkpointBytes / 3);
+  /** Writes back, unless the thread that holds the lock makes room first. It saves as it goes. */
+  private void makeRoom() {
+    while (policy.needsBackpressure(unsaved.bytes())) {
+      if (writeLock.tryLock()) {
+        try {
+          change(() -> sealAndWrite(Trigger.BACKPRESSURE));
+        } finally {
+          writeLock.unlock();
+        }
+        return;
+      }
+      LockSupport.parkNanos(ROOM_CHECK_NANOS);
+    }
   }
 
   /** Whether no change has failed. */
@@ -179,6 +209,8 @@ final class StateWriter {
   /** Saves or checkpoints, if the policy says so for {@code trigger}. Returns when that is done. */
   void writeBack(Trigger trigger) {
     exclusively(() -> sealAndWrite(trigger));
+    // The checkpoint needs the keys sorted anyway. Sorting them early keeps that work from scans.
+    SortedRuns _ = unsaved.keys().sort();
   }
 
   /** See {@link RowStateStore#saved}. The lock keeps the next save from changing the leases. */
@@ -214,41 +246,86 @@ final class StateWriter {
             head.order().order() - generations.writtenThrough(),
             unsaved.keys().bytes(),
             unsaved.keys().tombstones(),
-            generations.isLastFull(generationStart, head, generationBytesMax),
+            generations.isLastFull(generationStart, head, generationBytesMax()),
             flushedSinceCheckpoint);
     return new SavePolicy.Unsaved(
         head.slot().slot() - saved.slot().slot(), unsaved.delta().bytes(), dirty);
   }
 
   private void writeSealed(Head through, boolean checkpoint) {
-    WriteBuffer present = unsaved;
-    RowBatch rows = new RowBatch();
-    present.sealedDelta().putInto(rows);
-    FeatureLevel level = through.settings().level();
-    if (level != saved.settings().level()) {
-      // The format rises in the same write as the head that needs it.
-      StateOwner owner = MetaBytes.owner(StateDirectory.required(database, MetaBytes.OWNER_ROW));
-      rows.put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner, level));
-    }
-    database.write(rows.put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(through)));
-    saved = through;
+    writeSealedDelta(through);
     if (checkpoint) {
-      writeCheckpoint(present.sealedKeys());
+      writeCheckpoint(through.order().order(), through);
     }
-    unsaved = new WriteBuffer(present.delta(), present.keys());
+    unsaved = new WriteBuffer(unsaved.delta(), unsaved.keys());
   }
 
-  private void writeCheckpoint(DirtyKeys keys) {
-    keys.writeSuperseded(generations, database, policy.checkpointBytes() / PIECES);
-    long order = saved.order().order();
+  /**
+   * A checkpoint holds the write lock for long. It saves the records that arrive meanwhile, so that
+   * they do not fill the buffer. The format must not rise half-way through it.
+   */
+  private void saveDuringCheckpoint() {
+    Head through;
+    synchronized (this) {
+      requireHealthy();
+      if (!layout.hasReferences() || !SavePolicy.isSaveDue(unsaved.delta().bytes())) {
+        return;
+      }
+      through = head;
+      unsaved = new WriteBuffer(new Delta(), unsaved.keys(), unsaved.delta(), unsaved.sealedKeys());
+    }
+    writeSealedDelta(through);
+  }
+
+  private void writeSealedDelta(Head through) {
+    RowBatch rows = new RowBatch();
+    FeatureLevel level = through.settings().level();
+    boolean getsReferences =
+        MetaBytes.formatAt(level) == MetaBytes.FORMAT && !layout.hasReferences();
+    ValueLayout after = getsReferences ? ValueLayout.following(generations) : layout;
+    unsaved.sealedDelta().putInto(rows, after);
+    if (getsReferences) {
+      // The format rises in the same write as the head that needs it.
+      StateOwner owner = MetaBytes.owner(StateDirectory.required(database, MetaBytes.OWNER_ROW));
+      after
+          .putInto(rows)
+          .put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner, level));
+    }
+    database.write(rows.put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(through)));
+    layout = after;
+    saved = through;
+    unsaved = new WriteBuffer(unsaved.delta(), unsaved.keys(), new Delta(), unsaved.sealedKeys());
+  }
+
+  /**
+   * While a restart rebuilds the dirty keys: writes them back if they fill the buffer, which may be
+   * smaller than before. They have all records through {@code order}, where a row ends.
+   */
+  void relieveReplay(long order) {
+    if (policy.needsBackpressure(unsaved.bytes())) {
+      exclusively(() -> {
+        unsaved = unsaved.sealed(true);
+        writeCheckpoint(order, null);
+        unsaved = new WriteBuffer(unsaved.delta(), unsaved.keys());
+      });
+    }
+  }
+
+  /** Writes the sealed keys. A generation may end only if {@code through} gives their head. */
+  private void writeCheckpoint(long order, @Nullable Head through) {
+    DirtyKeys keys = unsaved.sealedKeys();
+    Checkpoint checkpoint = new Checkpoint(database, generations, layout);
+    checkpoint.writeSuperseded(keys, policy.checkpointBytes() / PIECES, this::saveDuringCheckpoint);
     Generations after = generations.writing(order, keys.removable());
-    if (after.isLastFull(generationStart, saved, generationBytesMax)) {
+    if (through != null && after.isLastFull(generationStart, through, generationBytesMax())) {
       after = after.beginning(order + 1);
-      generationStart = saved;
+      generationStart = through;
     }
     generations = after;
-    database.write(keys.newest().put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
-    keys.forEach(checkpointed);
+    ValueLayout counted = layout.plusLive(checkpoint.referencedBytes());
+    RowBatch rows = counted.putInto(checkpoint.newest());
+    database.write(rows.put(StateFamily.META, MetaBytes.GENERATIONS_ROW, after.encode()));
+    layout = counted;
     flushedSinceCheckpoint = false;
   }
 
@@ -260,32 +337,37 @@ final class StateWriter {
     });
     long slot;
     Generations written;
+    long recordsThrough;
     writeLock.lock();
     try {
       slot = saved.slot().slot();
       written = generations;
+      recordsThrough = layout.droppableThrough(written);
     } finally {
       writeLock.unlock();
     }
     change(() -> {
       database.flush();
-      dropFiles(written);
+      dropFiles(written, recordsThrough);
     });
     return slot;
   }
 
   /**
-   * Drops the files of the generations that {@code durable} no longer lists. This must follow the
-   * flush: deleting a file is durable at once, so a crash could otherwise restore a list whose
-   * files are gone.
+   * Drops the files of the generations that {@code durable} no longer lists, and of the records
+   * through {@code recordsThrough}. This must follow the flush: deleting a file is durable at once,
+   * so a crash could otherwise restore a list whose files are gone.
    */
-  private void dropFiles(Generations durable) {
+  private void dropFiles(Generations durable, long recordsThrough) {
     long through = durable.collectedThrough();
-    if (through > droppedThrough) {
-      byte[] first = JournalRows.key(0);
-      database.dropFiles(StateFamily.JOURNAL, first, JournalRows.key(through));
+    byte[] first = JournalRows.key(0);
+    if (recordsThrough > droppedRecordsThrough) {
+      database.dropFiles(StateFamily.JOURNAL, first, JournalRows.end(recordsThrough));
+      droppedRecordsThrough = recordsThrough;
+    }
+    if (through > droppedVersionsThrough) {
       database.dropFiles(StateFamily.SUPERSEDED, first, SupersededRow.end(through));
-      droppedThrough = through;
+      droppedVersionsThrough = through;
     }
     if (durable.format4Through() == 0 && !droppedFormat4) {
       database.dropFiles(StateFamily.HISTORY, Format4Cleaner.FIRST, Format4Cleaner.END);
@@ -296,6 +378,48 @@ final class StateWriter {
   /** The periodic save, and then garbage collection. See {@link StateStore#collect}. */
   boolean collect(long through) {
     requireCollectable(through);
+    boolean dropped = dropGenerations(through);
+    synchronized (mover) {
+      long bytes = head.order().bytes();
+      long waitingBytes =
+          MovePolicy.waitingBytes(bytes - bytesAtCollection, layout.liveBytes(), quotaBytes);
+      bytesAtCollection = bytes;
+      return moveValues(waitingBytes, MOVE_STEPS_MAX) || dropped;
+    }
+  }
+
+  /** Moves the values of all collected records, so that the next flush drops them. */
+  void moveAllValues() {
+    synchronized (mover) {
+      boolean _ = moveValues(0, Integer.MAX_VALUE);
+    }
+  }
+
+  /** Returns whether more records can be dropped. It reads without the write lock. */
+  private boolean moveValues(long waitingBytes, int stepsMax) {
+    long before = layout.movedThrough();
+    for (int i = 0; i < stepsMax && layout.hasReferences(); i++) {
+      ValueMover.Step step = mover.step(layout, generations.collectedThrough(), waitingBytes);
+      if (step == null) {
+        break;
+      }
+      if (step.movedThrough() > layout.movedThrough()) {
+        if (unflushedMovedBytes >= generationBytesMax()) {
+          long _ = flush(); // It drops the records, so that copies do not fill the disk.
+          unflushedMovedBytes = 0;
+        }
+        unflushedMovedBytes += step.rows().bytes();
+        exclusively(() -> {
+          ValueLayout after = layout.moved(step.movedThrough());
+          database.write(after.putInto(step.rows()));
+          layout = after;
+        });
+      }
+    }
+    return layout.movedThrough() > before;
+  }
+
+  private boolean dropGenerations(long through) {
     List<byte[]> tombstones = format4.nextDeletions(generations);
     writeLock.lock();
     try {

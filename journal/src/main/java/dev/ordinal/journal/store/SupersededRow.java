@@ -1,6 +1,5 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -16,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   row      BE64 first order ID of the generation, {@link EscapedKey},
  *            BE64 order ID that ended the last version
  *   value    of all versions but the oldest, the last one first: BE64 inverted order ID;
- *            of the oldest: BE64 order ID, and its state unless the generation's journal has it
+ *            of the oldest: its {@linkplain StateBytes row}, or only BE64 order ID if the
+ *            generation's journal has it
  * </pre>
  */
 final class SupersededRow {
@@ -63,8 +63,7 @@ final class SupersededRow {
    * The value for the versions of {@code orders[from]} up to but not including {@code
    * orders[until]}.
    *
-   * @param oldest the first of them, as {@link StateBytes#ofNewest} makes it; null: the journal of
-   *     the generation has it
+   * @param oldest the row of the first of them; null: the journal of the generation has it
    */
   static byte[] encode(long[] orders, int from, int until, byte @Nullable [] oldest) {
     int oldestBytes = oldest == null ? Long.BYTES : oldest.length;
@@ -76,11 +75,11 @@ final class SupersededRow {
   }
 
   /**
-   * The last version through {@code order} in {@code value}; null: all are later.
+   * The row of the last version through {@code order} in {@code value}; null: all are later.
    *
    * @param journal looks up the version that an order ID wrote
    */
-  static @Nullable Version at(long order, byte[] value, LongFunction<Version> journal) {
+  static byte @Nullable [] at(long order, byte[] value, LongFunction<byte[]> journal) {
     ByteBuffer rest = ByteBuffer.wrap(value);
     long next = rest.getLong();
     for (; next < 0; next = rest.getLong()) {
@@ -92,7 +91,7 @@ final class SupersededRow {
       return null;
     }
     return rest.hasRemaining()
-        ? StateBytes.newest(value, rest.position() - Long.BYTES, rest.remaining() + Long.BYTES)
+        ? Arrays.copyOfRange(value, rest.position() - Long.BYTES, value.length)
         : journal.apply(next);
   }
 }

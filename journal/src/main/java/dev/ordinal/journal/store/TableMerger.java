@@ -2,10 +2,10 @@ package dev.ordinal.journal.store;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -23,11 +23,11 @@ import org.rocksdb.RocksDBException;
 final class TableMerger implements AutoCloseable {
   /** The families whose rows are overwritten and deleted. The others are dropped by file. */
   private static final List<StateFamily> OVERWRITTEN =
-      List.of(StateFamily.NEWEST, StateFamily.SESSION, StateFamily.LEASE);
+      List.of(StateFamily.NEWEST, StateFamily.VALUES, StateFamily.SESSION, StateFamily.LEASE);
 
   private final RocksDB database;
   private final Map<StateFamily, ColumnFamilyHandle> handles;
-  private final Map<StateFamily, FamilyFiles> families = new EnumMap<>(StateFamily.class);
+  private final Map<StateFamily, FamilyFiles> families = new ConcurrentSkipListMap<>();
 
   /** One round runs and one waits; that one covers all later requests. */
   private final ExecutorService thread =
@@ -48,7 +48,12 @@ final class TableMerger implements AutoCloseable {
   TableMerger(RocksDB database, Map<StateFamily, ColumnFamilyHandle> handles) {
     this.database = database;
     this.handles = handles;
-    handles.forEach((family, handle) -> families.put(family, new FamilyFiles(database, handle)));
+    handles.forEach(this::add);
+  }
+
+  /** Also merges the files of this family from now on. */
+  void add(StateFamily family, ColumnFamilyHandle handle) {
+    families.put(family, new FamilyFiles(database, handle));
   }
 
   /** See {@link StateDatabase#dropFiles}. */
@@ -104,7 +109,7 @@ final class TableMerger implements AutoCloseable {
       int wanted = purges.get();
       if (wanted > 0) {
         for (StateFamily family : OVERWRITTEN) {
-          files(family).purge();
+          purge(family);
         }
         purges.addAndGet(-wanted);
       }
@@ -113,12 +118,18 @@ final class TableMerger implements AutoCloseable {
     }
   }
 
+  private void purge(StateFamily family) throws RocksDBException {
+    if (families.containsKey(family)) {
+      files(family).purge();
+    }
+  }
+
   /** Maps a row of {@code family} to the first order ID of its generation. */
   private ToLongFunction<byte[]> generationOf(StateFamily family) throws RocksDBException {
     return switch (family) {
       case JOURNAL -> generationOfRecords();
       case SUPERSEDED -> TableMerger::leadingOrder;
-      case NEWEST, HISTORY, SESSION, LEASE, META -> _ -> 0;
+      case NEWEST, VALUES, HISTORY, SESSION, LEASE, META -> _ -> 0;
     };
   }
 

@@ -1,13 +1,11 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.JournalRecord;
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.LeaseChange;
 import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,21 +38,10 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
     return delta.bytes() + keys.bytes() + sealedDelta.bytes() + sealedKeys.bytes();
   }
 
-  /** The first changed key of {@code range} from {@code from} on; null: there is none. */
-  @Nullable Key first(Key from, KeyRange range) {
-    Key first = lesser(keys.first(from), sealedKeys.first(from));
-    return first != null && range.contains(first) ? first : null;
-  }
-
-  /** Null stands for the end of all keys. */
-  static @Nullable Key lesser(@Nullable Key one, @Nullable Key other) {
-    return one == null || (other != null && other.compareTo(one) < 0) ? other : one;
-  }
-
   /** See {@link DirtyKeys#at}. */
-  @Nullable Version at(Key key, long order, LongFunction<Version> journal) {
-    Version found = keys.at(key, order, journal);
-    return found != null ? found : sealedKeys.at(key, order, journal);
+  byte @Nullable [] at(Key key, long order) {
+    byte[] found = keys.at(key, order);
+    return found != null ? found : sealedKeys.at(key, order);
   }
 
   /** Returns null if the record is not buffered. */

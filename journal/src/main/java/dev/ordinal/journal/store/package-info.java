@@ -1,6 +1,6 @@
 /**
- * The multi-version (MVCC) state of a replica: a write-back buffer and two caches in front of
- * RocksDB. {@link dev.ordinal.journal.saving.SavePolicy} decides when the buffer is written, and
+ * The multi-version (MVCC) state of a replica: a write-back buffer, an index and a cache in front
+ * of RocksDB. {@link dev.ordinal.journal.saving.SavePolicy} decides when the buffer is written, and
  * docs/internals/storage.md explains the design. Nothing here validates transactions.
  *
  * <h2>The tables of keys</h2>
@@ -10,32 +10,31 @@
  *   ---------------  -----------------------  --------------  -------  --------------------------
  * 1 Draft.writes     uncommitted writes       apply thread    apply    when the transaction ends
  * 2 SlotView         commits of this slot     apply thread    apply    when the slot ends
- * 3 ApplyCache       128 decoded versions     apply thread    apply    write-through; replaced on
- *     .decoded                                                         a hash collision
- * 4 ApplyCache       newest versions,         apply thread    apply    write-through; the oldest
- *     .segments      encoded                                           segment is evicted
- * 5 DirtyKeys        all versions since the   apply thread    any      after a checkpoint has
+ * 3 VersionIndex     newest versions,         apply thread,   any      write-through; evicted
+ *                    without values           IndexLoader              when it is full
+ * 4 DirtyKeys        all versions since the   apply thread    any      after a checkpoint has
  *     (two of them)  last checkpoint                                   written them
- * 6 ReadCache        newest versions as of    readers, on a   readers  by a checkpoint, key by
- *                    the last checkpoint      miss                     key; evicted by size
- * 7 RocksDB          newest and superseded    the holder of   any      by garbage collection,
+ * 5 RocksDB          newest and superseded    the holder of   any      by garbage collection,
  *                    versions                 the write lock           below the floor
- * 8 ModificationLog  order ID of each write   apply thread    apply,   when the horizon passes
+ * 6 ModificationLog  order ID of each write   apply thread    apply,   when the horizon passes
  *                    after the horizon                        precheck
  * </pre>
  *
  * <h2>The order of lookups</h2>
  *
  * <pre>
- *   guards and operations, while applying   1, 2, 3, 4, 5, 7   the first hit wins
- *   range deletions, while applying         1, 2, 5, 7         merged in key order
- *   conflict checks                         8                  a miss means "unchanged"
- *   a client's read of a key                5, 6, 7            if that version is too new: 5, 7
- *   a client's scan                         5, 7               merged in key order
+ *   guards and operations, while applying   1, 2, 3, 4, 5   the first hit wins
+ *   range deletions, while applying         1, 2, 4, 5      merged in key order
+ *   conflict checks                         6               a miss means "unchanged"
+ *   a client's read of a key                3               if that version is too new: 4, 5
+ *   a client's scan                         4, 5            merged in key order
  * </pre>
  *
- * <p>{@link WriteBuffer} has the two instances of table 5. The active one takes new slots and is
+ * <p>{@link WriteBuffer} has the two instances of table 4. The active one takes new slots and is
  * searched first. The sealed one is being written by a checkpoint.
+ *
+ * <p>These lookups give a row. If that is a reference and the value is wanted, {@link KeyReader}
+ * asks the {@link ValueCache} and then a {@link ValueReader}.
  *
  * <h2>Why a read never sees a stale version</h2>
  *
@@ -44,11 +43,21 @@
  * <ol>
  *   <li>It writes the superseded versions.
  *   <li>It writes the newest versions. A reader that finds one too new will find the older one.
- *   <li>It removes these keys from the {@link ReadCache}, where the dirty keys hid them so far.
  *   <li>It drops the sealed dirty keys. A reader that misses them finds the new rows.
  * </ol>
  *
- * <p>The {@link ApplyCache} needs no invalidation, because only its own thread creates versions.
+ * <p>The index gets a slot's versions before the head shows that slot. A value is always asked for
+ * by the order ID that wrote it, so a wrong one cannot be found.
+ *
+ * <h2>Why a value is never lost</h2>
+ *
+ * <ol>
+ *   <li>A checkpoint follows the save of its records, so a reference has its record.
+ *   <li>The {@link ValueMover} reads only collected records. So it overwrites or skips only values
+ *       that were superseded before the oldest readable snapshot.
+ *   <li>It writes values atomically with the order ID that it has reached.
+ *   <li>Records are dropped only through that order ID, and only after a flush.
+ * </ol>
  */
 @NullMarked
 package dev.ordinal.journal.store;

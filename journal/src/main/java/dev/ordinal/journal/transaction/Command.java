@@ -76,11 +76,16 @@ public sealed interface Command {
    *
    * @param lease chosen by the client at random
    * @param ttlMillis how long it lives after its last renewal, in replicated time
+   * @param onlyIfNew leaves an existing lease as it is; from feature level 0.3 on
    */
-  record GrantLease(long lease, long ttlMillis) implements Command {
+  record GrantLease(long lease, long ttlMillis, boolean onlyIfNew) implements Command {
     public GrantLease {
       Numbers.requireWithin("a lease", lease, 1, Long.MAX_VALUE);
       Numbers.requireTtl(ttlMillis);
+    }
+
+    public GrantLease(long lease, long ttlMillis) {
+      this(lease, ttlMillis, false);
     }
   }
 

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param transactionBytesMax of the encoded transaction
  * @param groupsMax of a transaction
- * @param partsMax read keys, guards and alternatives of a transaction, each kind by itself
- * @param operationsMax of a transaction, all alternatives together; also how many keys its
- *     delete-ranges may bring it to write
- * @param rangesMax read ranges and delete-ranges of a transaction together
+ * @param partsMax read keys, guards, alternatives and conditions of a transaction, each kind by
+ *     itself
+ * @param operationsMax of a transaction, all alternatives together, and its steps; also how many
+ *     keys its delete-ranges may bring it to write
+ * @param rangesMax read ranges, delete-ranges and conditions on ranges of a transaction together
  */
 public record Limits(
     int keyBytesMax,
@@ -27,7 +28,14 @@ public record Limits(
     int operationsMax,
     int rangesMax) {
   public static final Limits STANDARD =
+      new Limits(4 << 10, 3 << 19, 4 << 20, 1024, 4096, 4096, 1024);
+
+  /** The limits below feature level 0.3. Older replicas apply anything larger as malformed. */
+  public static final Limits BEFORE_0_3 =
       new Limits(4 << 10, 1 << 20, 4 << 20, 1024, 4096, 4096, 1024);
+
+  /** How deep branches may be nested. */
+  public static final int BRANCH_DEPTH_MAX = 32;
 
   /** Of one transaction. */
   public static final int LABELS_MAX = 16;
@@ -65,6 +73,16 @@ public record Limits(
     return encodedBytes > transactionBytesMax
         ? new Breach("transaction bytes", encodedBytes, transactionBytesMax)
         : null;
+  }
+
+  /** Why {@code transaction} cannot be applied below feature level 0.3; null if it can. */
+  public static @Nullable String whyNeedsLevel(Transaction transaction) {
+    if (transaction.isConditional()) {
+      return "a conditional transaction needs feature level 0.3";
+    }
+    return BEFORE_0_3.breach(new Command.Submit(transaction)) == null
+        ? null
+        : "a value over 1 MiB needs feature level 0.3";
   }
 
   /**
@@ -108,8 +126,37 @@ public record Limits(
         alternative.operations().forEach(operation -> count(counts, operation));
       }
     }
+    countSteps(counts, transaction.steps(), 1);
     counts.require("ranges", counts.ranges, rangesMax);
     counts.require("leases that claim", counts.claimingLeases.size(), CLAIMING_LEASES_MAX);
+  }
+
+  private void countSteps(Counts counts, List<Step> steps, int depth) {
+    for (Step step : steps) {
+      switch (step) {
+        case Operation operation -> count(counts, operation);
+        case Step.Update update -> count(counts, update.asPut());
+        case Step.Branch branch -> {
+          counts.require("nested branches", depth, BRANCH_DEPTH_MAX);
+          branch.conditions().forEach(condition -> count(counts, condition));
+          countSteps(counts, branch.then(), depth + 1);
+          countSteps(counts, branch.otherwise(), depth + 1);
+        }
+      }
+    }
+  }
+
+  private void count(Counts counts, Condition condition) {
+    switch (condition.scope()) {
+      case Condition.OneKey(Key key) -> countKey(counts, key);
+      case Condition.EveryKey(KeyRange range) -> {
+        counts.ranges++;
+        countRange(counts, range);
+      }
+    }
+    if (condition.operand() instanceof Condition.Content(Value value)) {
+      counts.require("value bytes", value.length(), valueBytesMax);
+    }
   }
 
   private static void count(Counts counts, RetentionChange change) {

@@ -4,7 +4,7 @@ package dev.ordinal.journal.transaction;
  * One write. Unless it is {@code blind}, it is refused if another transaction wrote the same key
  * after the snapshot.
  */
-public sealed interface Operation {
+public sealed interface Operation extends Step {
   /** Refused on a counter: delete it first. */
   record Put(Key key, Value value, boolean blind, Tenure tenure) implements Operation {
     /** Stays until something else writes the key. */

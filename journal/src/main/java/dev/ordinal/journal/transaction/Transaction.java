@@ -2,13 +2,16 @@ package dev.ordinal.journal.transaction;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An optimistic transaction: a read set, and the writes to commit if that is unchanged.
+ * A transaction. An optimistic one has groups: read sets, and the writes to commit if these are
+ * unchanged. A conditional one has steps instead, whose conditions choose its writes.
  *
  * @param snapshot null: the transaction is blind as a whole, and must not list reads
- * @param groups evaluated in order, at least one
+ * @param groups evaluated in order; at least one, unless there are steps
+ * @param steps of a conditional transaction, which has no snapshot, mode or policy
  */
 public record Transaction(
     Origin origin,
@@ -16,10 +19,36 @@ public record Transaction(
     Mode mode,
     Policy policy,
     List<Group> groups,
-    List<Label> labels) {
+    List<Label> labels,
+    List<Step> steps) {
   public Transaction {
     groups = List.copyOf(groups);
     labels = List.copyOf(labels);
+    steps = List.copyOf(steps);
+    if (steps.isEmpty()) {
+      requireOptimistic(origin, snapshot, mode, policy, groups);
+    } else if (!groups.isEmpty()
+        || snapshot != null
+        || mode != Mode.KEYS
+        || !(policy instanceof Policy.All)) {
+      throw new IllegalArgumentException(
+          "a transaction with steps must not have groups, a read_order, a mode or a policy");
+    }
+  }
+
+  /** An optimistic transaction. */
+  public Transaction(
+      Origin origin,
+      @Nullable Snapshot snapshot,
+      Mode mode,
+      Policy policy,
+      List<Group> groups,
+      List<Label> labels) {
+    this(origin, snapshot, mode, policy, groups, labels, List.of());
+  }
+
+  private static void requireOptimistic(
+      Origin origin, @Nullable Snapshot snapshot, Mode mode, Policy policy, List<Group> groups) {
     if (groups.isEmpty()) {
       throw new IllegalArgumentException("a transaction needs at least one group, was none");
     }
@@ -46,6 +75,20 @@ public record Transaction(
     return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.ALL, List.of(group), List.of());
   }
 
+  /** A conditional transaction without a session. {@code steps} must not be empty. */
+  public static Transaction conditional(List<Step> steps) {
+    return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.ALL, List.of(), List.of(), steps);
+  }
+
+  public boolean isConditional() {
+    return !steps.isEmpty();
+  }
+
+  /** The same transaction as part of another session. */
+  public Transaction from(Origin other) {
+    return new Transaction(other, snapshot, mode, policy, groups, labels, steps);
+  }
+
   private static void requireBlind(Mode mode, List<Group> groups) {
     if (mode == Mode.JOURNAL) {
       throw new IllegalArgumentException("mode JOURNAL needs a read_order, was none");
@@ -57,8 +100,48 @@ public record Transaction(
     }
   }
 
-  /** Whether any alternative of any group has an operation that {@code wanted} accepts. */
+  /** How many of its steps keep a value, and so write bytes that the transaction does not hold. */
+  public int keptValues() {
+    int kept = 0;
+    for (Step step : Step.all(steps)) {
+      kept += step instanceof Step.Update update && update.value() == null ? 1 : 0;
+    }
+    return kept;
+  }
+
+  /** Whether it can cost much more than its size: by a range, or by a value that it reads. */
+  public boolean canAmplify() {
+    return hasOperation(Operation.DeleteRange.class::isInstance)
+        || keptValues() > 0
+        || conditions()
+            .anyMatch(each ->
+                each.scope() instanceof Condition.EveryKey
+                    || each.operand() instanceof Condition.Content);
+  }
+
+  /** The conditions of all its branches. */
+  public Stream<Condition> conditions() {
+    return Step.all(steps).stream()
+        .flatMap(step ->
+            step instanceof Step.Branch branch ? branch.conditions().stream() : Stream.empty());
+  }
+
+  /** The operations of all its steps. An update counts as {@link Step.Update#asPut}. */
+  public Stream<Operation> stepOperations() {
+    return Step.all(steps).stream()
+        .flatMap(step ->
+            switch (step) {
+              case Operation operation -> Stream.of(operation);
+              case Step.Update update -> Stream.of(update.asPut());
+              case Step.Branch _ -> Stream.empty();
+            });
+  }
+
+  /** Whether any alternative or step has an operation that {@code wanted} accepts. */
   public boolean hasOperation(Predicate<Operation> wanted) {
+    if (isConditional()) {
+      return stepOperations().anyMatch(wanted);
+    }
     return groups.stream()
         .flatMap(group -> group.alternatives().stream())
         .flatMap(alternative -> alternative.operations().stream())

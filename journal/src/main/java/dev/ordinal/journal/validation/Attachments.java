@@ -71,6 +71,7 @@ final class Attachments {
 
   private void count(Key key, Write write, int sign) {
     switch (write.tenure()) {
+      case null -> {}
       case Tenure.Forever() -> {}
       case Tenure.Limited limited -> {
         keys += sign;

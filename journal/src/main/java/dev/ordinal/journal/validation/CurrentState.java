@@ -1,14 +1,19 @@
 package dev.ordinal.journal.validation;
 
-import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Value;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The state before the transaction, on which its guards, bounds and operations are evaluated. */
 public interface CurrentState {
-  /** What {@code key} holds; {@link KeyState#DELETED} if it does not exist. */
-  KeyState state(Key key);
+  /** The current version of {@code key} without its value; null if the key does not exist. */
+  @Nullable VersionHeader header(Key key);
+
+  /** The value of {@code key}; null if it is missing or a counter. This may read the disk. */
+  @Nullable Value value(Key key);
 
   LeaseView leases();
 

@@ -2,6 +2,7 @@ package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -12,7 +13,9 @@ import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class Draft {
   private final CurrentState present;
   private final int keysMax;
+  private final long rangeBytesMax;
   private final NavigableMap<Key, Write> writes = new TreeMap<>();
   private final Attachments attachments;
 
   /** The undo log since the last {@link #keep}, oldest first. */
   private final List<Replaced> replaced = new ArrayList<>();
+
+  private long rangeBytes;
 
   /** Null: the draft had no write of the key. */
   private record Replaced(Key key, @Nullable Write before) {}
@@ -35,16 +41,26 @@ final class Draft {
    * The draft of one transaction.
    *
    * @param keysMax the most keys that the draft may write after a range deletion
+   * @param rangeBytesMax beyond these {@link #rangeBytes}, every range deletion is refused
    */
-  Draft(CurrentState present, int keysMax) {
+  Draft(CurrentState present, int keysMax, long rangeBytesMax) {
     this.present = present;
     this.keysMax = keysMax;
+    this.rangeBytesMax = rangeBytesMax;
     this.attachments = new Attachments(present.leases());
   }
 
   /** One write a key, ascending. Some may equal what was there before. */
   NavigableMap<Key, Write> writes() {
     return writes;
+  }
+
+  /**
+   * What its range deletions have read, even if they were undone: the ranges, their keys before the
+   * transaction, and the draft's writes in them.
+   */
+  long rangeBytes() {
+    return rangeBytes;
   }
 
   void keep() {
@@ -61,20 +77,14 @@ final class Draft {
   /** Null if {@code guard} holds. */
   @Nullable Refusal check(Guard guard) {
     return switch (guard) {
-      case Guard.Exists(Key key) -> state(key).exists() ? null : new Refusal.GuardFailed(key);
-      case Guard.Absent(Key key) -> state(key).exists() ? new Refusal.GuardFailed(key) : null;
+      case Guard.Exists(Key key) -> exists(key) ? null : new Refusal.GuardFailed(key);
+      case Guard.Absent(Key key) -> exists(key) ? new Refusal.GuardFailed(key) : null;
       case Guard.ValueEquals(Key key, Value value) ->
-          state(key) instanceof KeyState.Stored(Value stored) && stored.equals(value)
-              ? null
-              : new Refusal.GuardFailed(key);
+          holds(key, value) ? null : new Refusal.GuardFailed(key);
       case Guard.CounterAtLeast(Key key, long bound) ->
-          state(key) instanceof KeyState.Counter counter
-              ? CounterMath.below(key, counter.value(), bound)
-              : new Refusal.NotACounter(key);
+          onCounter(key, counter -> CounterMath.below(key, counter.value(), bound));
       case Guard.CounterAtMost(Key key, long bound) ->
-          state(key) instanceof KeyState.Counter counter
-              ? CounterMath.above(key, counter.value(), bound)
-              : new Refusal.NotACounter(key);
+          onCounter(key, counter -> CounterMath.above(key, counter.value(), bound));
       case Guard.LeaseAlive(long lease) ->
           present.leases().isAlive(lease) ? null : new Refusal.LeaseEnded(lease);
     };
@@ -83,41 +93,47 @@ final class Draft {
   /** Null if {@code operation} was done. */
   @Nullable Refusal perform(Operation operation) {
     return switch (operation) {
-      case Operation.Put(Key key, Value value, var blind, Tenure tenure) ->
-          put(key, new Write(new KeyState.Stored(value), tenure, Claims.NONE));
+      case Operation.Put(Key key, Value value, var blind, Tenure tenure) -> put(key, value, tenure);
       case Operation.Delete(Key key, var blind) -> write(key, Write.DELETED);
       case Operation.DeleteRange(KeyRange range, var blind) -> deleteRange(range);
       case Operation.Add(Key key, long delta) ->
-          state(key) instanceof KeyState.Counter counter
-              ? move(key, counter, delta, claims(key).total(), claims(key))
-              : new Refusal.NotACounter(key);
-      case Operation.Claim claim ->
-          state(claim.key()) instanceof KeyState.Counter counter
-              ? claim(claim, counter)
-              : new Refusal.NotACounter(claim.key());
+          onCounter(key, counter -> move(key, counter, delta, claims(key).total(), claims(key)));
+      case Operation.Claim claim -> onCounter(claim.key(), counter -> claim(claim, counter));
       case Operation.CreateCounter(Key key, long initial, Bounds bounds, var blind) ->
-          state(key).exists()
+          exists(key)
               ? new Refusal.CounterExists(key)
               : writeCounter(key, initial, bounds, Claims.NONE);
       case Operation.SetBounds(Key key, Bounds bounds, var blind) ->
-          state(key) instanceof KeyState.Counter counter
-              ? writeCounter(key, counter.value(), bounds, claims(key))
-              : new Refusal.NotACounter(key);
+          onCounter(key, counter -> writeCounter(key, counter.value(), bounds, claims(key)));
     };
   }
 
-  private @Nullable Refusal put(Key key, Write put) {
-    if (state(key) instanceof KeyState.Counter) {
+  private @Nullable Refusal onCounter(
+      Key key, Function<KeyState.Counter, @Nullable Refusal> action) {
+    KeyState.Counter counter = counter(key);
+    return counter == null ? new Refusal.NotACounter(key) : action.apply(counter);
+  }
+
+  private @Nullable Refusal put(Key key, Value value, Tenure tenure) {
+    Write put = new Write(new KeyState.Stored(value), tenure, Claims.NONE);
+    if (counter(key) != null) {
       return new Refusal.IsACounter(key);
     }
-    if (put.tenure() instanceof Tenure.Forever) {
+    if (tenure instanceof Tenure.Forever) {
       return write(key, put);
     }
     Write before = writes.get(key);
     set(key, null);
-    Refusal refusal = attachments.check(key, put.tenure());
+    Refusal refusal = attachments.check(key, tenure);
     set(key, before);
     return refusal != null ? refusal : write(key, put);
+  }
+
+  /** Replaces the value of {@code key}, which has one. */
+  @Nullable Refusal putKeepingLease(Key key, Value value) {
+    Write earlier = writes.get(key);
+    Tenure tenure = earlier == null ? null : earlier.tenure();
+    return write(key, new Write(new KeyState.Stored(value), tenure, Claims.NONE));
   }
 
   /** The lease's own earlier claim does not limit this one, because both are released together. */
@@ -162,24 +178,28 @@ final class Draft {
         : new Refusal.OutOfBounds(key, value);
   }
 
+  /** Deletions that overlap read the same keys again, so the keys that they write bound nothing. */
   private @Nullable Refusal deleteRange(KeyRange range) {
+    if (rangeBytes > rangeBytesMax) {
+      return new Refusal.RangeTooLarge(range);
+    }
     List<Key> doomed = new ArrayList<>();
-    int hidden = 0;
     for (var write : inRange(range).entrySet()) {
+      rangeBytes += Horizon.Limits.bytesOf(write.getKey().length());
       if (write.getValue().state().exists()) {
         doomed.add(write.getKey());
-      } else {
-        hidden++;
       }
     }
     int room = keysMax - writes.size();
-    for (Key key : present.existing(range, Math.max(room, 0) + doomed.size() + hidden + 1)) {
+    rangeBytes += Evaluation.RANGE_BYTES;
+    for (Key key : present.existing(range, keysMax + 1)) {
+      rangeBytes += Horizon.Limits.bytesOf(key.length());
       if (!writes.containsKey(key)) {
         doomed.add(key);
         room--;
       }
     }
-    if (room < 0) {
+    if (room < 0 || rangeBytes > rangeBytesMax) {
       return new Refusal.RangeTooLarge(range);
     }
     doomed.forEach(key -> write(key, Write.DELETED));
@@ -192,9 +212,36 @@ final class Draft {
         : writes.subMap(range.start(), true, range.end(), false);
   }
 
-  private KeyState state(Key key) {
+  /** Whether {@code key} exists after the writes so far. */
+  boolean exists(Key key) {
     Write written = writes.get(key);
-    return written != null ? written.state() : present.state(key);
+    return written != null ? written.state().exists() : present.header(key) != null;
+  }
+
+  /** Null if {@code key} is missing or holds a value, after the writes so far. */
+  KeyState.@Nullable Counter counter(Key key) {
+    Write written = writes.get(key);
+    if (written != null) {
+      return written.state() instanceof KeyState.Counter counter ? counter : null;
+    }
+    VersionHeader header = present.header(key);
+    return header == null ? null : header.counter();
+  }
+
+  /** Null if {@code key} is missing or a counter, after the writes so far. It may read the disk. */
+  @Nullable Value value(Key key) {
+    Write written = writes.get(key);
+    if (written == null) {
+      return present.value(key);
+    }
+    return written.state() instanceof KeyState.Stored(Value value) ? value : null;
+  }
+
+  /** A stored value is read only if it has the right length, so a short guard reads little. */
+  private boolean holds(Key key, Value wanted) {
+    VersionHeader header = writes.containsKey(key) ? null : present.header(key);
+    return (header == null || header.valueBytes() == wanted.length())
+        && Objects.equals(value(key), wanted);
   }
 
   private @Nullable Refusal write(Key key, Write write) {

@@ -14,6 +14,9 @@ public interface LeaseView {
 
   boolean isAlive(long lease);
 
+  /** The lease that {@code key} is attached to; 0: none. */
+  long leaseOf(Key key);
+
   /** Whether {@code key} is attached to {@code lease}, or is a counter on which it has a claim. */
   boolean isAttached(long lease, Key key);
 

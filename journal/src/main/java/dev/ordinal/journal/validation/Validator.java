@@ -44,12 +44,24 @@ public final class Validator {
     this.reads = new ReadCheck(modifications);
   }
 
-  public Verdict validate(Transaction transaction, CurrentState present) {
+  /** Evaluates a conditional transaction. It has no snapshot, so it cannot conflict. */
+  public Evaluation evaluate(Transaction transaction, CurrentState present) {
+    return Evaluation.of(transaction.steps(), present, deletedKeysMax);
+  }
+
+  /**
+   * Validates an optimistic transaction.
+   *
+   * @param boundsReads whether the bytes that range deletions read are bounded, as they are from
+   *     feature level 0.3
+   */
+  public Verdict validate(Transaction transaction, CurrentState present, boolean boundsReads) {
     Outcome early = beforeGroups(transaction);
     if (early != null) {
-      return new Verdict.Refuse(early);
+      return new Verdict.Refuse(early, 0);
     }
-    Draft draft = new Draft(present, deletedKeysMax);
+    long bytesMax = boundsReads ? Evaluation.VISITED_BYTES_MAX : Long.MAX_VALUE;
+    Draft draft = new Draft(present, deletedKeysMax, bytesMax);
     List<GroupOutcome> outcomes = new ArrayList<>(transaction.groups().size());
     int accepted = 0;
     for (Group group : transaction.groups()) {
@@ -58,16 +70,20 @@ public final class Validator {
       accepted += outcome instanceof GroupOutcome.Accepted ? 1 : 0;
     }
     return accepted < transaction.policy().required(outcomes.size())
-        ? new Verdict.Refuse(new Outcome.Refused(outcomes, modifications.lastOrder()))
-        : new Verdict.Commit(outcomes, draft.writes());
+        ? new Verdict.Refuse(
+            new Outcome.Refused(outcomes, modifications.lastOrder()), draft.rangeBytes())
+        : new Verdict.Commit(outcomes, draft.writes(), draft.rangeBytes());
   }
 
   /**
    * Returns a refusal if conflicts already make it certain that {@link #validate} will refuse the
-   * transaction, and null otherwise. Guards and bounds are not checked, because they may hold later
-   * (I14).
+   * transaction, and null otherwise. Guards, bounds and conditions are not checked, because they
+   * may hold later (I14).
    */
   public @Nullable Outcome precheck(Transaction transaction) {
+    if (transaction.isConditional()) {
+      return null;
+    }
     Outcome early = beforeGroups(transaction);
     if (early != null) {
       return early instanceof Outcome.OutOfRange ? null : early;

@@ -9,8 +9,12 @@ import java.util.NavigableMap;
 
 /** The result of validating a transaction. */
 public sealed interface Verdict {
+  /** The bytes that its range deletions read, also in alternatives that were refused. */
+  long bytesRead();
+
   /** It commits: {@code writes} take effect, one write a key. */
-  record Commit(List<GroupOutcome> groups, NavigableMap<Key, Write> writes) implements Verdict {
+  record Commit(List<GroupOutcome> groups, NavigableMap<Key, Write> writes, long bytesRead)
+      implements Verdict {
     public Commit {
       groups = List.copyOf(groups);
       writes = Collections.unmodifiableNavigableMap(writes);
@@ -18,5 +22,5 @@ public sealed interface Verdict {
   }
 
   /** Nothing takes effect. */
-  record Refuse(Outcome outcome) implements Verdict {}
+  record Refuse(Outcome outcome, long bytesRead) implements Verdict {}
 }

@@ -63,9 +63,9 @@ final class CommandCodecTest {
 
     Transaction.Builder large = put(KEY, "v".repeat(1 << 20));
     assertThat(decode(large.build())).isInstanceOf(Command.Submit.class);
-    large.setGroups(0, put(KEY, "v".repeat((1 << 20) + 1)).getGroups(0));
+    large.setGroups(0, put(KEY, "v".repeat((3 << 19) + 1)).getGroups(0));
     assertThat(reason(decode(large.build())))
-        .isEqualTo("value bytes: at most 1048576 are allowed, was 1048577");
+        .isEqualTo("value bytes: at most 1572864 are allowed, was 1572865");
 
     Alternative.Builder many = Alternative.newBuilder();
     for (int i = 0; i < 4097; i++) {

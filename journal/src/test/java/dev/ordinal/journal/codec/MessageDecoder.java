@@ -3,6 +3,7 @@ package dev.ordinal.journal.codec;
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
+import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -15,6 +16,7 @@ import dev.ordinal.journal.transaction.Policy;
 import dev.ordinal.journal.transaction.ReadKey;
 import dev.ordinal.journal.transaction.ReadRange;
 import dev.ordinal.journal.transaction.Snapshot;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
@@ -37,7 +39,56 @@ final class MessageDecoder {
         mode(message.getMode()),
         policy(message),
         each(message.getGroupsList(), group -> group(group, snapshot)),
-        each(message.getLabelsList(), label -> new Label(label.getName(), label.getValue())));
+        each(message.getLabelsList(), label -> new Label(label.getName(), label.getValue())),
+        each(message.getStepsList(), MessageDecoder::step));
+  }
+
+  private static Step step(dev.ordinal.proto.store.v1.Step step) {
+    return switch (step.getKindCase()) {
+      case OPERATION -> operation(step.getOperation());
+      case UPDATE -> update(step.getUpdate());
+      case BRANCH ->
+          new Step.Branch(
+              each(step.getBranch().getConditionsList(), MessageDecoder::condition),
+              each(step.getBranch().getThenList(), MessageDecoder::step),
+              each(step.getBranch().getOtherwiseList(), MessageDecoder::step));
+      case KIND_NOT_SET ->
+          throw new IllegalArgumentException("a step needs a kind that is known here");
+    };
+  }
+
+  private static Step update(dev.ordinal.proto.store.v1.Update update) {
+    return new Step.Update(
+        key(update.getKey()),
+        update.hasValue() ? value(update.getValue()) : null,
+        switch (update.getTenureCase()) {
+          case LEASE -> new Tenure.Leased(update.getLease());
+          case TTL_MILLIS -> new Tenure.Limited(update.getTtlMillis());
+          case FOREVER -> Tenure.FOREVER;
+          case TENURE_NOT_SET -> null;
+        });
+  }
+
+  private static Condition condition(dev.ordinal.proto.store.v1.Condition it) {
+    Condition.Scope scope =
+        it.hasRangeEnd()
+            ? new Condition.EveryKey(range(it.getKey(), it.getRangeEnd()))
+            : new Condition.OneKey(key(it.getKey()));
+    if (it.getComparison() == dev.ordinal.proto.store.v1.Condition.Comparison.UNRECOGNIZED) {
+      throw new IllegalArgumentException("the comparison is not known here");
+    }
+    return new Condition(
+        scope,
+        Condition.Comparison.valueOf(it.getComparison().name()),
+        switch (it.getOperandCase()) {
+          case MODIFIED_AT -> new Condition.ModifiedAt(it.getModifiedAt());
+          case CREATED_AT -> new Condition.CreatedAt(it.getCreatedAt());
+          case WRITES -> new Condition.Writes(it.getWrites());
+          case LEASE -> new Condition.LeaseId(it.getLease());
+          case VALUE -> new Condition.Content(value(it.getValue()));
+          case OPERAND_NOT_SET ->
+              throw new IllegalArgumentException("a condition needs an operand that is known here");
+        });
   }
 
   private static Origin origin(dev.ordinal.proto.store.v1.Transaction message) {

@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.UnknownFieldSet;
 import dev.ordinal.journal.model.RandomCommands;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.proto.store.v1.Step;
 import dev.ordinal.proto.store.v1.Transaction;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,10 +29,33 @@ class TransactionDecoderTest {
 
   @Test
   void bytesMeanWhatTheyMeanToProtobuf() {
+    assertThat(
+            countValid(
+                30_000, (random, tidy) -> message(Transaction.getDescriptor(), random, tidy)))
+        .isGreaterThan(300);
+  }
+
+  @Test
+  void stepsMeanWhatTheyMeanToProtobuf() {
+    assertThat(countValid(15_000, TransactionDecoderTest::conditional)).isGreaterThan(3_000);
+  }
+
+  private static ByteString conditional(Random random, boolean tidy) {
+    var step =
+        UnknownFieldSet.Field.newBuilder()
+            .addLengthDelimited(message(Step.getDescriptor(), random, tidy));
+    return UnknownFieldSet.newBuilder()
+        .addField(Transaction.STEPS_FIELD_NUMBER, step.build())
+        .build()
+        .toByteString();
+  }
+
+  /** Compares the decoders on random transactions, and on damaged copies. */
+  private static int countValid(int rounds, BiFunction<Random, Boolean, ByteString> transactions) {
     Random random = new Random(1);
     int valid = 0;
-    for (int i = 0; i < 30_000; i++) {
-      ByteString transaction = message(Transaction.getDescriptor(), random, i % 2 == 0);
+    for (int i = 0; i < rounds; i++) {
+      ByteString transaction = transactions.apply(random, i % 2 == 0);
       byte[] bytes = CommandCodec.submit(transaction);
       if (i % 5 == 0 && bytes.length > 3) {
         bytes[random.nextInt(3, bytes.length)] = (byte) random.nextInt();
@@ -39,7 +64,7 @@ class TransactionDecoderTest {
       assertThat(decoded).as(() -> HexFormat.of().formatHex(bytes)).isEqualTo(byProtobuf(bytes));
       valid += decoded instanceof Command.Submit ? 1 : 0;
     }
-    assertThat(valid).isGreaterThan(300);
+    return valid;
   }
 
   @Test
@@ -77,6 +102,10 @@ class TransactionDecoderTest {
         times = field.equals(oneof.getField(chosen % oneof.getFieldCount())) ? 1 : 0;
       }
       times += (field.isRepeated() || !tidy) && random.nextInt(5) == 0 ? 1 : 0;
+      // Steps beside groups are invalid, and a tree of steps has to end.
+      if (field.isRepeated() && field.getMessageType().equals(Step.getDescriptor())) {
+        times = random.nextInt(type.equals(Transaction.getDescriptor()) ? 20 : 2) == 0 ? times : 0;
+      }
       for (int i = 0; i < times; i++) {
         var value = value(field, random, tidy).build();
         fields.add(

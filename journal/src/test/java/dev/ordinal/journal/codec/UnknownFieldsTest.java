@@ -24,7 +24,7 @@ class UnknownFieldsTest {
 
   @Test
   void theyAreFoundInEveryPartOfATransaction() {
-    List<Message> newer = newer(Transaction.getDefaultInstance());
+    List<Message> newer = newer(Transaction.getDefaultInstance(), 6);
     assertThat(newer).hasSizeGreaterThan(10);
     assertThat(newer)
         .allSatisfy(each ->
@@ -51,13 +51,17 @@ class UnknownFieldsTest {
     assertThat(CommandCodec.decode(command)).isInstanceOf(Command.Submit.class);
   }
 
-  /** Copies of {@code message} with one unknown field: in itself, or somewhere in one part. */
-  private static List<Message> newer(Message message) {
+  /**
+   * Copies of {@code message} with one unknown field: in itself, or in a part up to {@code depth}
+   * below.
+   */
+  private static List<Message> newer(Message message, int depth) {
     List<Message> all = new ArrayList<>();
     all.add(message.toBuilder().setUnknownFields(NEWER).build());
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-      if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
-        for (Message part : newer(message.newBuilderForType().newBuilderForField(field).build())) {
+      if (depth > 0 && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+        for (Message part :
+            newer(message.newBuilderForType().newBuilderForField(field).build(), depth - 1)) {
           Message.Builder whole = message.toBuilder();
           all.add(
               field.isRepeated()

@@ -94,6 +94,39 @@ class FeedTest {
   }
 
   @Test
+  void catchingUpReadsFewLargeRecordsThatItDoesNotSend() {
+    for (int i = 0; i < 20; i++) {
+      apply(journal, put("a", "v".repeat(300_000)));
+    }
+    long before = store.recordsAsked();
+    List<Long> heard = new ArrayList<>();
+    try (Subscription late = feed.resume(0, Selection.EVERYTHING, () -> {})) {
+      while (heard.size() < 20) {
+        heard.addAll(orders(told(late)));
+      }
+    }
+    assertThat(heard).isSorted().doesNotHaveDuplicates();
+    assertThat(store.recordsAsked() - before).isLessThan(30);
+  }
+
+  @Test
+  void aPinnedSnapshotIsReadAfterTheFloorHasPassedIt() {
+    try (Journal own = shortMemory(withShortHorizon())) {
+      SnapshotPin pin = own.feed().pin();
+      for (int i = 0; i < 5; i++) {
+        apply(own, put("a", "later"));
+      }
+      moveFloor(own, 13);
+      await().until(() -> own.collection().through() == 10);
+
+      assertThat(pin.reader().get(Key.of("a"), 10)).extracting(Version::order).isEqualTo(10L);
+      assertThat(pin.recordsAfter(10, 1)).extracting(JournalRecord::order).containsExactly(11L);
+      pin.close();
+      await().until(() -> own.collection().through() == 13);
+    }
+  }
+
+  @Test
   void aSubscriberThatWasNotWaitedForIsToldToBeginAnew() {
     MemoryStateStore forgetful = withShortHorizon();
     shortMemory(forgetful).close();

@@ -16,6 +16,13 @@ public final class JournalCoverage {
     switch (outcome) {
       case Outcome.Committed committed -> saw(committed.groups(), "partly committed");
       case Outcome.Refused refused -> saw(refused.groups(), "refused in part");
+      case Outcome.Evaluated(_, boolean changed, List<Boolean> path) -> {
+        seen.add(changed ? "conditional with changes" : "conditional without changes");
+        if (path.contains(true) && path.contains(false)) {
+          seen.add("both then and otherwise");
+        }
+      }
+      case Outcome.LeaseExists none -> {}
       case Outcome.TooOld none -> {}
       case Outcome.OutOfRange none -> {}
       case Outcome.SessionUnknown none -> {}
@@ -85,6 +92,9 @@ public final class JournalCoverage {
             "refused in part",
             "repeat answered",
             "committed in mode AFTER_PREVIOUS",
+            "conditional with changes",
+            "conditional without changes",
+            "both then and otherwise",
             "foregone",
             "hold refused: BELOW_FLOOR",
             "hold refused: BEYOND_HEAD",

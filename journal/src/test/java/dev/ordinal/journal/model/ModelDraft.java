@@ -7,6 +7,7 @@ import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
 import java.math.BigInteger;
@@ -28,6 +29,11 @@ final class ModelDraft {
   private NavigableMap<Key, Tenure> written = new TreeMap<>();
   private Map<ModelLeases.Claim, Long> claims;
   private final ModelLeases leases;
+
+  /** The keys that got a new value, and kept their lease. */
+  private final Set<Key> rewritten = new TreeSet<>();
+
+  private long keptBytes;
 
   ModelDraft(NavigableMap<Key, KeyState> before, int deletedKeysMax, ModelLeases leases) {
     this.leases = leases;
@@ -66,12 +72,19 @@ final class ModelDraft {
   /** What is written and was there before or is there now. */
   NavigableMap<Key, KeyState> effects() {
     NavigableMap<Key, KeyState> effects = new TreeMap<>();
-    for (Key key : written.keySet()) {
+    for (Key key : touched()) {
       if (before.containsKey(key) || now.containsKey(key)) {
         effects.put(key, now.getOrDefault(key, KeyState.DELETED));
       }
     }
     return effects;
+  }
+
+  /** The keys that it has written or deleted. */
+  Set<Key> touched() {
+    Set<Key> keys = new TreeSet<>(written.keySet());
+    keys.addAll(rewritten);
+    return keys;
   }
 
   @Nullable Refusal check(Guard guard) {
@@ -120,7 +133,7 @@ final class ModelDraft {
       case Operation.Delete(Key key, var blind) -> delete(key);
       case Operation.DeleteRange(KeyRange range, var blind) -> {
         List<Key> doomed = now.keySet().stream().filter(range::contains).toList();
-        Set<Key> then = new TreeSet<>(written.keySet());
+        Set<Key> then = touched();
         then.addAll(doomed);
         if (then.size() > deletedKeysMax) {
           return new Refusal.RangeTooLarge(range);
@@ -147,6 +160,30 @@ final class ModelDraft {
       }
     }
     return null;
+  }
+
+  @Nullable Refusal perform(Step write) {
+    if (!(write instanceof Step.Update(Key key, Value value, Tenure tenure))) {
+      return perform((Operation) write);
+    }
+    if (!now.containsKey(key)) {
+      return new Refusal.GuardFailed(key);
+    }
+    if (!(now.get(key) instanceof KeyState.Stored(Value old))) {
+      return new Refusal.IsACounter(key);
+    }
+    keptBytes += value == null ? old.length() : 0;
+    Value next = value == null ? old : value;
+    if (tenure != null) {
+      return perform(new Operation.Put(key, next, true, tenure));
+    }
+    now.put(key, new KeyState.Stored(next));
+    rewritten.add(key);
+    return null;
+  }
+
+  long keptBytes() {
+    return keptBytes;
   }
 
   /** What is written with a lease or claimed with one, and with which. */

@@ -13,6 +13,7 @@ import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -22,11 +23,14 @@ import dev.ordinal.journal.transaction.ReadKey;
 import dev.ordinal.journal.transaction.ReadRange;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Snapshot;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.Horizon;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -60,6 +64,10 @@ public final class ModelJournal {
   private LastBackup lastBackup = LastBackup.NONE;
   private long firstOrder;
   private long orderBeforeSlot;
+  private long compactionMark;
+
+  /** What this slot has read of ranges and values. */
+  private long readInSlot;
 
   /** Later versions know their age. */
   private long countsAfter = Long.MAX_VALUE;
@@ -70,6 +78,9 @@ public final class ModelJournal {
 
   /** At index o, what order ID o changed; index 0 is nothing. */
   private final List<Change> changes = new ArrayList<>(List.of(new Change(0, new TreeMap<>())));
+
+  /** The leases of the keys after each transaction, from feature level 0.3 on. */
+  private final Map<Long, Map<Key, Long>> leasesAt = new HashMap<>();
 
   /** What one transaction of {@code session} left of the keys it changed. */
   private record Change(long session, NavigableMap<Key, KeyState> effects) {}
@@ -135,8 +146,14 @@ public final class ModelJournal {
         : new KeyAge(before.createdAt(), before.writes() + 1);
   }
 
+  /** The lease in the version of {@code key} that {@code order} wrote. */
+  public long lease(Key key, long order) {
+    return leasesAt.getOrDefault(order, Map.of()).getOrDefault(key, 0L);
+  }
+
   public List<Outcome> apply(long slot, List<Command> commands) {
     orderBeforeSlot = lastOrder();
+    readInSlot = 0;
     return commands.stream().map(command -> apply(slot, command)).toList();
   }
 
@@ -153,6 +170,9 @@ public final class ModelJournal {
       case Command.Stamped(Command stamped, _, _) -> apply(slot, stamped);
       case Command.OpenSession opening -> sessions.open(slot, opening);
       case Command.CloseSession closing -> sessions.close(closing);
+      case Command.GrantLease(long lease, _, boolean onlyIfNew)
+          when onlyIfNew && level == FeatureLevel.V0_3 && leases.isAlive(lease) ->
+          new Outcome.LeaseExists(lease);
       case Command.GrantLease granting -> leases.grant(granting);
       case Command.RevokeLease(long lease) ->
           leases.isAlive(lease)
@@ -176,6 +196,12 @@ public final class ModelJournal {
             quotaBytes = bytes;
             yield FeatureLevel.V0_3;
           }
+          case SettingsChange.MarkCompacted(long order) -> {
+            if (level == FeatureLevel.V0_3 && order > compactionMark) {
+              compactionMark = Math.min(order, lastOrder());
+            }
+            yield level;
+          }
           case SettingsChange.NoteBackup(LastBackup backup) -> {
             if (level == FeatureLevel.V0_3 && backup.order() >= lastBackup.order()) {
               lastBackup = backup;
@@ -196,7 +222,7 @@ public final class ModelJournal {
   }
 
   public StoreSettings settings() {
-    return new StoreSettings(level, quotaBytes, lastBackup);
+    return new StoreSettings(level, quotaBytes, lastBackup, compactionMark);
   }
 
   private boolean haveRules() {
@@ -247,16 +273,25 @@ public final class ModelJournal {
     long slotBytes =
         LongStream.rangeClosed(orderBeforeSlot + 1, lastOrder()).map(this::bytesOf).sum();
     if (level.isAtLeast(FeatureLevel.V0_3)
-        && slotBytes > SLOT_BYTES_MAX
-        && transaction.hasOperation(operation -> operation instanceof Operation.DeleteRange)) {
+        && slotBytes + readInSlot > SLOT_BYTES_MAX
+        && (transaction.hasOperation(operation -> operation instanceof Operation.DeleteRange)
+            || transaction.steps().stream().anyMatch(ModelJournal::readsMuch))) {
       return new Outcome.SlotFull();
+    }
+    if (level != FeatureLevel.V0_3 && !transaction.steps().isEmpty()) {
+      return new Outcome.Malformed("a conditional transaction needs feature level 0.3");
     }
     Outcome previous = sessions.previous(transaction.origin());
     Outcome known = sessions.known(slot, transaction.origin());
     if (known != null) {
       return known;
     }
-    boolean isNext = previous instanceof Outcome.Committed(long at, _) && at == lastOrder();
+    boolean isNext =
+        switch (previous) {
+          case Outcome.Committed(long at, _) -> at == lastOrder();
+          case Outcome.Evaluated(long at, boolean changed, _) -> changed && at == lastOrder();
+          case null, default -> false;
+        };
     Outcome outcome =
         transaction.mode() == Mode.AFTER_PREVIOUS && !isNext
             ? journalMoved(transaction)
@@ -265,7 +300,61 @@ public final class ModelJournal {
     return outcome;
   }
 
+  private static boolean readsMuch(Step step) {
+    return switch (step) {
+      case Operation _ -> false;
+      case Step.Update update -> update.value() == null;
+      case Step.Branch(var conditions, var then, var otherwise) ->
+          conditions.stream().anyMatch(each -> each.scope() instanceof Condition.EveryKey)
+              || conditions.stream().anyMatch(each -> each.operand() instanceof Condition.Content)
+              || Stream.concat(then.stream(), otherwise.stream()).anyMatch(ModelJournal::readsMuch);
+    };
+  }
+
+  private Outcome evaluate(Transaction transaction) {
+    NavigableMap<Key, ModelPath.Facts> before = new TreeMap<>();
+    states.getLast().forEach((key, state) -> before.put(key, facts(key, state)));
+    ModelPath path = new ModelPath(before, deletedKeysMax);
+    List<Step> writes = path.follow(transaction.steps());
+    ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases);
+    Refusal refusal =
+        path.refusal() != null ? path.refusal() : first(writes, step -> perform(step, draft));
+    readInSlot += path.visitedBytes() + draft.keptBytes();
+    if (refusal != null) {
+      return new Outcome.Refused(List.of(new GroupOutcome.Rejected(refusal)), lastOrder());
+    }
+    boolean changed = !draft.effects().isEmpty();
+    if (changed) {
+      commit(transaction, draft);
+    }
+    return new Outcome.Evaluated(lastOrder(), changed, path.path());
+  }
+
+  private @Nullable Refusal perform(Step step, ModelDraft draft) {
+    if (step instanceof Operation.DeleteRange(KeyRange range, _)) {
+      Stream<Key> read = states.getLast().keySet().stream().filter(range::contains).sorted();
+      readInSlot += 512 + read.limit(deletedKeysMax + 1).mapToLong(key -> 128 + key.length()).sum();
+      Stream<Key> own = draft.touched().stream().filter(range::contains);
+      readInSlot += own.mapToLong(key -> 128 + key.length()).sum();
+    }
+    return draft.perform(step);
+  }
+
+  private ModelPath.Facts facts(Key key, KeyState state) {
+    long order = modifiedAt(key, lastOrder());
+    KeyAge age = age(key, order).equals(KeyAge.UNKNOWN) ? new KeyAge(order, 1) : age(key, order);
+    return new ModelPath.Facts(
+        order,
+        age.createdAt(),
+        age.writes(),
+        leases.byKey().getOrDefault(key, 0L),
+        state instanceof KeyState.Stored stored ? stored.value() : null);
+  }
+
   private Outcome judge(Transaction transaction) {
+    if (!transaction.steps().isEmpty()) {
+      return evaluate(transaction);
+    }
     Snapshot snapshot = transaction.snapshot();
     if (snapshot != null) {
       List<Long> orders = readOrders(transaction, snapshot);
@@ -288,10 +377,17 @@ public final class ModelJournal {
     if (accepted < transaction.policy().required(outcomes.size())) {
       return new Outcome.Refused(outcomes, lastOrder());
     }
+    commit(transaction, draft);
+    return new Outcome.Committed(lastOrder(), outcomes);
+  }
+
+  private void commit(Transaction transaction, ModelDraft draft) {
     changes.add(new Change(transaction.origin().session(), draft.effects()));
     states.add(draft.state());
     leases.wrote(draft.tenures(), draft.claims());
-    return new Outcome.Committed(lastOrder(), outcomes);
+    if (level.isAtLeast(FeatureLevel.V0_3)) {
+      leasesAt.put(lastOrder(), leases.byKey());
+    }
   }
 
   private Outcome journalMoved(Transaction transaction) {
@@ -327,8 +423,10 @@ public final class ModelJournal {
       refusal =
           first(
               first(alternative.operations(), write -> changedWrite(write, group, snapshot)),
-              first(alternative.guards(), attempt::check),
-              first(alternative.operations(), attempt::perform));
+              first(alternative.guards(), attempt::check));
+      if (refusal == null) {
+        refusal = first(alternative.operations(), write -> perform(write, attempt));
+      }
       if (refusal == null) {
         draft.become(attempt);
         return new GroupOutcome.Accepted(i);

@@ -76,6 +76,13 @@ public final class ModelLeases {
     return claims;
   }
 
+  /** The lease of each attached key. */
+  Map<Key, Long> byKey() {
+    Map<Key, Long> byKey = new HashMap<>();
+    alive.forEach((id, lease) -> lease.keys.forEach(key -> byKey.put(key, id)));
+    return byKey;
+  }
+
   boolean isAlive(long lease) {
     return alive.containsKey(lease);
   }

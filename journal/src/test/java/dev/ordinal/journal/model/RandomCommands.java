@@ -32,7 +32,13 @@ public final class RandomCommands {
 
   private final RandomGenerator random;
   private final RandomGroups groups;
+  private final RandomSteps steps;
   private final long history;
+
+  /** The command that raises the feature level to 0.3, unless chance is faster. */
+  private final int upgradeAt;
+
+  private int made;
 
   /** How many order IDs a snapshot usually is behind. */
   private final int stalenessMax;
@@ -57,6 +63,8 @@ public final class RandomCommands {
     this.random = random;
     this.history = history;
     this.groups = new RandomGroups(random);
+    this.steps = new RandomSteps(random, groups);
+    this.upgradeAt = random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
     this.stalenessMax = 1 + random.nextInt(12);
     this.sessionRate = random.nextDouble();
     this.repeatRate = random.nextDouble() * 0.3;
@@ -86,20 +94,28 @@ public final class RandomCommands {
   }
 
   private Command command(long lastOrder) {
+    if (made++ == upgradeAt) {
+      return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_3));
+    }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
       return repeatable.get(random.nextInt(repeatable.size()));
     }
     Command command =
-        switch (random.nextInt(44)) {
+        switch (random.nextInt(45)) {
           case 0, 1 ->
               new Command.OpenSession(1 + random.nextInt(2000), "client", random.nextInt(9));
           case 2 -> new Command.CloseSession(session());
           case 3 -> new Command.Malformed("not an encoded command");
           case 4, 5, 6 -> tick();
           case 7 -> new Command.Barrier();
-          case 8, 9, 10 -> new Command.GrantLease(groups.lease(), 1 + random.nextInt(1500));
+          case 8, 9, 10 ->
+              new Command.GrantLease(
+                  groups.lease(), 1 + random.nextInt(1500), random.nextInt(3) == 0);
           case 11 -> revocation(lastOrder);
           case 12, 13 -> keepAlive();
+          case 44 ->
+              new Command.Configure(
+                  new SettingsChange.MarkCompacted(random.nextLong(lastOrder + 3)));
           case 14, 15 ->
               random.nextInt(4) == 0
                   ? new Command.Configure(settingsChange())
@@ -181,6 +197,9 @@ public final class RandomCommands {
   private Transaction transaction(long lastOrder) {
     Snapshot snapshot = snapshot(lastOrder);
     Origin origin = random.nextDouble() < sessionRate ? origin() : Origin.NONE;
+    if (random.nextInt(100) < (made > upgradeAt ? 50 : 1)) {
+      return Transaction.conditional(steps.next(lastOrder)).from(origin);
+    }
     int count = 1 + (random.nextBoolean() ? 0 : random.nextInt(4));
     return new Transaction(
         origin,

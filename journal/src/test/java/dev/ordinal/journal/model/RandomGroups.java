@@ -102,7 +102,7 @@ final class RandomGroups {
     return new Alternative(guards(), operations);
   }
 
-  private Operation operation() {
+  Operation operation() {
     boolean blind = random.nextDouble() < blindRate;
     return switch (random.nextInt(17)) {
       case 0, 1 -> new Operation.Delete(anyKey(), blind);
@@ -115,7 +115,7 @@ final class RandomGroups {
     };
   }
 
-  private Tenure tenure() {
+  Tenure tenure() {
     if (random.nextDouble() > tenureRate) {
       return Tenure.FOREVER;
     }
@@ -129,7 +129,7 @@ final class RandomGroups {
     return 1L + random.nextInt(LEASES);
   }
 
-  private Key anyKey() {
+  Key anyKey() {
     return random.nextInt(3) == 0 ? pick(COUNTERS) : pick(KEYS);
   }
 
@@ -137,7 +137,7 @@ final class RandomGroups {
     return random.nextInt(10) == 0 ? pick(KEYS) : pick(COUNTERS);
   }
 
-  private Key likelyValue() {
+  Key likelyValue() {
     return random.nextInt(10) == 0 ? pick(COUNTERS) : pick(KEYS);
   }
 
@@ -145,7 +145,7 @@ final class RandomGroups {
     return keys.get(random.nextInt(keys.size()));
   }
 
-  private KeyRange range() {
+  KeyRange range() {
     Key one = random.nextInt(5) == 0 ? Key.EMPTY : anyKey();
     Key other = random.nextInt(8) == 0 ? anyKey().successor() : anyKey();
     if (random.nextInt(8) == 0) {
@@ -170,7 +170,8 @@ final class RandomGroups {
     };
   }
 
-  private Value value() {
-    return Value.of("v" + random.nextInt(4));
+  /** One of them sorts differently as signed bytes. */
+  Value value() {
+    return Value.of("v" + "012é".charAt(random.nextInt(4)));
   }
 }

@@ -6,6 +6,7 @@ import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.store.MemoryStateStore;
@@ -13,13 +14,20 @@ import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.journal.validation.Claims;
 import dev.ordinal.journal.validation.Horizon;
+import dev.ordinal.journal.validation.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the state machine keeps on the heap is bounded in bytes, at the real bounds. */
@@ -67,6 +75,65 @@ class HeapBoundsTest {
   }
 
   @Test
+  void aLargeStoreTakesMoreLeasedKeysFromTheLevelOn() {
+    Leases leases = largeLeases();
+    assertThat(leases.room().keys()).isEqualTo(200_000);
+    leases.useNewBounds(LeaseBounds.LARGE.bytesMax());
+    assertThat(leases.room().keys()).isEqualTo(1_250_000);
+  }
+
+  /** As Kubernetes writes its events: a thousand keys for each lease. */
+  @Test
+  @Tag("long")
+  void aLargeStoreHoldsAMillionLeasedKeysAndEndsThem() {
+    Leases leases = largeLeases();
+    leases.useNewBounds(LeaseBounds.LARGE.bytesMax());
+    String prefix = "/registry/events/" + "n".repeat(70);
+    for (int lease = 1; lease <= 1_000; lease++) {
+      leases.begin();
+      leases.grant(new Command.GrantLease(lease, 1_000));
+      Write write =
+          new Write(new KeyState.Stored(Value.of("")), new Tenure.Leased(lease), Claims.NONE);
+      NavigableMap<Key, Write> writes = new TreeMap<>();
+      for (int i = 0; i < 1_000; i++) {
+        writes.put(Key.of(prefix + lease + "/" + i), write);
+      }
+      leases.wrote(writes, Ownership.NOBODY);
+    }
+    assertThat(leases.room().keys()).isEqualTo(250_000);
+    assertThat(leases.room().bytes()).isGreaterThan(48L << 20);
+
+    leases.settle(1);
+    for (int tick = 0; tick < 250; tick++) {
+      leases.begin();
+      assertThat(leases.expire(1_001).isEmpty()).isFalse();
+    }
+    assertThat(leases.bytes()).isZero();
+  }
+
+  @Test
+  void theProfileOfTheStoreChoosesTheBoundInBytes() {
+    StateMachine large =
+        StateMachine.open(new MemoryStateStore(Head.initial(1, Horizon.Limits.STANDARD)));
+    assertThat(large.heapUse().leaseBytesMax()).isEqualTo(256L << 20);
+    assertThat(machine.heapUse().leaseBytesMax()).isEqualTo(48L << 20);
+  }
+
+  @Test
+  void boundsAdmitLeasesByTheirKeysAndTheirBytes() {
+    NavigableMap<Key, Long> claim = new TreeMap<>(Map.of(Key.of("c"), 1L));
+    List<LeaseImage> one =
+        List.of(new LeaseImage(new LeaseHeader(1, 1, 0), List.of(Key.of("k")), claim));
+    assertThat(new LeaseBounds(2, 426).admit(one)).isTrue();
+    assertThat(new LeaseBounds(1, 426).admit(one)).isFalse();
+    assertThat(new LeaseBounds(2, 425).admit(one)).isFalse();
+  }
+
+  private Leases largeLeases() {
+    return new Leases(store, Capacity.with(LeaseBounds.LARGE).leasing(), new Holdings());
+  }
+
+  @Test
   void sessionsWithLongNamesCloseTheLeastRecentlyUsed() {
     apply(RAISE);
     for (int first = 0; first < 70_000; first += 1000) {
@@ -92,7 +159,7 @@ class HeapBoundsTest {
 
     assertThat(outcomes)
         .map(outcome -> outcome.getClass().getSimpleName())
-        .containsExactly("Committed", "Committed", "Committed", "SlotFull", "Committed");
+        .containsExactly("Committed", "Committed", "SlotFull", "SlotFull", "Committed");
     assertThat(store.existingIn(range(3), 1)).isNotEmpty();
     apply(deleteMany(3));
     assertThat(store.existingIn(range(3), 1)).isEmpty();

@@ -63,7 +63,7 @@ final class JournalChecks {
   }
 
   private Version version(Key key, long order, KeyState state) {
-    return new Version(order, state, model.age(key, order));
+    return new Version(order, state, model.age(key, order), model.lease(key, order));
   }
 
   private Set<Key> keysEver() {
@@ -130,7 +130,8 @@ final class JournalChecks {
                           e.getKey(),
                           e.getValue(),
                           priorOrder(e.getKey(), order),
-                          model.age(e.getKey(), order)))
+                          model.age(e.getKey(), order),
+                          model.lease(e.getKey(), order)))
                   .toList());
       if (i > 0) {
         JournalRecord before = records.get(i - 1);

@@ -243,6 +243,8 @@ final class JournalRun {
           .forEach((key, amount) -> claimed.put(new ModelLeases.Claim(lease, key), amount));
     }
     assertThat(found).isEqualTo(leases.keys());
+    assertThat(machine.grantedLeases())
+        .isEqualTo(found.keySet().stream().filter(id -> id > 0).toList());
     assertThat(claimed).isEqualTo(leases.claims());
     assertThat(model.state(model.lastOrder()).keySet())
         .containsAll(found.values().stream().flatMap(List::stream).toList());
@@ -300,7 +302,9 @@ final class JournalRun {
           .as("what is refused at the door never committed (I17)")
           .doesNotContainKey(place(transaction));
     }
-    if (outcome instanceof Outcome.Committed && transaction.origin().hasSession()) {
+    boolean tookEffect =
+        outcome instanceof Outcome.Committed || outcome instanceof Outcome.Evaluated;
+    if (tookEffect && transaction.origin().hasSession()) {
       Origin place = place(transaction);
       Outcome first = committed.putIfAbsent(place, outcome);
       assertThat(first == null || first.equals(outcome))

@@ -83,7 +83,8 @@ final class LeaseMutantsTest {
         transaction.mode(),
         transaction.policy(),
         transaction.groups().stream().map(group -> with(group, change)).toList(),
-        transaction.labels());
+        transaction.labels(),
+        transaction.steps());
   }
 
   private static Group with(Group group, UnaryOperator<Operation> change) {

@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.store.CollectionFigures;
+import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.store.StateStore;
@@ -33,6 +34,16 @@ class OverStore implements StateStore {
   @Override
   public ScanPage scan(KeyRange range, long order, PageLimit limit) {
     return inner.scan(range, order, limit);
+  }
+
+  @Override
+  public KeyPage scanKeys(KeyRange range, long order, int rowsMax) {
+    return inner.scanKeys(range, order, rowsMax);
+  }
+
+  @Override
+  public long count(KeyRange range, long order) {
+    return inner.count(range, order);
   }
 
   @Override

@@ -7,8 +7,8 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
-import dev.ordinal.journal.saving.SavePolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
@@ -43,7 +44,7 @@ class CheckpointTest {
   private static final PageLimit PAGE = new PageLimit(10, 1 << 10);
 
   /** Without caches, which would answer for the store. */
-  private static final StateMemory MEMORY = new StateMemory(96 << 20, 40 << 20, 0, 0);
+  private static final StateMemory MEMORY = new StateMemory(96 << 20, 40 << 20, 0, 0, 12 << 20);
 
   @TempDir Path parent;
 
@@ -126,7 +127,7 @@ class CheckpointTest {
   @Test
   void scansAndRangeDeletionsWriteNothingAndManyDeletionsEndInACheckpoint() {
     MemoryDatabase database = new MemoryDatabase();
-    StateStore store = formatted(database, SavePolicy.CHECKPOINT_BYTES);
+    StateStore store = formatted(database, MEMORY.checkpointBytes());
     StateMachine machine = StateMachine.open(store);
     List<Operation> puts =
         IntStream.range(0, 2_000)
@@ -176,8 +177,7 @@ class CheckpointTest {
           }
           return answer;
         };
-    RowStateStore store =
-        new RowStateStore(proxy(handler), StateMemory.SMALL, SavePolicy.CHECKPOINT_BYTES);
+    RowStateStore store = new RowStateStore(proxy(handler), StateMemory.SMALL);
     writeThrough(store, 1);
     store.checkpoint();
     Thread writer =
@@ -194,9 +194,55 @@ class CheckpointTest {
   }
 
   @Test
+  void slotsThatArriveDuringACheckpointAreSavedMeanwhile() {
+    MemoryDatabase database = new MemoryDatabase();
+    List<MemoryDatabase> beforeWrites = new ArrayList<>();
+    Queue<Runnable> arriving = new ConcurrentLinkedQueue<>();
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          if (arguments != null
+              && arguments[0] instanceof RowBatch rows
+              && rows.edits().getFirst().family() == StateFamily.SUPERSEDED
+              && !arriving.isEmpty()) {
+            arriving.remove().run();
+          }
+          if (method.getName().equals("write")) {
+            beforeWrites.add(database.copy());
+          }
+          return method.invoke(database, arguments);
+        };
+    RowStateStore store = formatted(proxy(handler), 1 << 20);
+    StateMachine machine = StateMachine.open(store);
+    Command raise = new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_3));
+    store.write(machine.apply(1, Digest.START, List.of(raise)).changes());
+    store.save();
+    apply(puts(1_000, "a"), machine, store);
+    apply(puts(1_000, "b"), machine, store);
+    arriving.add(() -> apply(puts(1_000, "c".repeat(1_000)), machine, store));
+    store.checkpoint();
+
+    assertThat(saved(database)).isEqualTo(4);
+    assertThat(checkpointed(database)).isEqualTo(2);
+    RowStateStore restarted = new RowStateStore(database.copy(), MEMORY);
+    RowStateStore cutOff = new RowStateStore(beforeWrites.getLast(), MEMORY);
+    for (long order = 1; order <= 3; order++) {
+      Version version = store.get(Key.of("k7"), order);
+      assertThat(version).extracting(Version::order).isEqualTo(order);
+      assertThat(restarted.get(Key.of("k7"), order)).isEqualTo(version);
+      assertThat(cutOff.get(Key.of("k7"), order)).isEqualTo(version);
+    }
+  }
+
+  private static List<Operation> puts(int keys, String value) {
+    return IntStream.range(0, keys)
+        .<Operation>mapToObj(key -> new Operation.Put(Key.of("k" + key), Value.of(value), true))
+        .toList();
+  }
+
+  @Test
   void aFlushWritesNoCheckpointIfThereWasOneSinceTheLastFlush() {
     MemoryDatabase database = new MemoryDatabase();
-    RowStateStore store = formatted(database, SavePolicy.CHECKPOINT_BYTES);
+    RowStateStore store = formatted(database, MEMORY.checkpointBytes());
     writeThrough(store, 5);
     store.checkpoint();
     writeThrough(store, 10);
@@ -294,7 +340,7 @@ class CheckpointTest {
 
   private static RowStateStore formatted(StateDatabase database, long checkpointBytes) {
     RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
-    return new RowStateStore(database, MEMORY, checkpointBytes);
+    return new RowStateStore(database, new StateMemory(2 << 20, 1 << 20, 0, 0, checkpointBytes));
   }
 
   private RocksStateStore formatted() {

@@ -9,7 +9,10 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Key;
@@ -25,9 +28,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Readers see exactly the state at the order ID they name, whatever is written meanwhile. */
 class ConcurrentReadsTest {
@@ -40,13 +44,16 @@ class ConcurrentReadsTest {
   private static final RetentionPolicy POLICY = new RetentionPolicy(RETAINED, 0, 0);
 
   /** Holds about half of the keys, so that they come and go. */
-  private static final StateMemory LITTLE = new StateMemory(8 << 20, 2 << 20, 4_000, 4_000);
+  private static final StateMemory LITTLE =
+      new StateMemory(8 << 20, 2 << 20, 4_096, 2_000, 12 << 20);
 
   @TempDir Path parent;
 
-  @Test
+  /** At level 0.3 readers follow references, while values are moved and records are dropped. */
+  @ParameterizedTest
+  @EnumSource(names = {"V0_2", "V0_3"})
   @Timeout(120)
-  void readersSeeTheStateAtTheOrderTheyName() throws Exception {
+  void readersSeeTheStateAtTheOrderTheyName(FeatureLevel level) throws Exception {
     Path dir = parent.resolve("state");
     RocksStateStore.format(dir, RandomSlots.CLUSTER, RandomSlots.INITIAL);
     try (RocksStateStore store = RocksStateStore.open(dir, RandomSlots.OWNER, LITTLE);
@@ -59,9 +66,10 @@ class ConcurrentReadsTest {
       readers.add(threads.submit(() -> collectUntilTheEnd(store)));
       try {
         for (long slot = 1; slot <= SLOTS; slot++) {
-          store.write(slot(store.head(), slot));
+          store.write(slot(store.head(), slot, level));
           if (slot % RETAINED == 0) {
-            store.save(); // so that there are generations to collect, however fast this is
+            long _ = store.flush(); // so that there are files to drop, however fast this is
+            boolean _ = store.loadIndex();
           }
         }
         for (Future<?> reader : readers) {
@@ -79,7 +87,7 @@ class ConcurrentReadsTest {
   /**
    * Order ID n is in slot n, and writes key n modulo the number of keys, each third time nothing.
    */
-  private static Changes slot(Head head, long slot) {
+  private static Changes slot(Head head, long slot, FeatureLevel level) {
     Key key = key(slot % KEYS);
     Version before = expected(slot % KEYS, slot - 1);
     Effect effect = new Effect(key, state(slot), before == null ? 0 : before.order());
@@ -94,7 +102,7 @@ class ConcurrentReadsTest {
             0,
             0,
             head.retention().under(POLICY).movedTo(slot - RETAINED, slot),
-            head.settings(),
+            new StoreSettings(level, StoreSettings.AUTOMATIC_QUOTA),
             head.times()),
         List.of(new JournalRecord(slot, origin, List.of(), List.of(effect), Digest.START, 0)),
         List.of(),
@@ -102,7 +110,9 @@ class ConcurrentReadsTest {
   }
 
   private static KeyState state(long slot) {
-    return slot / KEYS % 3 == 2 ? KeyState.DELETED : new KeyState.Stored(Value.of("value-" + slot));
+    return slot / KEYS % 3 == 2
+        ? KeyState.DELETED
+        : new KeyState.Stored(Value.of(("value-" + slot).repeat(10)));
   }
 
   private static Key key(long number) {
@@ -115,14 +125,18 @@ class ConcurrentReadsTest {
       order = store.head().order().order();
       long number = random.nextInt(KEYS);
       long past = Math.max(0, order - random.nextInt(RETAINED));
-      Version newest = store.get(key(number), order);
-      Version old = store.get(key(number), past);
-      if (store.collectedThrough() <= past) {
-        assertThat(newest).isEqualTo(expected(number, order));
-        assertThat(old).isEqualTo(expected(number, past));
-      }
-      if (random.nextInt(20) == 0) {
-        scan(store, past);
+      try {
+        Version newest = store.get(key(number), order);
+        Version old = store.get(key(number), past);
+        if (store.collectedThrough() <= past) {
+          assertThat(newest).isEqualTo(expected(number, order));
+          assertThat(old).isEqualTo(expected(number, past));
+        }
+        if (random.nextInt(20) == 0) {
+          scan(store, past);
+        }
+      } catch (NotRetained e) {
+        assertThat(store.collectedThrough()).isGreaterThan(past);
       }
     }
   }

@@ -37,7 +37,7 @@ final class FormatFour implements AutoCloseable {
       rows.put(StateFamily.JOURNAL, JournalRows.key(each.order()), RecordCodec.encode(each));
       for (Effect effect : each.effects()) {
         supersede(effect.key());
-        byte[] newest = StateBytes.ofNewest(new Version(each.order(), effect.state()));
+        byte[] newest = StateBytes.inline(new Version(each.order(), effect.state()));
         database.write(new RowBatch().put(StateFamily.NEWEST, effect.key().bytes(), newest));
       }
     }
@@ -51,7 +51,7 @@ final class FormatFour implements AutoCloseable {
   private void supersede(Key key) {
     byte[] row = database.get(StateFamily.NEWEST, key.bytes());
     if (row != null) {
-      Version prior = StateBytes.newest(row);
+      Version prior = StateBytes.version(row);
       byte[] state = Arrays.copyOfRange(row, Long.BYTES, row.length);
       database.write(
           new RowBatch().put(StateFamily.HISTORY, HistoryKey.of(key, prior.order()), state));

@@ -48,7 +48,7 @@ class LargeDeletionTest {
   public static void main(String[] arguments) {
     Path dir = Path.of(arguments[0]);
     RocksStateStore.format(dir, RandomSlots.CLUSTER, RandomSlots.INITIAL);
-    StateMemory memory = new StateMemory(96 << 20, 40 << 20, 0, 0);
+    StateMemory memory = new StateMemory(96 << 20, 40 << 20, 0, 0, 12 << 20);
     try (RocksStateStore store = RocksStateStore.open(dir, RandomSlots.OWNER, memory)) {
       StateMachine machine = StateMachine.open(store);
       for (int key = 1; key <= KEYS; key++) {

@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
@@ -39,6 +40,8 @@ public final class MemoryStateStore implements StateStore {
   /** Before the last crash. */
   private long removedBefore;
 
+  private long recordsAsked;
+
   public MemoryStateStore(Head initial) {
     this(new MemoryTables(initial));
   }
@@ -47,6 +50,11 @@ public final class MemoryStateStore implements StateStore {
     this.durable = durable;
     this.tables = durable.copy();
     this.removedBefore = durable.removed;
+  }
+
+  /** How many records {@link #recordsAfter} was asked for, in all. */
+  public synchronized long recordsAsked() {
+    return recordsAsked;
   }
 
   /** How many writes a crash could take away. */
@@ -127,6 +135,21 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
+  public KeyPage scanKeys(KeyRange range, long order, int rowsMax) {
+    ScanPage page = scan(range, order, new PageLimit(rowsMax, Long.MAX_VALUE));
+    return new KeyPage(
+        page.rows().stream()
+            .map(row -> new KeyPage.Entry(row.key(), VersionHeader.of(row.version())))
+            .toList(),
+        page.resumeAt());
+  }
+
+  @Override
+  public long count(KeyRange range, long order) {
+    return scanKeys(range, order, Integer.MAX_VALUE).entries().size();
+  }
+
+  @Override
   public @Nullable Version latest(Key key) {
     return get(key, Long.MAX_VALUE);
   }
@@ -180,6 +203,7 @@ public final class MemoryStateStore implements StateStore {
 
   @Override
   public synchronized List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
+    recordsAsked += countMax;
     if (afterOrder < tables.collectedThrough) {
       throw new NotRetained(
           afterOrder, tables.head.retention().floor(), tables.head.order().order());

@@ -8,9 +8,13 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordOrigin;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.LastBackup;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
@@ -49,6 +53,8 @@ final class RandomSlots {
   private final NavigableMap<Long, NavigableSet<Key>> leases = new TreeMap<>();
   private Head head = INITIAL;
   private boolean countsWrites;
+  private boolean dropsThePast;
+  private StoreSettings settings = INITIAL.settings();
 
   RandomSlots(long seed) {
     random = new Random(seed);
@@ -57,6 +63,16 @@ final class RandomSlots {
   /** From now on some versions know their age. */
   void countWrites() {
     countsWrites = true;
+  }
+
+  /** From now on the store is at feature level 0.3, and some versions have a lease. */
+  void raiseLevel() {
+    settings = new StoreSettings(FeatureLevel.V0_3, 0, LastBackup.NONE, random.nextInt(99));
+  }
+
+  /** The next slot releases all holds, and raises the floor to the horizon. */
+  void dropThePast() {
+    dropsThePast = true;
   }
 
   Changes next() {
@@ -78,13 +94,17 @@ final class RandomSlots {
             slot * 3,
             head.sessionsOpened() + random.nextInt(2),
             retention(order),
-            head.settings(),
+            settings,
             head.times());
     return new Changes(head, records, changed, leaseChanges());
   }
 
   private Retention retention(long order) {
     Retention retention = head.retention();
+    if (dropsThePast) {
+      dropsThePast = false;
+      return new Retention(Math.max(retention.floor(), order - 10), retention.policy(), List.of());
+    }
     return switch (random.nextInt(20)) {
       case 0 -> retention.movedTo(random.nextLong(order + 1), order);
       case 1 -> retention.holding(new Hold("größe-" + random.nextInt(3), order, random.nextLong()));
@@ -102,7 +122,8 @@ final class RandomSlots {
       Key key = key();
       long prior = lastOrders.getOrDefault(key, 0L);
       if (!effects.containsKey(key)) {
-        effects.put(key, new Effect(key, state(), prior, age()));
+        KeyState state = state();
+        effects.put(key, new Effect(key, state, prior, age(), lease(state)));
       }
     }
     effects.forEach((key, effect) -> lastOrders.put(key, effect.state().exists() ? order : 0L));
@@ -173,11 +194,16 @@ final class RandomSlots {
       case 0 -> KeyState.DELETED;
       case 1 -> new KeyState.Counter(random.nextInt(10), new Bounds(-5, Long.MAX_VALUE));
       default -> {
-        byte[] bytes = new byte[random.nextInt(20) == 0 ? 20_000 : random.nextInt(30)];
+        byte[] bytes = new byte[random.nextInt(20) == 0 ? 20_000 : random.nextInt(130)];
         random.nextBytes(bytes);
         yield new KeyState.Stored(Value.wrap(bytes));
       }
     };
+  }
+
+  private long lease(KeyState state) {
+    boolean mayHave = settings.level() == FeatureLevel.V0_3 && state instanceof KeyState.Stored;
+    return mayHave && random.nextBoolean() ? random.nextLong() : Version.NO_LEASE;
   }
 
   private KeyAge age() {

@@ -104,7 +104,7 @@ class StateDirectoryTest {
   void theFormatRisesWithTheFeatureLevelAndNotBefore() throws RocksDBException {
     Path dir = formatted();
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_2)).isEqualTo(6);
-    assertThat(formatAfterRaising(dir, FeatureLevel.V0_3)).isEqualTo(7);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_3)).isEqualTo(8);
     try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
       assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_3);
     }

@@ -25,9 +25,7 @@ class StateStoreConformanceTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       try (Twins twins = new Twins(dir.resolve("state-" + seed), seed)) {
         twins.slots.countWrites();
-        for (int step = 0; step < STEPS; step++) {
-          twins.step();
-        }
+        twins.run(seed);
         twins.requireNoLeak();
       } catch (RuntimeException | AssertionError e) {
         throw new AssertionError("seed " + seed, e);
@@ -41,9 +39,7 @@ class StateStoreConformanceTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       try (Twins twins = new Twins(dir.resolve("former-" + seed), seed)) {
         twins.beginInFormatFour();
-        for (int step = 0; step < STEPS; step++) {
-          twins.step();
-        }
+        twins.run(seed);
         twins.requireNoLeak();
       } catch (RuntimeException | AssertionError e) {
         throw new AssertionError("seed " + seed, e);
@@ -90,7 +86,17 @@ class StateStoreConformanceTest {
       slots.countWrites();
     }
 
-    void step() {
+    /** The format rises to 8 at once, at some time, or with the last seed never. */
+    void run(long seed) {
+      for (int step = 0; step < STEPS; step++) {
+        if (step == (seed - 1) * STEPS / (SEEDS - 1)) {
+          slots.raiseLevel();
+        }
+        step();
+      }
+    }
+
+    private void step() {
       Changes changes = slots.next();
       written.add(changes);
       memory.write(changes);
@@ -103,6 +109,7 @@ class StateStoreConformanceTest {
         case 1 -> crash();
         case 2, 3, 4 -> assertThat(disk.flush()).isEqualTo(memory.flush());
         case 5 -> crashBetweenCheckpoints();
+        case 6, 7, 8, 9 -> assertThat(disk.loadIndex()).isFalse();
         default -> {}
       }
       if (slots.below(3) == 0) {
@@ -147,6 +154,11 @@ class StateStoreConformanceTest {
       memory.crash(0);
       disk.abandon();
       disk = reopened();
+      // Creating a column family flushes, so the disk may have kept more.
+      int kept = (int) disk.head().slot().slot();
+      written.subList((int) memory.head().slot().slot(), kept).forEach(memory::write);
+      boolean _ = memory.collect(disk.collectedThrough());
+      long _ = memory.flush();
       compare();
       for (Changes again : written.subList((int) memory.head().slot().slot(), written.size())) {
         memory.write(again);
@@ -166,6 +178,7 @@ class StateStoreConformanceTest {
         long order = Math.max(order(), order());
         assertThat(disk.get(key, order)).isEqualTo(memory.get(key, order));
         assertThat(disk.latest(key)).isEqualTo(memory.latest(key));
+        assertThat(disk.header(key)).isEqualTo(memory.header(key));
       }
     }
 
@@ -175,6 +188,9 @@ class StateStoreConformanceTest {
       KeyRange range = slots.range();
       PageLimit limit = slots.limit();
       assertThat(disk.scan(range, order, limit)).isEqualTo(memory.scan(range, order, limit));
+      assertThat(disk.scanKeys(range, order, limit.rowsMax()))
+          .isEqualTo(memory.scanKeys(range, order, limit.rowsMax()));
+      assertThat(disk.count(range, order)).isEqualTo(memory.count(range, order));
       assertThat(disk.existingIn(range, limit.rowsMax()))
           .isEqualTo(memory.existingIn(range, limit.rowsMax()));
       assertThat(disk.recordsAfter(order, 3)).isEqualTo(memory.recordsAfter(order, 3));
@@ -191,6 +207,7 @@ class StateStoreConformanceTest {
     private void compareLookups() {
       for (long id = -3; id <= 4; id++) {
         assertThat(disk.lease(id)).isEqualTo(memory.lease(id));
+        assertThat(disk.leaseHeader(id)).isEqualTo(memory.leaseHeader(id));
         assertThat(disk.session(id)).isEqualTo(memory.session(id));
       }
     }

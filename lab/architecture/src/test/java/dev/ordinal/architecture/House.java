@@ -42,6 +42,8 @@ final class House {
     "dev.ordinal.scheduler.placement..",
     "dev.ordinal.scheduler.query..",
     "dev.ordinal.server.access..",
+    "dev.ordinal.server.etcd.kv..",
+    "dev.ordinal.server.etcd.watch.plan..",
     "dev.ordinal.server.membership..",
     "dev.ordinal.server.quota..",
     "dev.ordinal.services.plan..",

@@ -1,5 +1,7 @@
 package dev.ordinal.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -18,6 +20,7 @@ class ImportDirectionTest {
             "journal",
             "server",
             "server.rpc",
+            "server.etcd",
             "client",
             "scheduler",
             "manager",
@@ -99,6 +102,8 @@ class ImportDirectionTest {
             "dev.ordinal.client..",
             "dev.ordinal.server..",
             "dev.ordinal.backup..",
+            "dev.ordinal.bench.etcd..",
+            "dev.ordinal.chaos.load..",
             "dev.ordinal.journal.codec..")
         .should()
         .dependOnClassesThat()
@@ -119,6 +124,22 @@ class ImportDirectionTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.grpc..", "dev.ordinal.server.rpc..")
+        .check(House.production());
+  }
+
+  @Test
+  void etcdsApiReachesTheStoreOnlyThroughTheStoreApi() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.ordinal.server.etcd..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "dev.ordinal.server.replica..",
+                    "dev.ordinal.server.peer..",
+                    "dev.ordinal.server.leader..",
+                    "dev.ordinal.server.wiring..")
+                .or(simpleName("Journal")))
         .check(House.production());
   }
 

@@ -4,17 +4,20 @@ import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.LeaseView;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 
 /**
- * The most that a transaction can add to the leases of a store, whichever alternatives are taken.
+ * The most that a transaction can add to the leases of a store, whichever alternatives or branches
+ * are taken.
  *
  * @param leases made for keys with a time to live, one for each distinct time
  * @param keys attached to leases, claimed counters included
@@ -44,25 +47,15 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
 
   private static LeaseUse of(
       Transaction transaction, boolean countsTimed, BiPredicate<Long, Key> isAttached) {
-    Set<Long> times = new TreeSet<>();
-    int keys = 0;
-    long keyBytes = 0;
+    Tally all = new Tally(new TreeSet<>(), countsTimed, isAttached);
     for (Group group : transaction.groups()) {
-      int groupKeys = 0;
-      long groupBytes = 0;
-      for (Alternative alternative : group.alternatives()) {
-        Tally tally = new Tally(times, countsTimed, isAttached);
-        alternative.operations().forEach(tally::add);
-        groupKeys = Math.max(groupKeys, tally.keys);
-        groupBytes = Math.max(groupBytes, tally.keyBytes);
-      }
-      keys += groupKeys;
-      keyBytes += groupBytes;
+      all.addLargest(group.alternatives().stream().map(Alternative::operations).toList());
     }
-    return new LeaseUse(times.size(), keys, keyBytes);
+    transaction.steps().forEach(all::addStep);
+    return new LeaseUse(all.times.size(), all.keys, all.keyBytes);
   }
 
-  /** Counts the operations of one alternative. */
+  /** Counts steps that are all taken. */
   private static final class Tally {
     private final Set<Long> times;
     private final boolean countsTimed;
@@ -76,7 +69,29 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
       this.isAttached = isAttached;
     }
 
-    void add(Operation operation) {
+    /** Counts the most that one of {@code choices} adds. */
+    void addLargest(List<? extends List<? extends Step>> choices) {
+      int mostKeys = 0;
+      long mostBytes = 0;
+      for (List<? extends Step> choice : choices) {
+        Tally tally = new Tally(times, countsTimed, isAttached);
+        choice.forEach(tally::addStep);
+        mostKeys = Math.max(mostKeys, tally.keys);
+        mostBytes = Math.max(mostBytes, tally.keyBytes);
+      }
+      keys += mostKeys;
+      keyBytes += mostBytes;
+    }
+
+    void addStep(Step step) {
+      switch (step) {
+        case Operation operation -> add(operation);
+        case Step.Update update -> add(update.asPut());
+        case Step.Branch branch -> addLargest(List.of(branch.then(), branch.otherwise()));
+      }
+    }
+
+    private void add(Operation operation) {
       if (countsTimed
           && operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis))) {
         times.add(ttlMillis);

@@ -1,6 +1,7 @@
 package dev.ordinal.server.access;
 
 import dev.ordinal.journal.transaction.Alternative;
+import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -15,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The rights that a transaction needs, for all of its alternatives.
+ * The rights that a transaction needs, for all of its alternatives and branches.
  *
  * @param leases the leases that it uses, which its author must own
  */
@@ -46,7 +47,19 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
         alternative.operations().forEach(all::add);
       }
     }
+    if (transaction.isConditional()) {
+      transaction.conditions().forEach(all::add);
+      transaction.stepOperations().forEach(all::add);
+    }
     return all;
+  }
+
+  private void add(Condition condition) {
+    needs.add(
+        switch (condition.scope()) {
+          case Condition.OneKey(Key key) -> RequiredRight.of(Right.READ, key);
+          case Condition.EveryKey(KeyRange range) -> new RequiredRight(Right.READ, range);
+        });
   }
 
   private void add(Guard guard) {

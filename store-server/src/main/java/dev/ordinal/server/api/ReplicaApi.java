@@ -2,23 +2,36 @@ package dev.ordinal.server.api;
 
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.SnapshotPin;
 import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseHeader;
+import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.LeaseAccess;
 import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
-import dev.ordinal.server.disk.WriteGate;
+import dev.ordinal.server.data.Formatting;
+import dev.ordinal.server.forward.WriteCallback;
+import dev.ordinal.server.forward.WriteRouter;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadCoordinator;
 import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.replica.ReplyBatch;
 import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.status.ReplicaFacts;
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +41,23 @@ public final class ReplicaApi implements StoreApi {
   private final StoreReplica replica;
   private final CommitPipeline commits;
   private final ReadCoordinator reads;
-  private final WriteGate disks;
+  private final WriteRouter writes;
+  private final LeaseAccess leases;
+  private final ReplicaFacts facts;
 
   public ReplicaApi(
-      StoreReplica replica, CommitPipeline commits, ReadCoordinator reads, WriteGate disks) {
+      StoreReplica replica,
+      CommitPipeline commits,
+      ReadCoordinator reads,
+      WriteRouter writes,
+      Authorizer access,
+      ReplicaFacts facts) {
     this.replica = replica;
     this.commits = commits;
     this.reads = reads;
-    this.disks = disks;
+    this.writes = writes;
+    this.leases = new LeaseAccess(replica.journal(), access);
+    this.facts = facts;
   }
 
   @Override
@@ -58,6 +80,17 @@ public final class ReplicaApi implements StoreApi {
   public void submitInternal(
       Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome) {
     commits.submitInternal(command, onOutcome, onNoOutcome);
+  }
+
+  @Override
+  public void write(
+      @Nullable AuthorizedCall author, Command command, Duration timeout, WriteCallback callback) {
+    writes.write(author, command, timeout, callback);
+  }
+
+  @Override
+  public SnapshotPin pin() {
+    return replica.journal().feed().pin();
   }
 
   @Override
@@ -89,7 +122,65 @@ public final class ReplicaApi implements StoreApi {
   }
 
   @Override
+  public @Nullable LeaseImage lease(@Nullable AuthorizedCall caller, long id) {
+    return leases.find(caller, id);
+  }
+
+  @Override
+  public @Nullable LeaseHeader leaseHeader(@Nullable AuthorizedCall caller, long id) {
+    return leases.findHeader(caller, id);
+  }
+
+  @Override
+  public List<Long> leases() {
+    return leases.granted();
+  }
+
+  @Override
+  public @Nullable Digest digestAt(long order) {
+    return replica.journal().digestAt(order);
+  }
+
+  @Override
   public StoreStatus status() {
-    return new StoreStatus(replica.consensus(), replica.journal().head(), disks.space());
+    return new StoreStatus(replica.consensus(), head(), facts.gate().space());
+  }
+
+  @Override
+  public Head head() {
+    return replica.journal().head();
+  }
+
+  @Override
+  public long clusterId() {
+    return Formatting.bits(facts.folder().identity().clusterId());
+  }
+
+  @Override
+  public int node() {
+    return facts.node();
+  }
+
+  @Override
+  public boolean hasLeader() {
+    return replica.consensus().leader() != 0;
+  }
+
+  @Override
+  public List<StoreMember> members() {
+    return replica.consensus().configuration().members().stream().map(this::describe).toList();
+  }
+
+  private StoreMember describe(Configuration.Member member) {
+    return new StoreMember(
+        member.node(),
+        member.role() == Configuration.Role.VOTER,
+        facts.peers().address(member.node()),
+        facts.peers().etcdUrl(member.node()));
+  }
+
+  @Override
+  public void transferLeadership(int node, Consumer<RequestAnswer> answer) {
+    replica.transfer(node, answer);
   }
 }

@@ -3,9 +3,14 @@ package dev.ordinal.server.api;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.SnapshotPin;
 import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseHeader;
+import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
@@ -13,10 +18,13 @@ import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
+import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.replica.ReplyBatch;
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +49,22 @@ public interface StoreApi {
   /** Submits a command of the server itself, see {@link CommitPipeline#submitInternal}. */
   void submitInternal(
       Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome);
+
+  /**
+   * Writes on any replica: a follower forwards the write to the leader, which checks the author's
+   * rights and quotas. A write that surely had no effect is repeated until {@code timeout}, and
+   * none is applied twice. The {@code submit} methods work only on the leader.
+   *
+   * @param command a transaction; a grant, revocation or renewal of leases; or a compaction mark
+   */
+  void write(
+      @Nullable AuthorizedCall author, Command command, Duration timeout, WriteCallback callback);
+
+  /**
+   * Keeps the present snapshot and all later ones readable, until the pin is closed. Take it before
+   * a {@link #write} to read the state that the write found.
+   */
+  SnapshotPin pin();
 
   /**
    * Waits until this replica has a snapshot with {@code consistency}, and passes its order ID to
@@ -70,5 +94,42 @@ public interface StoreApi {
    */
   Subscription subscribe(Selection selection, OptionalLong afterOrder, Runnable wake);
 
+  /**
+   * A lease as this replica has applied it; null if it does not exist.
+   *
+   * @throws RequestFailure if another identity owns it
+   */
+  @Nullable LeaseImage lease(@Nullable AuthorizedCall caller, long id);
+
+  /** The same without reading its keys. */
+  @Nullable LeaseHeader leaseHeader(@Nullable AuthorizedCall caller, long id);
+
+  /** The IDs of all granted leases, ascending. It blocks, so event loops must not call it. */
+  List<Long> leases();
+
+  /** The journal's digest through {@code order}, see {@code Journal.digestAt}. It may block. */
+  @Nullable Digest digestAt(long order);
+
   StoreStatus status();
+
+  /** The part of {@link #status} that is cheap enough for every request. */
+  Head head();
+
+  /** The ID of the cluster, shortened to 64 bits. It is never 0. */
+  long clusterId();
+
+  /** The ID of this replica. */
+  int node();
+
+  /** Whether this replica leads, or follows a leader. */
+  boolean hasLeader();
+
+  /** The members of the cluster, ascending by node. */
+  List<StoreMember> members();
+
+  /**
+   * Makes {@code node} the leader. It works only on the leader, and the caller must have authorized
+   * it. {@code answer} runs once, and must not block.
+   */
+  void transferLeadership(int node, Consumer<RequestAnswer> answer);
 }

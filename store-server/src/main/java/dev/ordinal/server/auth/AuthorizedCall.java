@@ -3,6 +3,7 @@ package dev.ordinal.server.auth;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.error.RequestFailure;
+import java.util.Collection;
 import java.util.List;
 
 /** A running call, with its caller and the rights that it needs. It can be ended at any time. */
@@ -19,7 +20,7 @@ public final class AuthorizedCall {
   private final String method;
   private final Demand demand;
   private final Transport call;
-  private volatile List<RequiredRight> needs = List.of();
+  private volatile Collection<RequiredRight> needs = List.of();
 
   public AuthorizedCall(Principal who, String method, Demand demand, Transport call) {
     this.demand = demand;
@@ -41,11 +42,12 @@ public final class AuthorizedCall {
   }
 
   /** The rights that its last request needs. */
-  List<RequiredRight> needs() {
+  Collection<RequiredRight> needs() {
     return needs;
   }
 
-  public void asks(List<RequiredRight> wanted) {
+  /** {@code wanted} may change later, if other threads can iterate over it meanwhile. */
+  public void asks(Collection<RequiredRight> wanted) {
     needs = wanted;
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -53,7 +54,8 @@ public final class Authorizer {
     this.journal = journal;
     this.nodesLacking = nodesLacking;
     this.owners = new Owners(journal);
-    this.shares = new IdentityQuotas(journal::holdingOf);
+    this.shares =
+        new IdentityQuotas(journal::holdingOf, LeaseBounds.of(journal.head().horizon().limits()));
     this.policy = AccessPolicy.of(journal);
     journal.onRules(this::reload);
   }
@@ -258,7 +260,7 @@ public final class Authorizer {
     return key != null && !key.equals(policy.keys().get(key.rule()));
   }
 
-  private @Nullable String objection(Principal who, List<RequiredRight> needs) {
+  private @Nullable String objection(Principal who, Collection<RequiredRight> needs) {
     if (who.hasExpired()) {
       return who.key() == null ? "its certificate has expired" : "its token has expired";
     }

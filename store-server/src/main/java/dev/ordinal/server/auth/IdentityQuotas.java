@@ -1,6 +1,7 @@
 package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.validation.LeaseView;
 import dev.ordinal.server.access.LeaseUse;
@@ -25,6 +26,7 @@ public final class IdentityQuotas {
     TRANSACTIONS("unanswered transactions", 10_000),
     TRANSACTION_BYTES("bytes of unanswered transactions", 8 << 20),
     SUBSCRIPTIONS("subscriptions", 256),
+    WATCHES("watches of etcd's API", 10_000),
     SESSIONS("sessions", 10_000),
     SESSION_BYTES("bytes of sessions and their unacknowledged outcomes", 8 << 20),
     LEASES("leases, including those for a time to live", 10_000),
@@ -39,8 +41,18 @@ public final class IdentityQuotas {
       this.most = most;
     }
 
+    /** In a store with the profile {@code small}. */
     public int most() {
       return most;
+    }
+
+    /**
+     * One identity may use what a larger store adds. As much as in a small one stays for others.
+     */
+    long most(LeaseBounds store) {
+      return most
+          + (this == LEASED_KEYS ? store.keysMax() - LeaseBounds.SMALL.keysMax() : 0)
+          + (this == LEASE_BYTES ? store.bytesMax() - LeaseBounds.SMALL.bytesMax() : 0);
     }
 
     private long in(Holding holding) {
@@ -50,18 +62,18 @@ public final class IdentityQuotas {
         case LEASES -> holding.leases();
         case LEASED_KEYS -> holding.leasedKeys();
         case LEASE_BYTES -> holding.leaseBytes();
-        case CONNECTIONS, CALLS, TRANSACTIONS, TRANSACTION_BYTES, SUBSCRIPTIONS -> 0;
+        case CONNECTIONS, CALLS, TRANSACTIONS, TRANSACTION_BYTES, SUBSCRIPTIONS, WATCHES -> 0;
       };
     }
 
     /** In the words of an error: {@code 256 subscriptions}. */
-    String share() {
-      return most + " " + words;
+    String share(LeaseBounds store) {
+      return most(store) + " " + words;
     }
 
     /** Whether it lasts as long as a call or connection. The other kinds wait for the log. */
     boolean endsWithItsCaller() {
-      return this == CONNECTIONS || this == CALLS || this == SUBSCRIPTIONS;
+      return this == CONNECTIONS || this == CALLS || this == SUBSCRIPTIONS || this == WATCHES;
     }
   }
 
@@ -117,6 +129,7 @@ public final class IdentityQuotas {
   private record Refusal(Kind kind, RequestFailure error) {}
 
   private final LongFunction<Holding> holdings;
+  private final LeaseBounds store;
   private final Amounts refused = new Amounts();
 
   /** By owner ID; no value is empty. */
@@ -126,7 +139,8 @@ public final class IdentityQuotas {
    * @param holdings what an owner ID has in the state; it must include a command before the
    *     command's reservation is released
    */
-  public IdentityQuotas(LongFunction<Holding> holdings) {
+  public IdentityQuotas(LongFunction<Holding> holdings, LeaseBounds store) {
+    this.store = store;
     this.holdings = holdings;
   }
 
@@ -146,7 +160,7 @@ public final class IdentityQuotas {
     if (origin.hasSession()
         && origin.acknowledgedThrough() < origin.sequence() - 1
         && !hasRoom(who, Amounts.of(kind, 1))) {
-      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), kind.share())));
+      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), kind.share(store))));
     }
   }
 
@@ -180,16 +194,17 @@ public final class IdentityQuotas {
     for (Kind kind : wanted.byKind.keySet()) {
       long more = wanted.get(kind);
       long has = kind.in(holding) + (kind.endsWithItsCaller() ? taken.get(kind) : 0);
-      if (more > 0 && has + more > kind.most) {
+      if (more > 0 && has + more > kind.most(store)) {
         return new Refusal(
             kind,
-            Errors.shareExhausted(who.name(), kind.share(), has, more, kind.endsWithItsCaller()));
+            Errors.shareExhausted(
+                who.name(), kind.share(store), has, more, kind.endsWithItsCaller()));
       }
-      if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most) {
+      if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most(store)) {
         busy = kind;
       }
     }
-    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), busy.share()));
+    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), busy.share(store)));
   }
 
   private synchronized void release(Principal who, Amounts returned) {

@@ -32,7 +32,7 @@ final class FirstHead {
   private FirstHead() {}
 
   static Head of(RestorePlan plan, Profile profile, long history, BackupReplay state) {
-    long order = plan.archiveEnd() + Restore.ORDER_MARGIN;
+    long order = plan.archiveEnd() + plan.margin();
     Interlude.Settings settings = state.settings();
     Digest start = fingerprint(plan, profile, state);
     long gaps = 1 + Math.floorMod(ByteBuffer.wrap(start.bytes()).getLong(), SESSION_GAPS_MAX);

@@ -4,6 +4,7 @@ import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.StateLoader;
 import dev.ordinal.journal.store.StateOwner;
@@ -102,6 +103,7 @@ public final class Restore implements BackupSink {
     StateOwner owner = Formatting.owner(identity(folders.firstKey()));
     Head head = FirstHead.of(plan, profile, owner.history(), replay);
     List<LeaseImage> leases = replay.leases();
+    requireRoom(profile, leases);
     state.seal(owner.cluster(), head, leases);
     stepDone.run();
     for (RestoredFolder other : folders.tailMap(folders.firstKey(), false).values()) {
@@ -121,6 +123,18 @@ public final class Restore implements BackupSink {
     }
     return new RestoredStore(
         plan.cluster(), head.history(), head.order().order(), replay.rowCount(), leases.size());
+  }
+
+  /** A replica keeps all leased keys on its heap, and would not start with too many. */
+  private void requireRoom(Profile profile, List<LeaseImage> leases) {
+    LeaseBounds bounds = LeaseBounds.of(profile.horizon());
+    String saved = replay.header().getProfile();
+    if (profile == Profile.SMALL && saved.equals(Profile.LARGE.label()) && !bounds.admit(leases)) {
+      throw new ConfigRefused(
+          ("the backup's leases exceed the %d keys or %d MiB of the profile small:"
+                  + " use --profile large")
+              .formatted(bounds.keysMax(), bounds.bytesMax() >> 20));
+    }
   }
 
   private Identity identity(int node) {

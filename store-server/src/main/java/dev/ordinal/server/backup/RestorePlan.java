@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param profile null: that of the saved store
  * @param order the order ID whose state is restored
  * @param archiveEnd the highest order ID that is known to have been given out, in any history
+ * @param margin the new store begins this far above {@code archiveEnd}
  */
 public record RestorePlan(
     UUID cluster,
@@ -26,7 +27,8 @@ public record RestorePlan(
     Map<Integer, Path> folders,
     @Nullable Profile profile,
     long order,
-    long archiveEnd) {
+    long archiveEnd,
+    long margin) {
   /** Leaves room for the margin and for commits. */
   private static final long END_MAX = 1L << 62;
 
@@ -47,5 +49,21 @@ public record RestorePlan(
           "order ID %d must be from 0 to the backup's end, %d, and that at most 2^62"
               .formatted(order, archiveEnd));
     }
+  }
+
+  /** A plan with the margin {@link Restore#ORDER_MARGIN}. */
+  public RestorePlan(
+      UUID cluster,
+      Members members,
+      Map<Integer, Path> folders,
+      @Nullable Profile profile,
+      long order,
+      long archiveEnd) {
+    this(cluster, members, folders, profile, order, archiveEnd, Restore.ORDER_MARGIN);
+  }
+
+  /** For a source that has given out no order ID after {@code archiveEnd}. */
+  public RestorePlan withoutMargin() {
+    return new RestorePlan(cluster, members, folders, profile, order, archiveEnd, 0);
   }
 }

@@ -8,6 +8,7 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
@@ -23,6 +24,7 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -47,6 +49,7 @@ final class TransactionGate {
    */
   CheckedCommand authorize(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
     Transaction transaction = sent.transaction();
+    requireFeatureLevel(transaction);
     boolean skipsKeys = StoreKeys.areWrittenBy(transaction);
     if (skipsKeys) {
       transaction = StoreKeys.skippedIn(transaction);
@@ -57,6 +60,20 @@ final class TransactionGate {
     return skipsKeys || owner != Ownership.NOBODY
         ? encode(new Command.Submit(transaction, sent.judgedAt(), owner))
         : new CheckedCommand(encoded, sent);
+  }
+
+  /** An older replica could not read what the level adds, and its state would diverge. */
+  private void requireFeatureLevel(Transaction transaction) {
+    String tooNew =
+        journal.head().settings().level().isAtLeast(FeatureLevel.V0_3)
+            ? null
+            : Limits.whyNeedsLevel(transaction);
+    if (tooNew != null) {
+      List<Integer> older = access.heldUpBy(FeatureLevel.V0_3);
+      throw older.isEmpty()
+          ? Errors.levelPending(tooNew)
+          : Errors.olderNodes(older, FeatureLevel.V0_3);
+    }
   }
 
   private static void requireNoStoreKeys(@Nullable AuthorizedCall author, Transaction transaction) {

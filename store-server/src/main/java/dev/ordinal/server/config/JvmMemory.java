@@ -3,6 +3,7 @@ package dev.ordinal.server.config;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory limits of a JVM.
@@ -24,28 +25,57 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
     return Long.parseLong(options.getVMOption(name).getValue());
   }
 
-  /** Throws {@link ConfigRefused} if a replica of {@code profile} could run out of this memory. */
-  public void require(Profile profile) {
-    long heapMib = profile.heapMib();
-    long directMib = profile.directMib();
-    if (machineBytes >> 20 < heapMib + directMib) {
+  /**
+   * Chooses the memory of a replica. Throws {@link ConfigRefused} if it could run out of memory.
+   *
+   * @param profile its memory is the least
+   * @param askedMib what the operator asked for, or null
+   * @param shareMib the default; it yields to a JVM that the operator has made smaller
+   */
+  public MemoryPlan plan(Profile profile, @Nullable Long askedMib, long shareMib) {
+    MemoryPlan least = MemoryPlan.of(profile);
+    if (askedMib == null) {
+      require(least, "the profile " + profile.label());
+      return new MemoryPlan(shareMib).within(this, least);
+    }
+    if (askedMib < least.totalMib()) {
       throw new ConfigRefused(
-          "the profile %s needs %d MiB of memory, and this machine or container has %d MiB"
-                  .formatted(profile.label(), profile.residentMib(), machineBytes >> 20)
-              + "; give it more");
+          "--memory is %d MiB, and the profile %s needs at least %d MiB; give more"
+              .formatted(askedMib, profile.label(), least.totalMib()));
     }
-    if (heapBytes >> 20 < heapMib) {
-      throw tooSmall(profile, "heap", heapMib, heapBytes, "-Xmx");
+    if (askedMib > machineBytes >> 20) {
+      throw new ConfigRefused(
+          "--memory is %d MiB, and this machine or container has %d MiB; give less"
+              .formatted(askedMib, machineBytes >> 20));
     }
-    if (directBytes >> 20 < directMib) {
-      throw tooSmall(profile, "direct memory", directMib, directBytes, "-XX:MaxDirectMemorySize=");
+    MemoryPlan asked = new MemoryPlan(askedMib);
+    require(asked, "--memory of %d MiB".formatted(askedMib));
+    return asked;
+  }
+
+  boolean holds(MemoryPlan plan) {
+    return heapBytes >> 20 >= plan.heapMaxMib() && directBytes >> 20 >= plan.directMib();
+  }
+
+  private void require(MemoryPlan plan, String who) {
+    if (machineBytes >> 20 < plan.heapMib() + plan.directMib()) {
+      throw new ConfigRefused(
+          "%s needs %d MiB of memory, and this machine or container has %d MiB; give it more"
+              .formatted(who, plan.totalMib(), machineBytes >> 20));
+    }
+    if (heapBytes >> 20 < plan.heapMib()) {
+      throw tooSmall(who, "heap", plan.heapMib(), heapBytes, "-Xmx" + plan.heapMaxMib());
+    }
+    if (directBytes >> 20 < plan.directMib()) {
+      String flag = "-XX:MaxDirectMemorySize=" + plan.directMib();
+      throw tooSmall(who, "direct memory", plan.directMib(), directBytes, flag);
     }
   }
 
   private static ConfigRefused tooSmall(
-      Profile profile, String what, long neededMib, long bytes, String flag) {
+      String who, String what, long neededMib, long bytes, String flag) {
     return new ConfigRefused(
-        "the profile %s needs %d MiB of %s, and this JVM has %d MiB; set ORDINAL_JAVA_OPTS=%s%dm"
-            .formatted(profile.label(), neededMib, what, bytes >> 20, flag, neededMib));
+        "%s needs at least %d MiB of %s, and this JVM has %d MiB; set ORDINAL_JAVA_OPTS=%sm"
+            .formatted(who, neededMib, what, bytes >> 20, flag));
   }
 }

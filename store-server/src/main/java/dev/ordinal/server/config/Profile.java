@@ -1,66 +1,26 @@
 package dev.ordinal.server.config;
 
-import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.validation.Horizon;
-import dev.ordinal.server.memory.MemoryLimits;
 import java.util.Locale;
 
-/** How much memory a replica may take. */
+/** The size of a store's conflict window, and the least memory that a replica needs for it. */
 public enum Profile {
-  SMALL(512, 192, 48),
-  LARGE(2_048, 1_024, 128);
+  SMALL(512),
+  LARGE(2_048);
 
-  private final int residentMib;
-  private final int heapMib;
-  private final int directMib;
+  private final int memoryMib;
 
-  /** The launcher {@code ordinal} gives a replica at least this heap and this direct memory. */
-  Profile(int residentMib, int heapMib, int directMib) {
-    this.residentMib = residentMib;
-    this.heapMib = heapMib;
-    this.directMib = directMib;
+  Profile(int memoryMib) {
+    this.memoryMib = memoryMib;
   }
 
-  int residentMib() {
-    return residentMib;
-  }
-
-  int heapMib() {
-    return heapMib;
-  }
-
-  int directMib() {
-    return directMib;
-  }
-
-  /** The memory limits for client connections. */
-  public MemoryLimits clients() {
-    return switch (this) {
-      case SMALL -> MemoryLimits.SMALL;
-      case LARGE -> MemoryLimits.LARGE;
-    };
-  }
-
-  /** The number of event loops for clients. Each may exceed the reply limits by one reply. */
-  public int clientThreads(int processors) {
-    int threadsMax =
-        switch (this) {
-          case SMALL -> 4;
-          case LARGE -> 16;
-        };
-    return Math.clamp(processors / 2, 1, threadsMax);
+  int memoryMib() {
+    return memoryMib;
   }
 
   /** The name in options, files and the peer handshake. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  public StateMemory memory() {
-    return switch (this) {
-      case SMALL -> StateMemory.SMALL;
-      case LARGE -> StateMemory.LARGE;
-    };
   }
 
   /**

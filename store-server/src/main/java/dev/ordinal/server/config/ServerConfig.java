@@ -18,18 +18,36 @@ import org.jspecify.annotations.Nullable;
  * @param node its identity
  * @param addressing its addresses, and those to join through
  * @param consensus the timing, queues and threads of consensus
+ * @param etcd null if it does not serve etcd's API
  */
 public record ServerConfig(
     Node node,
     Addressing addressing,
     Consensus consensus,
-    Profile profile,
+    MemoryPlan memory,
     ClientLimits clientLimits,
-    Tls tls) {
+    Tls tls,
+    @Nullable EtcdSettings etcd) {
   /** Throws {@link IllegalArgumentException} if the consensus settings are inconsistent. */
   public ServerConfig {
     var _ = consensus.settings();
     var _ = consensus.driver();
+  }
+
+  /** A server without etcd's API. */
+  public ServerConfig(
+      Node node,
+      Addressing addressing,
+      Consensus consensus,
+      MemoryPlan memory,
+      ClientLimits clientLimits,
+      Tls tls) {
+    this(node, addressing, consensus, memory, clientLimits, tls, null);
+  }
+
+  /** The same server, which also serves etcd's API. */
+  public ServerConfig withEtcd(@Nullable EtcdSettings settings) {
+    return new ServerConfig(node, addressing, consensus, memory, clientLimits, tls, settings);
   }
 
   /** Starts event loops that dial peers with this source address and TLS. */

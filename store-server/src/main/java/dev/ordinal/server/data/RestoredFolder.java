@@ -147,7 +147,8 @@ public final class RestoredFolder implements AutoCloseable {
   static void requireFinished(Path dir) {
     if (Files.exists(dir.resolve(BEGUN)) && !Files.exists(dir.resolve(DONE))) {
       throw new ConfigRefused(
-          "the restore into %s has not finished: run 'ordinal backup restore' again"
+          ("the restore into %s has not finished: run 'ordinal backup restore' again,"
+                  + " or 'ordinal etcd import' if that began it")
               .formatted(dir));
     }
   }

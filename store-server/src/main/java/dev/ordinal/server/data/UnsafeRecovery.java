@@ -7,6 +7,7 @@ import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.journal.store.RocksStateStore;
+import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.journal.store.StateRefused;
 import dev.ordinal.server.config.ConfigRefused;
@@ -125,7 +126,7 @@ public final class UnsafeRecovery {
     DataFolder folder =
         new DataFolder(
             new ServerConfig.Node(dir, identity.nodeId(), identity.clusterId()),
-            profile.memory(),
+            StateMemory.SMALL,
             Stores.DIRECT,
             failure -> {
               throw failure;

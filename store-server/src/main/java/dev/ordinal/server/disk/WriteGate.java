@@ -1,7 +1,9 @@
 package dev.ordinal.server.disk;
 
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.validation.Evaluation;
 import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.quota.StoreDisks;
 import java.util.ArrayDeque;
@@ -94,7 +96,7 @@ public final class WriteGate {
         (!isFull && taken < room.forWrites())
             || (taken < room.forDeletes() && DiskSpace.isDelete(transaction));
     if (hasRoom && !(isFull && room.isCompacting())) {
-      admittedBytes.addAndGet(bytes + RECORD_BYTES);
+      admittedBytes.addAndGet(bytes + RECORD_BYTES + keptBytesMax(transaction));
       return Entry.ADMITTED;
     }
     if (!isFull || (room.forDeletes() > 0 && DiskSpace.isDelete(transaction))) {
@@ -102,5 +104,14 @@ public final class WriteGate {
     }
     refused.increment();
     return Entry.STORE_FULL;
+  }
+
+  /** A value that an update keeps is written again, and its size is not known yet. */
+  private static long keptBytesMax(Transaction transaction) {
+    return transaction.isConditional()
+        ? Math.min(
+            (long) transaction.keptValues() * Limits.STANDARD.valueBytesMax(),
+            Evaluation.KEPT_BYTES_MAX)
+        : 0;
   }
 }

@@ -54,7 +54,7 @@ public final class Errors {
           + " send it again";
 
   public static final String SLOT_FULL =
-      "other transactions are deleting many keys; nothing happened, send this one again";
+      "other transactions are deleting or reading many keys; nothing happened, send this one again";
 
   private Errors() {}
 
@@ -232,6 +232,8 @@ public final class Errors {
                       + " first")
                   .formatted(leasesMax));
       case Outcome.Committed _,
+          Outcome.Evaluated _,
+          Outcome.LeaseExists _,
           Outcome.SessionOpened _,
           Outcome.SessionClosed _,
           Outcome.LeaseGranted _,
@@ -307,6 +309,14 @@ public final class Errors {
         "this needs version %s on all nodes, but these run an older one or have not connected: %s;"
                 .formatted(level.version(), nodes)
             + " upgrade and start them, or remove them");
+  }
+
+  /**
+   * All nodes support the feature level that {@code why} names, and the leader is about to raise
+   * it.
+   */
+  public static RequestFailure levelPending(String why) {
+    return again(ErrorReason.OVERLOADED, why + ", which is about to begin; try again");
   }
 
   public static RequestFailure noAdministrator() {

@@ -99,7 +99,7 @@ public final class Account {
   }
 
   /** The connection has {@code count} calls open now. */
-  void setCalls(int count) {
+  public void setCalls(int count) {
     long more;
     synchronized (this) {
       if (closed) {
@@ -116,6 +116,11 @@ public final class Account {
   /** False while evicted connections have yet to return their memory. */
   synchronized boolean mayRead() {
     return !evicted && !ledger.heap().isExceeded() && !ledger.unsent().isExceeded();
+  }
+
+  /** Closes the connection. Its client sees the calls end as {@code UNAVAILABLE}. */
+  public void disconnect() {
+    disconnect.run();
   }
 
   /** Ends the connection; its memory counts until {@link #close}. */

@@ -67,6 +67,7 @@ final class ReplicaMeters {
     leadership();
     slots(log, replica.journal());
     orders(replica.journal());
+    index(replica.journal());
     counts(replica.counts());
     log(log);
     threads();
@@ -160,6 +161,23 @@ final class ReplicaMeters {
         "The replicated clock, which expires leases and sessions",
         () -> journal.head().clock().millis() / MILLIS_PER_SECOND);
     ofHead("ordinal.sessions.opened", "Sessions ever opened", Head::sessionsOpened);
+  }
+
+  private void index(Journal journal) {
+    gauge("ordinal.index.keys", "Keys in the index in memory", () -> journal.index().keys());
+    gauge("ordinal.index.bytes", "Memory that the index has taken", () -> journal.index().bytes());
+    gauge(
+        "ordinal.index.max.bytes",
+        "Memory that the index may take",
+        () -> journal.index().bytesMax());
+    gauge(
+        "ordinal.index.complete",
+        "1 if the index is loaded and holds all keys, so that a put reads no file",
+        () -> journal.index().isComplete() ? 1 : 0);
+    counter(
+        "ordinal.index.misses",
+        "Lookups of keys that the index could not answer",
+        () -> journal.index().misses());
   }
 
   private void counts(CommitCounters counts) {

@@ -4,6 +4,8 @@ import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.log.LogStore;
+import dev.ordinal.server.etcd.EtcdPort;
+import dev.ordinal.server.forward.WriteFigures;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
@@ -17,6 +19,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -137,6 +140,28 @@ public final class ServerMetrics implements AutoCloseable {
             .description("Requests refused because the share of an identity had no room")
             .tag("kind", kind)
             .register(registry));
+  }
+
+  /** Publishes the writes that any replica takes, and forwards unless it leads. */
+  public void writes(WriteFigures figures) {
+    Gauge.builder("ordinal.routed.pending", figures, WriteFigures::pending)
+        .description("Writes through etcd's API that this replica has not answered yet")
+        .strongReference(true)
+        .register(registry);
+    Gauge.builder("ordinal.routed.pending.bytes", figures, WriteFigures::pendingBytes)
+        .description("Encoded size of the writes through etcd's API that are not answered yet")
+        .register(registry);
+    for (WriteFigures.Event event : WriteFigures.Event.values()) {
+      FunctionCounter.builder("ordinal.routed.events", figures, all -> (double) all.count(event))
+          .description("What happened to writes through etcd's API on their way to the leader")
+          .tag("kind", event.name().toLowerCase(Locale.ROOT))
+          .register(registry);
+    }
+  }
+
+  /** Publishes the calls of etcd's API. */
+  public void etcd(EtcdPort port) {
+    EtcdMeters.register(registry, port);
   }
 
   /** Must be called before the replica closes. Later scrapes no longer read it. */

@@ -14,12 +14,14 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +84,11 @@ public final class EventLoops implements AutoCloseable {
     return group;
   }
 
+  /** The event loop of the current thread, which must be one. */
+  public static ScheduledExecutorService current() {
+    return Objects.requireNonNull(ThreadExecutorMap.currentExecutor(), "not an event loop");
+  }
+
   /** For timers that belong to these sockets. */
   public ScheduledExecutorService timer() {
     return group;
@@ -110,7 +117,7 @@ public final class EventLoops implements AutoCloseable {
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
     encrypt(builder, to);
-    return builder.build();
+    return builder.intercept(new DetachedCalls()).build();
   }
 
   private void encrypt(NettyChannelBuilder builder, HostPort to) {

@@ -44,6 +44,8 @@ public final class Listener implements AutoCloseable {
   public enum Callers {
     /** A certificate is optional. The access rules decide what a client may do without one. */
     CLIENTS(ClientAuth.OPTIONAL),
+    /** Clients of etcd's API, under the same rules. */
+    ETCD(ClientAuth.OPTIONAL),
     /** Other nodes. */
     PEERS(ClientAuth.REQUIRE);
 

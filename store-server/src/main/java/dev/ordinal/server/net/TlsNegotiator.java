@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets one gRPC port answer with TLS, and in plaintext too unless that is refused. */
 final class TlsNegotiator implements ProtocolNegotiator {
   private static final int FRAME_HEADER_BYTES = 9;
-  private static final byte[] REFUSAL = refused();
+  static final byte[] REFUSAL = refused();
 
   private final ProtocolNegotiator tls;
   private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();

@@ -33,6 +33,7 @@ public final class CallFlow {
   private long heldBytes;
 
   private volatile boolean ended;
+  private volatile boolean disconnects;
 
   private record QueuedMessage(long bytes, Runnable send) {}
 
@@ -72,6 +73,15 @@ public final class CallFlow {
    */
   public boolean isOpen(TrafficClass traffic) {
     return load.isBelow(1) && connection.hasRoom(traffic) && outbound.hasRoom(traffic);
+  }
+
+  /**
+   * For a stream that clients resume only after {@code UNAVAILABLE}. If its unread replies block
+   * others, its connection is closed: a reset of the stream would reach the client as {@code
+   * CANCELLED}.
+   */
+  public void disconnectIfUnread() {
+    disconnects = true;
   }
 
   /** Counts heap that the call holds, until it ends; negative: it has returned some. */
@@ -192,11 +202,17 @@ public final class CallFlow {
 
   /** Whether the client has read nothing for {@code patienceNanos}, and could repeat the call. */
   synchronized boolean isUnread(long nowNanos, long patienceNanos) {
-    return repeatable && load.bytes() > 0 && nowNanos - sinceNanos >= patienceNanos;
+    return (repeatable || disconnects)
+        && load.bytes() > 0
+        && nowNanos - sinceNanos >= patienceNanos;
   }
 
   /** Cancels the call and drops its unread replies. False if it has ended already. */
   boolean giveUp() {
+    if (disconnects) {
+      connection.account().disconnect();
+      return !ended;
+    }
     // gRPC resets a stream only on a timeout. An error status would queue behind the data.
     return call.cancel(new TimeoutException("the client did not read, and others waited"));
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Backpressure for replies: bounds the bytes in flight to all clients of one port. */
+/** Backpressure for replies: bounds the bytes in flight to all clients of a replica. */
 public final class Outbound implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbound.class);
 
@@ -40,6 +40,9 @@ public final class Outbound implements AutoCloseable {
   /** The limit of concurrent HTTP/2 streams on one connection. gRPC clients queue further calls. */
   private static final int CALLS_MAX = 4_096;
 
+  /** Unsent memory that the largest reply leaves to short ones. */
+  private static final long SPARE_BYTES = 2 << 20;
+
   private static final Attributes.Key<ClientConnection> CONNECTION =
       Attributes.Key.create("client-connection");
   private static final Context.Key<Context.CancellableContext> CALL = Context.key("call");
@@ -50,6 +53,7 @@ public final class Outbound implements AutoCloseable {
   private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
   private final AtomicLong cancelledCalls = new AtomicLong();
   private final long patienceNanos;
+  private final long unsentBytesMax;
   private final CountedPort port;
 
   /** How many of {@code cancelledCalls} are logged. This and the next field belong to the timer. */
@@ -70,6 +74,7 @@ public final class Outbound implements AutoCloseable {
    */
   public Outbound(ScheduledExecutorService timer, Duration patience, MemoryLimits limits) {
     this.port = new CountedPort(limits);
+    this.unsentBytesMax = limits.unsentBytesMax();
     this.patienceNanos = patience.toNanos();
     long everyNanos = patienceNanos / POLLS_PER_TIMEOUT;
     this.polling =
@@ -85,6 +90,46 @@ public final class Outbound implements AutoCloseable {
         .addTransportFilter(new ConnectionFilter())
         .addStreamTracerFactory(new Calls())
         .intercept(new FlowInterceptor());
+  }
+
+  /** Attaches the flow control to a connection of a guarded port. gRPC does this for its own. */
+  public Attributes connected(Attributes attributes) {
+    ClientConnection connection = new ClientConnection(port.account(attributes));
+    return attributes.toBuilder().set(CONNECTION, connection).build();
+  }
+
+  /** Reports the number of open calls on a connection that does not use HTTP/2. */
+  public void setCalls(Attributes connection, int count) {
+    Objects.requireNonNull(connection.get(CONNECTION)).account().setCalls(count);
+  }
+
+  /**
+   * Starts a call with flow control. gRPC does this for its own.
+   *
+   * @param context is cancelled if the client does not read
+   */
+  public <Q, A> ServerCall.Listener<Q> startCall(
+      ServerCall<Q, A> call,
+      Context.CancellableContext context,
+      Metadata headers,
+      ServerCallHandler<Q, A> next) {
+    CallFlow flow =
+        new CallFlow(
+            this,
+            Objects.requireNonNull(call.getAttributes().get(CONNECTION)),
+            context,
+            call.getMethodDescriptor().getType().clientSendsOneMessage());
+    return OutboundCall.start(call, flow, headers, next);
+  }
+
+  /** The largest reply that fits whenever a {@link TrafficClass#PAGE} may be built. */
+  public long replyBytesMax() {
+    return unsentBytesMax - SPARE_BYTES - TrafficClass.PAGE.bytesMax();
+  }
+
+  /** Whether a reply of {@code bytes} can be sent now without closing any connection. */
+  public boolean hasRoomForReply(long bytes) {
+    return load.bytes() + bytes <= unsentBytesMax - SPARE_BYTES;
   }
 
   /** The memory that the connections hold. */
@@ -180,8 +225,7 @@ public final class Outbound implements AutoCloseable {
   private final class ConnectionFilter extends ServerTransportFilter {
     @Override
     public Attributes transportReady(Attributes attributes) {
-      ClientConnection connection = new ClientConnection(port.account(attributes));
-      return attributes.toBuilder().set(CONNECTION, connection).build();
+      return connected(attributes);
     }
   }
 
@@ -204,13 +248,7 @@ public final class Outbound implements AutoCloseable {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
         ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      CallFlow flow =
-          new CallFlow(
-              Outbound.this,
-              Objects.requireNonNull(call.getAttributes().get(CONNECTION)),
-              CALL.get(),
-              call.getMethodDescriptor().getType().clientSendsOneMessage());
-      return OutboundCall.start(call, flow, headers, next);
+      return startCall(call, CALL.get(), headers, next);
     }
   }
 }

@@ -41,12 +41,13 @@ public final class ReplyScheduler implements AutoCloseable {
     flow.whenTaken(() -> enqueue(traffic, flow, work));
   }
 
+  /** All waiting threads are workers, and one task needs only one of them. */
   private synchronized void enqueue(TrafficClass traffic, CallFlow flow, Runnable work) {
     waiting
         .computeIfAbsent(traffic, _ -> new LinkedHashMap<>())
         .computeIfAbsent(flow.connection(), _ -> new ArrayDeque<>())
         .add(new Task(flow, work));
-    notifyAll();
+    notify();
   }
 
   /** The number of queued tasks. */

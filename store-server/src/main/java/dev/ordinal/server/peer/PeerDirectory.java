@@ -49,6 +49,9 @@ final class PeerDirectory {
    */
   private final Map<Integer, String> vouched = new TreeMap<>();
 
+  /** The URL of etcd's API from each node's last hello. It outlasts the connection. */
+  private final Map<Integer, String> etcdUrls = new TreeMap<>();
+
   /** The members that showed no certificate when they were last connected. */
   private final Set<Claim> leftInPlaintext = new HashSet<>();
 
@@ -163,6 +166,17 @@ final class PeerDirectory {
     if (claim.node() == self.node()) {
       return "calls itself node %d, which is the node that it asks".formatted(self.node());
     }
+    return objectionToCall(claim);
+  }
+
+  /** Why {@code claim} may not forward writes; null if it may. */
+  synchronized @Nullable String objectionToForwarding(Claim claim) {
+    return claim.node() != self.node() && configuration.names(claim.node(), claim.disk())
+        ? objectionToCall(claim)
+        : "is not a member of this cluster, and only members forward writes";
+  }
+
+  private @Nullable String objectionToCall(Claim claim) {
     String objection = objection(claim);
     if (objection == null && policy.isUnproven(claim) && !usesPlaintext(claim)) {
       return "shows no certificate, and was not last connected without one: start it with"
@@ -243,12 +257,20 @@ final class PeerDirectory {
     there.address = address;
     there.name = name;
     there.lanes++;
-    noteVersion(hello);
+    noteFeatures(hello);
     return null;
   }
 
-  private void noteVersion(Hello hello) {
+  private void noteFeatures(Hello hello) {
     supported.put(hello.getNode(), PeerIdentity.supported(hello));
+    String url = hello.getEtcdUrl();
+    etcdUrls.put(hello.getNode(), url.length() > ADDRESS_CHARACTERS_MAX ? "" : url);
+    etcdUrls.keySet().removeIf(node -> !isKnown(node));
+  }
+
+  /** Where {@code node} serves etcd's API; empty if it does not, or has not connected yet. */
+  synchronized String etcdUrl(int node) {
+    return node == self.node() ? self.etcdUrl() : etcdUrls.getOrDefault(node, "");
   }
 
   /** Whether {@code node} has said that it supports {@code level}. */
@@ -309,7 +331,7 @@ final class PeerDirectory {
     if (answer.getKnownCount() > 0) {
       told.clear();
     }
-    noteVersion(answer);
+    noteFeatures(answer);
     learn(answer.getNode(), answer.getAddress());
     for (Known known : answer.getKnownList()) {
       learn(known.getNode(), known.getAddress());

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param disk the disk that holds its votes
  * @param address its advertised address
  * @param required the feature level that a peer must support
+ * @param etcdUrl where it serves etcd's API; empty if it does not
  */
 public record PeerIdentity(
     UUID cluster,
@@ -27,7 +28,8 @@ public record PeerIdentity(
     int node,
     Disk disk,
     NodeAddress address,
-    Supplier<FeatureLevel> required) {
+    Supplier<FeatureLevel> required,
+    String etcdUrl) {
   /** The version of the peer protocol at the lowest feature level. Each level adds one. */
   private static final int VERSION_FIRST = 8;
 
@@ -57,6 +59,22 @@ public record PeerIdentity(
   /** The identity in a store at the lowest feature level. */
   public PeerIdentity(UUID cluster, UUID history, int node, Disk disk, NodeAddress address) {
     this(cluster, history, node, disk, address, () -> FeatureLevel.V0_1);
+  }
+
+  /** The identity of a replica that does not serve etcd's API. */
+  public PeerIdentity(
+      UUID cluster,
+      UUID history,
+      int node,
+      Disk disk,
+      NodeAddress address,
+      Supplier<FeatureLevel> required) {
+    this(cluster, history, node, disk, address, required, "");
+  }
+
+  /** This identity for a replica that serves etcd's API at {@code url}. */
+  public PeerIdentity withEtcdUrl(String url) {
+    return new PeerIdentity(cluster, history, node, disk, address, required, url);
   }
 
   private int versionLow() {
@@ -95,7 +113,7 @@ public record PeerIdentity(
     return hello(to, lane.wire());
   }
 
-  /** The hello for a snapshot transfer, which uses its own connection. */
+  /** The hello for a snapshot transfer or for forwarding, which use their own connections. */
   public Hello bulkHello(int to) {
     return hello(to, Hello.Lane.BULK);
   }
@@ -121,6 +139,7 @@ public record PeerIdentity(
         .setProcess(now.process())
         .setProfile(disk.profile())
         .setAddress(address.toString())
+        .setEtcdUrl(etcdUrl)
         .build();
   }
 

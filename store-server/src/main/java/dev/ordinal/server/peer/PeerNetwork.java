@@ -57,7 +57,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private volatile boolean closed;
 
   private record Sockets(
-      EventLoops loops, Listener listener, DiskVerifier verifier, PeerService service) {}
+      EventLoops loops,
+      Listener listener,
+      DiskVerifier verifier,
+      PeerService service,
+      ForwardingPort forwarding) {}
 
   /**
    * Receives the peers' messages that are not for consensus. Called on event loops; must not block.
@@ -140,6 +144,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         new PeerService(
             self, directory, verifier, new PeerService.Listeners(onChange, start.watch()), inbound);
     offered.add(service.bindService());
+    ForwardingPort forwarding = new ForwardingPort(self, directory, loops);
+    offered.add(forwarding.bindService());
     AdmittedOnly guard = new AdmittedOnly(directory, () -> inbound.get() != null);
     for (BindableService other : more) {
       offered.add(ServerInterceptors.intercept(other, guard));
@@ -160,9 +166,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
       verifier.close();
       throw e;
     }
-    PeerNetwork opened =
-        new PeerNetwork(
-            self, new Sockets(loops, listener, verifier, service), directory, start, inbound);
+    Sockets sockets = new Sockets(loops, listener, verifier, service, forwarding);
+    PeerNetwork opened = new PeerNetwork(self, sockets, directory, start, inbound);
     network.set(opened);
     return opened;
   }
@@ -260,6 +265,16 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** The address of {@code node}; null if it is unknown. */
   public @Nullable NodeAddress address(int node) {
     return directory.address(node);
+  }
+
+  /** Where {@code node} serves etcd's API; empty if it does not, or has not connected yet. */
+  public String etcdUrl(int node) {
+    return directory.etcdUrl(node);
+  }
+
+  /** The connections that carry forwarded writes. */
+  public ForwardingPort forwarding() {
+    return sockets.forwarding();
   }
 
   /** Nodes that are connected and let in, and that the configuration does not name. */

@@ -74,6 +74,12 @@ public final class HotKeyQueue {
     new Turn(key, contender).begin();
   }
 
+  /** The number of clients that wait for a turn at {@code key}. */
+  public synchronized int waiting(Key key) {
+    Queue<Waiting> queue = queues.get(key);
+    return queue == null ? 0 : queue.size();
+  }
+
   private void timeOut(Key key, Contender contender) {
     boolean waited;
     synchronized (this) {

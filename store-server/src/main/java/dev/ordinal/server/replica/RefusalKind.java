@@ -41,6 +41,8 @@ public enum RefusalKind {
   static @Nullable RefusalKind of(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed _,
+          Outcome.Evaluated _,
+          Outcome.LeaseExists _,
           Outcome.SessionOpened _,
           Outcome.SessionClosed _,
           Outcome.LeaseGranted _,

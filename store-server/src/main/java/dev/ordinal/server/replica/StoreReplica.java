@@ -93,6 +93,11 @@ public final class StoreReplica implements AutoCloseable {
     driver.transfer(tickets.issue(new Tickets.Pending.Changing(caller)), target);
   }
 
+  /** See {@link ReplicaDriver#expedite}. */
+  public Runnable expedite(int peer) {
+    return driver.expedite(peer);
+  }
+
   public Journal journal() {
     return journal;
   }

@@ -21,6 +21,7 @@ import dev.ordinal.server.clock.Pace;
 import dev.ordinal.server.clock.TickProposer;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.config.Addressing;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.data.Scrubber;
@@ -28,6 +29,10 @@ import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.disk.DiskMonitor;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.etcd.EtcdPort;
+import dev.ordinal.server.etcd.call.EtcdBackend;
+import dev.ordinal.server.etcd.kv.EtcdKeys;
+import dev.ordinal.server.forward.WriteRouter;
 import dev.ordinal.server.leader.AdminBootstrap;
 import dev.ordinal.server.leader.BackupHoldLimit;
 import dev.ordinal.server.leader.FeatureGate;
@@ -51,6 +56,7 @@ import dev.ordinal.server.rpc.ClientServices;
 import dev.ordinal.server.rpc.auth.AccessInterceptor;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import dev.ordinal.server.rpc.call.ReadPool;
+import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.rpc.limit.RequestLimiter;
 import dev.ordinal.server.rpc.subscribe.FeedThread;
 import dev.ordinal.server.status.ReplicaFacts;
@@ -63,6 +69,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -107,6 +114,7 @@ public final class StoreServer implements AutoCloseable {
   private final StoreApi api;
   private final FeatureGate features;
   private final Listener clientPort;
+  private final @Nullable EtcdPort etcdPort;
 
   /**
    * Starts a server on a formatted directory.
@@ -121,8 +129,7 @@ public final class StoreServer implements AutoCloseable {
     this.halt = halt;
     this.restarter = restarter;
     try {
-      folder =
-          opened(new DataFolder(config.node(), config.profile().memory(), stores, this::failed));
+      folder = opened(new DataFolder(config.node(), config.memory().state(), stores, this::failed));
       TlsRequirements.checkPeers(config.tls(), folder.configuration().nodes().size() != 1);
       addresses = new AddressTracker(folder, config.node().number());
       endpoints = config.addressing().endpoints(addresses.own());
@@ -132,7 +139,7 @@ public final class StoreServer implements AutoCloseable {
       metrics.certificate("peers", config.tls().peers());
       endpoint = endpoint(endpoints.metrics());
       loops = opened(config.loops("clients", clientThreads()));
-      outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.profile().clients()));
+      outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.memory().clients()));
       ClientServices.Threads threads = threads();
       access = new Authorizer(folder.journal(), this::nodesLacking);
       PeerIdentity identity = identity();
@@ -148,15 +155,19 @@ public final class StoreServer implements AutoCloseable {
       commits = new CommitPipeline(replica, access, disks);
       ReadCoordinator reads =
           new ReadCoordinator(replica, new LeaderHints(peers::address), loops.timer());
-      api = new ReplicaApi(replica, commits, reads, disks);
+      WriteRouter writes =
+          opened(WriteRouter.start(replica, commits, access, peers.forwarding(), EtcdKeys.ALL));
       features = new FeatureGate(replica, commits, peers::nodesBelow, this::requiredLevel);
       ReplicaFacts facts = new ReplicaFacts(config, folder, peers, leaderChanges::get, disks);
+      api = new ReplicaApi(replica, commits, reads, writes, access, facts);
       metrics.serve(replica, facts, outbound);
+      metrics.writes(writes.figures());
       metrics.shareRefusals(AccessFacts.shareRefusals(access));
       open.push(metrics::stop);
       startUpkeep(facts);
       clientPort =
           opened(clientPort(new ClientServices(api, commits, replica, facts, access, threads)));
+      etcdPort = etcdPort(threads);
     } catch (RuntimeException e) {
       closeAll();
       throw e;
@@ -246,13 +257,16 @@ public final class StoreServer implements AutoCloseable {
             owner.incarnation(),
             BootHistory.note(folder.bootHistory(), folder.log().boot()),
             folder.profile().label());
+    EtcdSettings etcd = config.etcd();
+    boolean tls = config.tls().clients().credentials() != null;
     return new PeerIdentity(
         owner.clusterId(),
         owner.historyId(),
         config.node().number(),
         disk,
         endpoints.address(),
-        this::requiredLevel);
+        this::requiredLevel,
+        etcd == null ? "" : etcd.url(endpoints.address().clients(), tls));
   }
 
   /** A store that was formatted with an administrator has rules before its level is raised. */
@@ -341,8 +355,23 @@ public final class StoreServer implements AutoCloseable {
         loops);
   }
 
+  /** It shares its threads and its memory limits with the client port. */
+  private @Nullable EtcdPort etcdPort(ClientServices.Threads threads) {
+    EtcdSettings settings = config.etcd();
+    if (settings == null) {
+      return null;
+    }
+    String host = settings.reachable(endpoints.address().clients()).host();
+    EtcdPort.Setup setup = new EtcdPort.Setup(settings, host, config.tls().clients(), loops);
+    EtcdBackend backend =
+        new EtcdBackend(api, access, threads.pool(), threads.timer(), new Replies(this::failed));
+    EtcdPort port = opened(new EtcdPort(setup, backend, outbound));
+    metrics.etcd(port);
+    return port;
+  }
+
   private int clientThreads() {
-    return config.profile().clientThreads(Runtime.getRuntime().availableProcessors());
+    return config.memory().clientThreads(Runtime.getRuntime().availableProcessors());
   }
 
   /** On one or two processors, a hand-over between clients' and peers' threads would cost more. */
@@ -355,6 +384,11 @@ public final class StoreServer implements AutoCloseable {
   /** The address of the client port. */
   public HostPort address() {
     return clientPort.address();
+  }
+
+  /** The address of the port for etcd's API. Throws if it is off. */
+  public HostPort etcdAddress() {
+    return Objects.requireNonNull(etcdPort, "etcd's API is off").address();
   }
 
   /** The address of the metrics port; null if metrics are off. */
@@ -404,6 +438,9 @@ public final class StoreServer implements AutoCloseable {
   public void close() {
     health.enterTerminalState();
     metrics.stop();
+    if (etcdPort != null) {
+      etcdPort.drain();
+    }
     clientPort.drain();
     closeAll();
   }

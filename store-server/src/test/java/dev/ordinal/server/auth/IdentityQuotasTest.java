@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class IdentityQuotasTest {
   @Test
   void whatBeganBeforeRightsWereJudged() {
-    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE);
+    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL);
     IdentityQuotas.Kind kind = IdentityQuotas.Kind.SUBSCRIPTIONS;
     IdentityQuotas.Reservation early =
         quotas.count(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, kind.most() + 1));
@@ -25,7 +27,7 @@ class IdentityQuotasTest {
 
   @Test
   void bytesThatWaitForTheLog() {
-    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE);
+    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL);
     IdentityQuotas.Amounts large =
         IdentityQuotas.Amounts.of(IdentityQuotas.Kind.TRANSACTION_BYTES, 4 << 20);
     IdentityQuotas.Reservation first = quotas.reserve(Principal.NOBODY, large);
@@ -44,7 +46,8 @@ class IdentityQuotasTest {
     Principal hoarder = new Principal("hoarder", Long.MAX_VALUE, null);
     Holding full = new Holding(1, kind.most(), 0, 0, 0);
     IdentityQuotas quotas =
-        new IdentityQuotas(owner -> owner == hoarder.ownerId() ? full : Holding.NONE);
+        new IdentityQuotas(
+            owner -> owner == hoarder.ownerId() ? full : Holding.NONE, LeaseBounds.SMALL);
     Origin unacknowledged = new Origin(1, 5, 3);
     RequestFailure refused =
         catchThrowableOfType(
@@ -63,5 +66,19 @@ class IdentityQuotasTest {
     RequestFailure refused = catchThrowableOfType(RequestFailure.class, call);
     assertThat(refused).hasMessageContaining(what);
     assertThat(refused.reason()).isEqualTo(ErrorReason.SHARE_EXHAUSTED);
+  }
+
+  @Test
+  void inALargeStoreOneIdentityMayHaveAMillionLeasedKeys() {
+    IdentityQuotas large = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.LARGE);
+    assertThat(
+            large.hasRoom(
+                Principal.NOBODY,
+                IdentityQuotas.Amounts.of(new LeaseUse(1_000, 1_100_000, 200 << 20))))
+        .isTrue();
+    assertThat(
+            large.hasRoom(
+                Principal.NOBODY, IdentityQuotas.Amounts.of(new LeaseUse(1, 1_100_001, 1))))
+        .isFalse();
   }
 }

@@ -6,8 +6,8 @@ import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.PageLimit;
+import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.data.Stores;
@@ -28,8 +28,7 @@ record LogicalState(List<Row> rows, List<String> leases, Interlude.Settings sett
   /** Of the data directory of {@code node}, on which no server runs. */
   static LogicalState in(Path dir, int node) {
     ServerConfig.Node owner = new ServerConfig.Node(dir, node, null);
-    try (DataFolder folder =
-        new DataFolder(owner, Profile.SMALL.memory(), Stores.DIRECT, _ -> {})) {
+    try (DataFolder folder = new DataFolder(owner, StateMemory.SMALL, Stores.DIRECT, _ -> {})) {
       return of(folder.journal());
     }
   }

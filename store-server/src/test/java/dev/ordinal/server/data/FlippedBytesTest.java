@@ -15,6 +15,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Guard;
@@ -163,7 +164,7 @@ class FlippedBytesTest {
     ServerConfig.Node node = new ServerConfig.Node(dir, 1, cluster);
     try {
       new Repair(dir, _ -> {}).run();
-      try (DataFolder data = new DataFolder(node, Profile.SMALL.memory(), Stores.DIRECT, _ -> {})) {
+      try (DataFolder data = new DataFolder(node, StateMemory.SMALL, Stores.DIRECT, _ -> {})) {
         assertThat(data.profile()).isEqualTo(Profile.SMALL);
         assertThat(BootHistory.note(data.bootHistory(), data.log().boot())).isNotEmpty();
         readAll(data.log(), data.recovered());

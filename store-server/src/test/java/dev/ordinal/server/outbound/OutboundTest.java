@@ -33,6 +33,9 @@ class OutboundTest {
   private static final int MIB = 1 << 20;
   private static final int WINDOW_BYTES = 65_535;
 
+  /** The history of a request whose call uses {@link CallFlow#disconnectIfUnread}. */
+  private static final long DISCONNECTS = 1;
+
   private final EventLoops loops = new EventLoops("test", 1);
   private final Outbound outbound = new Outbound(loops.timer(), Duration.ofMillis(100));
   private Listener door;
@@ -69,6 +72,9 @@ class OutboundTest {
   private static final class Mebibytes extends StoreGrpc.StoreImplBase {
     @Override
     public void read(ReadRequest request, StreamObserver<ReadReply> reply) {
+      if (request.getHistory() == DISCONNECTS) {
+        CallFlow.current().disconnectIfUnread();
+      }
       reply.onNext(
           ReadReply.newBuilder()
               .addRows(Row.newBuilder().setValue(ByteString.copyFrom(new byte[MIB])))
@@ -84,8 +90,12 @@ class OutboundTest {
         channel.newCall(StoreGrpc.getReadMethod(), CallOptions.DEFAULT);
 
     Asked() {
+      this(ReadRequest.getDefaultInstance());
+    }
+
+    Asked(ReadRequest request) {
       call.start(this, new Metadata());
-      call.sendMessage(ReadRequest.getDefaultInstance());
+      call.sendMessage(request);
       call.halfClose();
     }
 
@@ -118,5 +128,15 @@ class OutboundTest {
     await().until(() -> outbound.cancelledCalls() > 0);
     assertThat(unread.read().isOk()).isFalse();
     assertThat(many.getLast().read().isOk()).isTrue();
+  }
+
+  @Test
+  void aCallThatMustNotBeResetEndsAsUnavailable() {
+    ReadRequest request = ReadRequest.newBuilder().setHistory(DISCONNECTS).build();
+    List<Asked> many = Stream.generate(() -> new Asked(request)).limit(12).toList();
+    await().until(() -> outbound.cancelledCalls() > 0);
+
+    assertThat(many.getFirst().read().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    await().until(() -> outbound.bytes() == 0);
   }
 }

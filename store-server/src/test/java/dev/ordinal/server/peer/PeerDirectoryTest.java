@@ -38,6 +38,19 @@ class PeerDirectoryTest {
   }
 
   @Test
+  void onlyAMemberWithItsDiskAndCertificateForwardsWrites() {
+    PeerDirectory directory = withRules(1, members(3), Map.of(2, "two"));
+    assertThat(directory.objectionToForwarding(claim(2, "two"))).isNull();
+    assertThat(directory.objectionToForwarding(claim(2, "web"))).contains("is bound to 'two'");
+    assertThat(directory.objectionToForwarding(claim(3, ""))).contains("--tls-cert");
+    assertThat(directory.objectionToForwarding(new Claim(2, claim(9, "").disk(), "two")))
+        .contains("only members");
+
+    directory.enter(members(1));
+    assertThat(directory.objectionToForwarding(claim(2, "two"))).contains("only members");
+  }
+
+  @Test
   void aNewNodeTrustsWhatItWasToldOnlyUntilTheLogSaysMore() {
     PeerDirectory directory = withRules(4, members(3), Map.of(2, "two"));
     Hello.Builder answer = Hello.newBuilder();

@@ -5,6 +5,7 @@ import static dev.ordinal.server.testing.Requests.commit;
 import static dev.ordinal.server.testing.Requests.put;
 import static dev.ordinal.server.testing.Requests.reason;
 import static dev.ordinal.server.testing.Requests.transaction;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -121,6 +122,39 @@ class HotKeyTest {
     StatusRuntimeException error =
         catchThrowableOfType(StatusRuntimeException.class, () -> leader().read(other.build()));
     assertThat(reason(error)).isEqualTo("TURN_WITHOUT_KEY");
+  }
+
+  /** Its read index is put off until its turn, and those of the readers before it are too old. */
+  @Test
+  void aReadAtTheEndOfALongQueueIsNotAnsweredWithoutAQuorum(@TempDir Path folder) {
+    try (TestCluster own = TestCluster.start(folder, 2)) {
+      int leader = own.awaitLeader();
+      var reads = StoreGrpc.newFutureStub(own.channel(leader));
+      for (int i = 0; i < 5; i++) {
+        var _ = reads.read(turn("cut-off", 300).build());
+      }
+      own.stub(leader).read(turn("cut-off", 1).clearTurn().build()); // now all five have queued
+      own.stop(3 - leader);
+
+      StatusRuntimeException error =
+          catchThrowableOfType(
+              StatusRuntimeException.class,
+              () ->
+                  own.stub(leader).withDeadlineAfter(3, SECONDS).read(turn("cut-off", 1).build()));
+
+      assertThat(error).isNotNull();
+    }
+  }
+
+  @Test
+  void aReadAtTheEndOfALongQueueSeesTheLastCommit() {
+    var reads = StoreGrpc.newFutureStub(cluster.channel(cluster.awaitLeader()));
+    for (int i = 0; i < 6; i++) {
+      var _ = reads.read(turn("long", 50).build());
+    }
+    long order = committed("long", "1");
+
+    assertThat(inTurn("long", 1).getRows(0).getModifiedAt()).isEqualTo(order);
   }
 
   private ReadReply inTurn(String key, int millis) {

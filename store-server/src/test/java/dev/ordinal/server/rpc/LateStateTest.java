@@ -10,25 +10,19 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.consensus.core.ReplicaView;
-import dev.ordinal.consensus.driver.DriverSettings.Threading;
-import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.proto.store.v1.Bounded;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.Linearizable;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
-import dev.ordinal.server.config.ServerConfig;
-import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.HeldState;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.StatusRuntimeException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -39,29 +33,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower hears and logs everything, and cannot write its state for a while. */
 class LateStateTest {
   /** What is written to the state waits for this. */
-  private volatile CompletableFuture<Void> disk = CompletableFuture.completedFuture(null);
+  private final HeldState disk = new HeldState();
 
   private TestCluster cluster;
   private int late;
 
   @BeforeEach
   void start(@TempDir Path folder) {
-    cluster = TestCluster.start(folder, 3, LateStateTest::applyingApart);
+    cluster = TestCluster.start(folder, 3, HeldState::applyingApart);
     late = cluster.aFollower();
     cluster.stop(late);
-    cluster.start(late, new HeldState());
+    cluster.start(late, disk);
     int _ = cluster.awaitLeader();
   }
 
   @AfterEach
   void stop() {
-    disk.complete(null);
+    disk.release();
     cluster.close();
   }
 
   @Test
   void aBoundedReadTakesNoOldStateForAYoungOne() {
-    disk = new CompletableFuture<>();
+    disk.hold();
     long order =
         cluster
             .stub(cluster.awaitLeader())
@@ -72,13 +66,13 @@ class LateStateTest {
     await().until(this::refusal, "REPLICA_BEHIND"::equals);
     assertThat(refusal()).isEqualTo("REPLICA_BEHIND");
 
-    disk.complete(null);
+    disk.release();
     assertThat(cluster.stub(late).read(bounded()).getOrder()).isGreaterThanOrEqualTo(order);
   }
 
   @Test
   void aReadIsNotAnsweredOnceRulesAreKnownThatNobodyHeldAgainstIt() {
-    disk = new CompletableFuture<>();
+    disk.hold();
     int leader = cluster.awaitLeader();
     var _ = cluster.stub(leader).commit(commit(transaction(put("key", "value"))));
     AccessChanges.add(cluster.channel(leader), AccessChanges.administeredBy("admin"));
@@ -93,7 +87,7 @@ class LateStateTest {
             .read(current);
     assertThat(refusal()).as("what came later is answered first").isEqualTo("REPLICA_BEHIND");
 
-    disk.complete(null);
+    disk.release();
     ExecutionException refused = catchThrowableOfType(ExecutionException.class, answer::get);
     assertThat(refused.getCause())
         .isInstanceOfSatisfying(
@@ -106,7 +100,7 @@ class LateStateTest {
     int leader = cluster.awaitLeader();
     var _ = cluster.stub(leader).commit(commit(transaction(put("key", "value"))));
     await().until(() -> cluster.server(late).replica().progress().order() == 1);
-    disk = new CompletableFuture<>();
+    disk.hold();
     AccessChanges.add(cluster.channel(leader), AccessChanges.administeredBy("admin"));
     await()
         .until(() -> {
@@ -125,7 +119,7 @@ class LateStateTest {
         .until(
             () -> cluster.server(late).replica().counts().nanos(CommitCounters.Stage.RECEIVE) > 0);
 
-    disk.complete(null);
+    disk.release();
     assertThat(List.of(ended, committed))
         .allSatisfy(call -> {
           ExecutionException refused = catchThrowableOfType(ExecutionException.class, call::get);
@@ -148,44 +142,5 @@ class LateStateTest {
         .addKeys(bytes("key"))
         .setBounded(Bounded.newBuilder().setAgeMillisMax(60_000))
         .build();
-  }
-
-  /** Who decides must not wait for who applies. */
-  private static ServerConfig applyingApart(ServerConfig config) {
-    ServerConfig.Consensus usual = config.consensus();
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
-        new ServerConfig.Consensus(
-            usual.tick(),
-            usual.timing(),
-            usual.queue(),
-            usual.logBytesMax(),
-            usual.rates(),
-            Threading.SEPARATE),
-        config.profile(),
-        config.clientLimits(),
-        config.tls());
-  }
-
-  /** A state that is written when {@link #disk} lets it be. */
-  private final class HeldState implements Stores {
-    @Override
-    public StateStore state(StateStore state) {
-      return (StateStore)
-          Proxy.newProxyInstance(
-              StateStore.class.getClassLoader(),
-              new Class<?>[] {StateStore.class},
-              (_, method, arguments) -> {
-                if (method.getName().equals("write")) {
-                  Void _ = disk.join();
-                }
-                try {
-                  return method.invoke(state, arguments);
-                } catch (InvocationTargetException e) {
-                  throw e.getTargetException();
-                }
-              });
-    }
   }
 }

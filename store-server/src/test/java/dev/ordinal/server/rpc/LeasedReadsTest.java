@@ -69,7 +69,7 @@ class LeasedReadsTest {
         config.node(),
         config.addressing(),
         leased,
-        config.profile(),
+        config.memory(),
         config.clientLimits(),
         config.tls());
   }

@@ -53,7 +53,7 @@ class ReadsUnderWayTest {
         config.node(),
         config.addressing(),
         config.consensus(),
-        config.profile(),
+        config.memory(),
         narrow,
         config.tls());
   }

@@ -10,7 +10,9 @@ import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.config.Addressing;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.Members;
+import dev.ordinal.server.config.MemoryPlan;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Formatting;
@@ -26,9 +28,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -62,7 +66,7 @@ public final class TestCluster implements AutoCloseable {
   private final Members members;
   private final UnaryOperator<ServerConfig> tuning;
   private final Map<Integer, ServerSupervisor> servers = new TreeMap<>();
-  private final Map<Integer, ManagedChannel> channels = new TreeMap<>();
+  private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
   private TestCluster(Path folder, Members members, UnaryOperator<ServerConfig> tuning) {
@@ -95,7 +99,13 @@ public final class TestCluster implements AutoCloseable {
 
   /** Starts replicas on the directories that {@code making} fills, and waits until one leads. */
   public static TestCluster startOn(Path folder, int replicas, Consumer<TestCluster> making) {
-    TestCluster cluster = new TestCluster(folder, loopback(replicas), UnaryOperator.identity());
+    return startOn(folder, replicas, UnaryOperator.identity(), making);
+  }
+
+  /** The same, with replicas that are configured otherwise. */
+  public static TestCluster startOn(
+      Path folder, int replicas, UnaryOperator<ServerConfig> tuning, Consumer<TestCluster> making) {
+    TestCluster cluster = new TestCluster(folder, loopback(replicas), tuning);
     making.accept(cluster);
     cluster.members.nodes().forEach(cluster::start);
     int _ = cluster.awaitLeader();
@@ -111,9 +121,20 @@ public final class TestCluster implements AutoCloseable {
           config.addressing(),
           new ServerConfig.Consensus(
               usual.tick(), usual.timing(), usual.queue(), bytes, usual.rates(), usual.threading()),
-          config.profile(),
+          config.memory(),
           config.clientLimits(),
           config.tls());
+    };
+  }
+
+  /** Replicas that also serve etcd's API, each on a port that it keeps across restarts. */
+  public static UnaryOperator<ServerConfig> withEtcd() {
+    Map<Integer, HostPort> addresses = new ConcurrentHashMap<>();
+    return config -> {
+      HostPort address =
+          addresses.computeIfAbsent(
+              config.node().number(), _ -> new HostPort("127.0.0.1", Ports.free(1).getFirst()));
+      return config.withEtcd(new EtcdSettings(address, null, EtcdSettings.TXN_OPS_DEFAULT));
     };
   }
 
@@ -138,7 +159,7 @@ public final class TestCluster implements AutoCloseable {
             new ServerConfig.Node(dir(node), node, id),
             Addressing.asConfigured(new Addressing.Metrics.At(new HostPort("127.0.0.1", 0))),
             CALM,
-            Profile.SMALL,
+            MemoryPlan.of(Profile.SMALL),
             ServerConfig.ClientLimits.DEFAULT,
             ServerConfig.Tls.NONE));
   }
@@ -186,7 +207,7 @@ public final class TestCluster implements AutoCloseable {
             usual.node(),
             place,
             usual.consensus(),
-            usual.profile(),
+            usual.memory(),
             usual.clientLimits(),
             usual.tls());
     servers.put(node, ServerSupervisor.start(joining, (_, failure) -> failures.add(failure)));
@@ -210,12 +231,22 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public ManagedChannel channel(int node) {
+    return channel(node, members.member(node).clients());
+  }
+
+  /** A channel to the port for etcd's API, see {@link #withEtcd}. */
+  public ManagedChannel etcdChannel(int node) {
+    return channel(node, Objects.requireNonNull(config(node).etcd()).listen());
+  }
+
+  private ManagedChannel channel(int node, HostPort port) {
     return channels.computeIfAbsent(
-        node,
-        _ -> {
-          HostPort address = members.member(node).clients();
+        port,
+        address -> {
           NettyChannelBuilder builder =
-              NettyChannelBuilder.forAddress(address.host(), address.port()).disableRetry();
+              NettyChannelBuilder.forAddress(address.host(), address.port())
+                  .maxInboundMessageSize(Integer.MAX_VALUE)
+                  .disableRetry();
           TlsCredentials tls = config(node).tls().clients().credentials();
           return (tls == null
                   ? builder.usePlaintext()

@@ -1,6 +1,5 @@
 package dev.ordinal.backup;
 
-import dev.ordinal.backup.restore.RestorePoint;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.config.Members;
@@ -16,8 +15,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The members and the directories of the store that a restore makes: a picocli mixin. */
-final class NewStore {
+/**
+ * The members and the directories of the store that a restore or an import makes: a picocli mixin.
+ */
+class NewStore {
   private static final int USUAL_REPLICAS = 3;
   private static final int USUAL_PORT = 7411;
 
@@ -47,18 +48,6 @@ final class NewStore {
       description = "The members as for 'ordinal format', instead of --replicas and --port.")
   private @Nullable String members;
 
-  @Within(min = 1)
-  @Option(
-      names = "--node",
-      paramLabel = "N",
-      description =
-          "Make only this member, in --dir. Each machine needs the same --members, --profile,"
-              + " --cluster, --to, --base and --above; --dry-run prints the last four.")
-  private @Nullable Integer node;
-
-  @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of --node.")
-  private @Nullable Path dir;
-
   @Option(
       names = "--cluster",
       paramLabel = "UUID",
@@ -68,16 +57,11 @@ final class NewStore {
   @Option(
       names = "--profile",
       paramLabel = "small|large",
-      description = "The memory profile. Default: that of the saved store.")
+      description = "The memory profile. Default: that of the saved store; small for an import.")
   private @Nullable Profile profile;
 
-  /** Whether other machines restore the other members. */
-  boolean isOneNode() {
-    return node != null;
-  }
-
   boolean hasDirectories() {
-    return data != null || dir != null;
+    return data != null;
   }
 
   /** Throws {@link IllegalArgumentException} if the options do not fit together. */
@@ -85,16 +69,15 @@ final class NewStore {
     require(
         members == null || (replicas == null && port == null),
         "--members excludes --replicas and --port");
-    require((node == null) == (dir == null), "--node and --dir need each other");
-    require(node == null || data == null, "--data makes all members, so it excludes --node");
-    require(
-        node == null || (members != null && cluster != null),
-        "--node needs --members and --cluster, the same on each machine; --dry-run without --node"
-            + " prints the options");
     var _ = members();
   }
 
-  private static void require(boolean condition, String message) {
+  /** Whether the members and the cluster's ID were named, and not left to their defaults. */
+  final boolean isFullyNamed() {
+    return members != null && cluster != null;
+  }
+
+  static void require(boolean condition, String message) {
     if (!condition) {
       throw new IllegalArgumentException(message);
     }
@@ -108,17 +91,16 @@ final class NewStore {
     return cluster;
   }
 
-  RestorePlan plan(RestorePoint point, long above) {
+  final RestorePlan plan(long order, long above) {
     Members all = members();
-    Map<Integer, Path> folders =
-        node != null
-            ? Map.of(node, Objects.requireNonNull(dir))
-            : all.nodes().stream()
-                .collect(
-                    Collectors.toMap(
-                        each -> each,
-                        each -> Objects.requireNonNull(data).resolve("node-" + each)));
-    return new RestorePlan(cluster(), all, folders, profile, point.order(), above);
+    return new RestorePlan(cluster(), all, folders(all), profile, order, above);
+  }
+
+  /** The directories to make on this machine, by node. */
+  Map<Integer, Path> folders(Members all) {
+    Path parent = Objects.requireNonNull(data);
+    return all.nodes().stream()
+        .collect(Collectors.toMap(each -> each, each -> parent.resolve("node-" + each)));
   }
 
   private Members members() {
@@ -136,8 +118,8 @@ final class NewStore {
             .collect(Collectors.joining(",")));
   }
 
-  /** The commands that start what {@code plan} makes. */
-  List<String> startCommands(RestorePlan plan) {
+  /** The commands that start what {@code plan} makes. Those for a server end with {@code more}. */
+  final List<String> startCommands(RestorePlan plan, String more) {
     if (members == null) {
       return List.of(
           "./ordinal up --data "
@@ -147,7 +129,8 @@ final class NewStore {
     }
     return plan.folders().entrySet().stream()
         .map(each ->
-            "./ordinal server --dir %s --node %d".formatted(quoted(each.getValue()), each.getKey()))
+            "./ordinal server --dir %s --node %d%s"
+                .formatted(quoted(each.getValue()), each.getKey(), more))
         .toList();
   }
 

@@ -43,7 +43,7 @@ final class RestoreVerb extends BackupVerb {
       description = "The moment: " + MomentArgument.FORMS + ".")
   private MomentArgument moment;
 
-  @Mixin private final NewStore store = new NewStore();
+  @Mixin private final RestoreTarget store = new RestoreTarget();
 
   @Within(min = 0, max = 1L << 62)
   @Option(
@@ -99,7 +99,7 @@ final class RestoreVerb extends BackupVerb {
         printPlan(
             new Planned("planned", point.order(), chosen.base(), highest, store.cluster()), output);
       } else {
-        restore(archive, point, store.plan(point, highest), output);
+        restore(archive, point, store.plan(point.order(), highest), output);
       }
     }
     return 0;
@@ -157,7 +157,7 @@ final class RestoreVerb extends BackupVerb {
             made.firstOrder(),
             made.rows(),
             made.leases(),
-            store.startCommands(plan));
+            store.startCommands(plan, ""));
     output.result(restored, () -> text(restored));
   }
 

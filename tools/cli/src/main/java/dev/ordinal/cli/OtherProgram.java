@@ -17,6 +17,7 @@ record OtherProgram(String name) implements Runnable {
           "server",
           "ready",
           "backup",
+          "etcd",
           "console",
           "unsafe-recover",
           "cloud",

@@ -2,9 +2,11 @@ package dev.ordinal.cli;
 
 import dev.ordinal.client.Printable;
 import dev.ordinal.console.Console;
+import dev.ordinal.console.ConsoleOptions;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
+import dev.ordinal.local.Ports;
 import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.local.Supervisor;
 import dev.ordinal.terminal.StoreOptions;
@@ -16,9 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal up}: a local cluster that stays up until it is interrupted. */
@@ -28,6 +32,9 @@ import picocli.CommandLine.Option;
         "Runs a store on this machine until interrupted, and restarts replicas that exit.")
 public final class UpVerb extends Verb {
   private static final String CERTIFICATES = "certs";
+  private static final int PORT = 7411;
+  private static final int ETCD_PORT = 2379;
+  private static final int ETCD_OFFSET = 300;
 
   @Within(min = 1, max = 7)
   @Option(
@@ -43,16 +50,18 @@ public final class UpVerb extends Verb {
       description =
           "The first replica's port for clients, the others follow (default:"
               + " ${DEFAULT-VALUE}). Peers use the ports 100 above, metrics those 200 above.")
-  private int port = 7411;
+  private int port = PORT;
 
   @Within(min = 0, max = 65_535)
   @Option(
-      names = "--console-port",
+      names = "--etcd-port",
       paramLabel = "PORT",
       description =
-          "The console's port on 127.0.0.1 (default: ${DEFAULT-VALUE}); any free one if it is in"
-              + " use.")
-  private int consolePort = Console.PORT;
+          "The first replica's port for etcd's API, the others follow; 0 turns it off. By default"
+              + " 2379, or 300 above another --port, if those ports are free.")
+  private @Nullable Integer etcdPort;
+
+  @Mixin private ConsoleOptions consoleOptions = new ConsoleOptions();
 
   @Option(names = "--tls", description = "Encrypt everything, with certificates in DIR/certs.")
   private boolean tls;
@@ -65,7 +74,8 @@ public final class UpVerb extends Verb {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    LocalCluster.Layout layout = LocalCluster.Layout.from(data.toAbsolutePath(), port, replicas);
+    consoleOptions.check();
+    LocalCluster.Layout layout = layout();
     requireEveryReplica();
     layout.requireUnused();
     Files.createDirectories(data);
@@ -75,18 +85,36 @@ public final class UpVerb extends Verb {
     Supervisor supervisor = new Supervisor(System.err::println);
     cluster.replicas().forEach(supervisor::watch);
     list(cluster);
-    Console console = Console.local(cluster.addresses(), consolePort);
-    System.out.printf("console %s%n", console.url());
+    listEtcd(cluster.etcdEndpoints());
+    Optional<Console> console = consoleOptions.start(cluster.addresses());
+    console.ifPresent(each -> System.out.printf("console %s%n", each.url()));
     String steps = firstSteps(cluster.addresses(), tls ? data.resolve(CERTIFICATES) : null);
     return serve(
         "%s%nend with Ctrl-C; the data stays in %s".formatted(steps, Printable.of(data.toString())),
         () -> {
           supervisor.close();
-          console.close();
+          console.ifPresent(Console::close);
           cluster.close();
           // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());
         });
+  }
+
+  private LocalCluster.Layout layout() {
+    LocalCluster.Layout layout = LocalCluster.Layout.from(data.toAbsolutePath(), port, replicas);
+    if (etcdPort == null) {
+      return layout.withEtcdIfFree(port == PORT ? ETCD_PORT : port + ETCD_OFFSET);
+    }
+    return etcdPort == 0 ? layout : layout.withEtcd(Ports.from(etcdPort, replicas));
+  }
+
+  private void listEtcd(List<String> endpoints) {
+    String scheme = tls ? "https://" : "http://";
+    if (!endpoints.isEmpty()) {
+      System.out.printf("etcd    %s%s%n", scheme, String.join("," + scheme, endpoints));
+    } else if (etcdPort == null) {
+      System.out.println("etcd    off: its ports are in use; --etcd-port chooses others");
+    }
   }
 
   /** A folder from an earlier run or a restore may hold fewer replicas than the default. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Replicas 1 to N on loopback, each a process with a directory and three ports of its own. */
+/** Replicas 1 to N on loopback, each a process with a directory and ports of its own. */
 public final class LocalCluster implements AutoCloseable {
   private static final Duration READY_MAX = Duration.ofMinutes(3);
   private static final Duration LOOK = Duration.ofSeconds(2);
@@ -55,9 +55,14 @@ public final class LocalCluster implements AutoCloseable {
    * @param clientPorts one for each node, in order
    * @param peerPorts one for each node, in order
    * @param metricsPorts one for each node, in order
+   * @param etcdPorts the same; empty if the nodes do not serve etcd's API
    */
   public record Layout(
-      Path data, List<Integer> clientPorts, List<Integer> peerPorts, List<Integer> metricsPorts) {
+      Path data,
+      List<Integer> clientPorts,
+      List<Integer> peerPorts,
+      List<Integer> metricsPorts,
+      List<Integer> etcdPorts) {
     /** The highest {@code first} of {@link #from}: the ports for metrics lie 200 above it. */
     public static final int FIRST_PORT_MAX = 65_335;
 
@@ -65,6 +70,7 @@ public final class LocalCluster implements AutoCloseable {
       clientPorts = List.copyOf(clientPorts);
       peerPorts = List.copyOf(peerPorts);
       metricsPorts = List.copyOf(metricsPorts);
+      etcdPorts = List.copyOf(etcdPorts);
       if (clientPorts.isEmpty()
           || clientPorts.size() != peerPorts.size()
           || clientPorts.size() != metricsPorts.size()) {
@@ -72,6 +78,37 @@ public final class LocalCluster implements AutoCloseable {
             "each node has a port for clients, for peers and for metrics: %s, %s, %s"
                 .formatted(clientPorts, peerPorts, metricsPorts));
       }
+    }
+
+    /** A layout without etcd's API. */
+    public Layout(
+        Path data, List<Integer> clientPorts, List<Integer> peerPorts, List<Integer> metricsPorts) {
+      this(data, clientPorts, peerPorts, metricsPorts, List.of());
+    }
+
+    /** The same layout, with etcd's API on {@code ports}, one for each node. */
+    public Layout withEtcd(List<Integer> ports) {
+      if (ports.size() != nodes()) {
+        throw new IllegalArgumentException("each node needs a port for etcd's API: " + ports);
+      }
+      return new Layout(data, clientPorts, peerPorts, metricsPorts, ports);
+    }
+
+    /**
+     * The same layout, with etcd's API on the ports from {@code first} on. It stays as it is if one
+     * of them is taken or does not exist.
+     */
+    public Layout withEtcdIfFree(int first) {
+      List<Integer> wanted = IntStream.range(first, first + nodes()).boxed().toList();
+      return wanted.stream().allMatch(port -> Ports.isFree(port) && !ports().contains(port))
+          ? withEtcd(wanted)
+          : this;
+    }
+
+    private List<Integer> ports() {
+      return Stream.of(clientPorts, peerPorts, metricsPorts, etcdPorts)
+          .flatMap(List::stream)
+          .toList();
     }
 
     /** {@code nodes} nodes on ports that are free now. */
@@ -113,8 +150,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void requireFreePorts() {
-      Stream.of(clientPorts, peerPorts, metricsPorts)
-          .flatMap(List::stream)
+      ports().stream()
           .filter(port -> !Ports.isFree(port))
           .forEach(port -> {
             throw new IllegalArgumentException(
@@ -128,7 +164,8 @@ public final class LocalCluster implements AutoCloseable {
           .mapToObj(i -> {
             NodeSpec.Endpoints endpoints =
                 new NodeSpec.Endpoints(peerPorts.get(i), clientPorts.get(i));
-            return NodeSpec.of(i + 1, data, endpoints, metricsPorts.get(i), proxy);
+            return NodeSpec.of(i + 1, data, endpoints, metricsPorts.get(i), proxy)
+                .withEtcd(etcdPorts.isEmpty() ? 0 : etcdPorts.get(i));
           })
           .toList();
     }
@@ -202,6 +239,10 @@ public final class LocalCluster implements AutoCloseable {
   private static ReplicaProcess started(Launcher launcher, NodeSpec spec, List<String> server) {
     List<String> arguments = new ArrayList<>(server);
     arguments.addAll(launcher.serverOptions());
+    // Several replicas share this machine, so none may take the default, a quarter of its memory.
+    if (arguments.stream().noneMatch(option -> option.startsWith("--profile"))) {
+      arguments.addAll(List.of("--profile", "small"));
+    }
     ReplicaProcess replica =
         new ReplicaProcess(spec.node(), launcher.command(arguments), spec.output());
     replica.start();
@@ -211,6 +252,14 @@ public final class LocalCluster implements AutoCloseable {
   /** The client address of each replica, in order of nodes. */
   public List<String> addresses() {
     return specs.stream().map(spec -> NodeSpec.loopback(spec.found().clients())).toList();
+  }
+
+  /** The address of etcd's API on each replica that serves it, in order of nodes. */
+  public List<String> etcdEndpoints() {
+    return specs.stream()
+        .filter(spec -> spec.etcdPort() != 0)
+        .map(spec -> NodeSpec.loopback(spec.etcdPort()))
+        .toList();
   }
 
   /** Where replica {@code node} answers {@code /metrics}, {@code /health} and {@code /ready}. */

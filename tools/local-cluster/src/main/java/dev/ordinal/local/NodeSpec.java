@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param listening what the server binds to
  * @param found the ports that others connect to: the same, unless there is a proxy
  * @param origin the address that it dials from, as the proxy wants it; null: there is no proxy
+ * @param etcdPort where it serves etcd's API; 0: nowhere
  */
 record NodeSpec(
     int node,
@@ -19,7 +20,8 @@ record NodeSpec(
     Endpoints listening,
     int metricsPort,
     Endpoints found,
-    @Nullable String origin) {
+    @Nullable String origin,
+    int etcdPort) {
   /** The ports for other replicas and for clients. */
   record Endpoints(int peers, int clients) {
     /** As the verbs take it. */
@@ -31,11 +33,11 @@ record NodeSpec(
   static NodeSpec of(
       int node, Path data, Endpoints endpoints, int metricsPort, @Nullable ReplicaProxy proxy) {
     if (proxy == null) {
-      return new NodeSpec(node, data, endpoints, metricsPort, endpoints, null);
+      return new NodeSpec(node, data, endpoints, metricsPort, endpoints, null, 0);
     }
     Endpoints found =
         new Endpoints(proxy.before(node, endpoints.peers), proxy.before(node, endpoints.clients));
-    return new NodeSpec(node, data, endpoints, metricsPort, found, proxy.origin(node));
+    return new NodeSpec(node, data, endpoints, metricsPort, found, proxy.origin(node), 0);
   }
 
   static String loopback(int port) {
@@ -44,7 +46,11 @@ record NodeSpec(
 
   /** The same with its directory elsewhere. */
   NodeSpec in(Path elsewhere) {
-    return new NodeSpec(node, elsewhere, listening, metricsPort, found, origin);
+    return new NodeSpec(node, elsewhere, listening, metricsPort, found, origin, etcdPort);
+  }
+
+  NodeSpec withEtcd(int port) {
+    return new NodeSpec(node, data, listening, metricsPort, found, origin, port);
   }
 
   Path directory() {
@@ -65,6 +71,9 @@ record NodeSpec(
     List<String> arguments = new ArrayList<>(List.of("server"));
     arguments.addAll(identity());
     arguments.addAll(List.of("--listen-metrics", loopback(metricsPort)));
+    if (etcdPort != 0) {
+      arguments.addAll(List.of("--listen-etcd", loopback(etcdPort)));
+    }
     if (origin != null) {
       arguments.addAll(List.of("--listen-peers", loopback(listening.peers)));
       arguments.addAll(List.of("--listen-clients", loopback(listening.clients)));

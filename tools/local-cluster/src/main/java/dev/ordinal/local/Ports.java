@@ -113,7 +113,7 @@ public final class Ports {
   public static boolean isFree(int port) {
     try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return probe.isBound();
-    } catch (IOException taken) {
+    } catch (IOException | IllegalArgumentException takenOrInvalid) {
       return false;
     }
   }

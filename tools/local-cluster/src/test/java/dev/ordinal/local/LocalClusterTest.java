@@ -55,4 +55,17 @@ final class LocalClusterTest {
     assertThat(folder.find()).as(refusal).isTrue();
     assertThat(Path.of(folder.group(1))).doesNotExist();
   }
+
+  @Test
+  void etcdsApiIsOnOnlyIfItsPortsAreFree(@TempDir Path data) throws IOException {
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(data, 1);
+    int port = Ports.free(1).getFirst();
+
+    assertThat(layout.withEtcdIfFree(port).etcdPorts()).containsExactly(port);
+    assertThat(layout.withEtcdIfFree(layout.peerPorts().getFirst()).etcdPorts()).isEmpty();
+    assertThat(layout.withEtcdIfFree(65_536).etcdPorts()).isEmpty();
+    try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(layout.withEtcdIfFree(other.getLocalPort()).etcdPorts()).isEmpty();
+    }
+  }
 }

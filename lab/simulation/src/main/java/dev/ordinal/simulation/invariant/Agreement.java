@@ -9,7 +9,7 @@ record Agreement(Decisions decisions, Leaderships leaderships, Configurations co
   private static final String NAME = "I1 agreement";
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     for (Action effect : step.effects()) {
       if (effect instanceof Action.Apply(LoggedEntry logged, var _, long _)) {
         onDecided(step.member(), logged);

@@ -24,7 +24,7 @@ public final class ApplyOrder implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     for (Action effect : step.effects()) {
       if (effect instanceof Action.Apply(LoggedEntry logged, var _, long _)) {
         long before = handedOut.getOrDefault(step.member(), 0L);

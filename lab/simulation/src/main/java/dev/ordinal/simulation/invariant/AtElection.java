@@ -13,7 +13,7 @@ abstract class AtElection implements Invariant {
   abstract void onElected(int member, Ballot ballot, long length);
 
   @Override
-  public final void onStep(Step step) {
+  public final void onStep(ReplicaStep step) {
     ReplicaView view = step.view();
     if (view.role() != ReplicaView.Role.LEADER) {
       return;

@@ -51,7 +51,7 @@ public final class Commands implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     for (Action effect : step.effects()) {
       if (effect instanceof Action.Apply(LoggedEntry logged, List<Long> tickets, long _)) {
         onAcknowledged(logged, tickets);

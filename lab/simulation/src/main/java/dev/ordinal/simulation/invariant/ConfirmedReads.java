@@ -74,7 +74,7 @@ final class ConfirmedReads implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     for (Action effect : step.effects()) {
       if (effect instanceof Action.Answer(long ticket, RequestAnswer.ReadableAt _)) {
         long began = asked.getOrDefault(ticket, Long.MAX_VALUE);
@@ -86,7 +86,7 @@ final class ConfirmedReads implements Invariant {
     }
   }
 
-  private static void requireLeading(Step step, Action answer) {
+  private static void requireLeading(ReplicaStep step, Action answer) {
     if (step.view().role() != ReplicaView.Role.LEADER) {
       throw new Violation(
           NAME, "no leader has told disk %d what it says: %s".formatted(step.member(), answer));

@@ -12,7 +12,7 @@ public interface Invariant {
   default void onDecided(long slot) {}
 
   /** A replica has stepped. */
-  default void onStep(Step step) {}
+  default void onStep(ReplicaStep step) {}
 
   /** The disk of {@code member} has changed. */
   default void onDurable(int member, DiskFacts disk) {}

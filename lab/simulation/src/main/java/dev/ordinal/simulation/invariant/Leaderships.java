@@ -35,7 +35,7 @@ final class Leaderships implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     for (Action effect : step.effects()) {
       if (effect instanceof Action.Observe(Observation.Elected(Ballot ballot))) {
         onLeading(step, ballot);
@@ -46,7 +46,7 @@ final class Leaderships implements Invariant {
     }
   }
 
-  private void onLeading(Step step, Ballot ballot) {
+  private void onLeading(ReplicaStep step, Ballot ballot) {
     Leader leader = new Leader(step.member(), step.boot());
     Leader first = leaders.putIfAbsent(ballot, leader);
     if (first != null && !first.equals(leader)) {

@@ -116,7 +116,7 @@ public final class Oracle implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     long before = decisions.through();
     for (Invariant invariant : invariants) {
       for (long slot = before + 1; slot <= decisions.through(); slot++) {

@@ -20,7 +20,7 @@ record Pointers(int windowMax) implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     ReplicaView view = step.view();
     require(step, view.accepted().compareTo(view.promised()) <= 0, "accepted ≤ promised");
     require(step, view.applied() <= view.decided(), "applied ≤ decided");
@@ -31,7 +31,7 @@ record Pointers(int windowMax) implements Invariant {
     require(step, inWindow, "a leader's length - decided ≤ window");
   }
 
-  private static void require(Step step, boolean holds, String claim) {
+  private static void require(ReplicaStep step, boolean holds, String claim) {
     if (!holds) {
       throw new Violation(
           NAME, "%s does not hold at member %d: %s".formatted(claim, step.member(), step.view()));

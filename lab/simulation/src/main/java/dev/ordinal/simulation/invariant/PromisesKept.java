@@ -73,7 +73,7 @@ final class PromisesKept implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     requireKept(step.member(), step.view().promised());
   }
 

@@ -38,7 +38,7 @@ final class PromptDecisions implements Invariant {
   }
 
   @Override
-  public void onStep(Step step) {
+  public void onStep(ReplicaStep step) {
     ReplicaView now = step.view();
     ReplicaView last = before.put(step.member(), now);
     if (last == null || !isVoterOf(last, now.configuration().number()) || !isVoter(now)) {

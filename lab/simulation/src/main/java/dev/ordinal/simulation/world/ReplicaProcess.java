@@ -10,7 +10,7 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.driver.LeaseClock;
 import dev.ordinal.simulation.conditions.Chance;
-import dev.ordinal.simulation.invariant.Step;
+import dev.ordinal.simulation.invariant.ReplicaStep;
 import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.trace.SimulatedFault;
 import java.util.ArrayDeque;
@@ -162,7 +162,7 @@ final class ReplicaProcess {
     stage.rarePaths().wanted(machine.number(), role, replica, effects);
     stage
         .oracle()
-        .onStep(new Step(machine.number(), machine.boot(), events, replica.view(), effects));
+        .onStep(new ReplicaStep(machine.number(), machine.boot(), events, replica.view(), effects));
     perform(effects);
     if (!inbox.isEmpty()) {
       scheduleTurn();

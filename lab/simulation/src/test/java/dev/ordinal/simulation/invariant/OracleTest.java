@@ -74,7 +74,7 @@ class OracleTest {
   void aLeadershipThatIsResumedAfterARestartIsNoticed() {
     electFirst();
     ReplicaView leads = view(ReplicaView.Role.LEADER, FIRST, 0, 0);
-    Step resumed = new Step(1, 2, List.of(), leads, List.of());
+    ReplicaStep resumed = new ReplicaStep(1, 2, List.of(), leads, List.of());
     assertBroken("I2", () -> oracle.onStep(resumed));
   }
 
@@ -101,7 +101,7 @@ class OracleTest {
   void aLeaderThatRunsAheadOfItsWindowIsNoticed() {
     electFirst();
     ReplicaView leads = view(ReplicaView.Role.LEADER, FIRST, 0, WINDOW + 1);
-    Step ahead = new Step(1, 1, List.of(), leads, List.of());
+    ReplicaStep ahead = new ReplicaStep(1, 1, List.of(), leads, List.of());
     assertBroken("I4", () -> oracle.onStep(ahead));
   }
 
@@ -195,7 +195,8 @@ class OracleTest {
     oracle.onLeave(1, new Message.Heartbeat(FIRST, 1, 1, 1, 0));
     oracle.onReadRequested(7);
     oracle.onLeave(2, new Message.HeartbeatReply(FIRST, 1, 1, 1, 1, 1, 0));
-    Step answered = step(1, FIRST, 1, new Action.Answer(7, new RequestAnswer.ReadableAt(1, 0)));
+    ReplicaStep answered =
+        step(1, FIRST, 1, new Action.Answer(7, new RequestAnswer.ReadableAt(1, 0)));
     assertBroken("confirmed after it began", () -> oracle.onStep(answered));
   }
 
@@ -303,9 +304,9 @@ class OracleTest {
     ReplicaView holdsOne = view(ReplicaView.Role.FOLLOWER, FIRST, 0, 1);
     Event commit = new Event.Received(1, new Message.Commit(FIRST, 1));
     Event entry = new Event.Received(1, new Message.Accept(FIRST, ONE, 0));
-    oracle.onStep(new Step(2, 1, List.of(), lacksOne, List.of()));
-    oracle.onStep(new Step(2, 1, List.of(commit), lacksOne, List.of()));
-    Step forgetful = new Step(2, 1, List.of(entry), holdsOne, List.of());
+    oracle.onStep(new ReplicaStep(2, 1, List.of(), lacksOne, List.of()));
+    oracle.onStep(new ReplicaStep(2, 1, List.of(commit), lacksOne, List.of()));
+    ReplicaStep forgetful = new ReplicaStep(2, 1, List.of(entry), holdsOne, List.of());
     assertBroken("called decided", () -> oracle.onStep(forgetful));
   }
 
@@ -345,10 +346,11 @@ class OracleTest {
     assertThatThrownBy(history).isInstanceOf(Violation.class).hasMessageContaining(invariant);
   }
 
-  private static Step step(int member, Ballot ballot, long decided, Action effect) {
+  private static ReplicaStep step(int member, Ballot ballot, long decided, Action effect) {
     boolean leads = ballot.node() == member;
     ReplicaView.Role role = leads ? ReplicaView.Role.LEADER : ReplicaView.Role.FOLLOWER;
-    return new Step(member, 1, List.of(), view(role, ballot, decided, decided), List.of(effect));
+    return new ReplicaStep(
+        member, 1, List.of(), view(role, ballot, decided, decided), List.of(effect));
   }
 
   private static ReplicaView view(ReplicaView.Role role, Ballot ballot, long decided, long length) {

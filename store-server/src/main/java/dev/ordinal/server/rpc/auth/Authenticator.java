@@ -18,7 +18,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLSession;
 
 /** Identifies the caller by the token of the call, or else by the certificate of its connection. */
-final class Authenticator {
+public final class Authenticator {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -27,12 +27,12 @@ final class Authenticator {
 
   private final TokenVerifier tokens;
 
-  Authenticator(Authorizer access) {
+  public Authenticator(Authorizer access) {
     this.tokens = new TokenVerifier(access);
   }
 
   /** Throws {@link RequestFailure} if the call has an invalid token. */
-  Principal of(ServerCall<?, ?> call, Metadata headers) {
+  public Principal of(ServerCall<?, ?> call, Metadata headers) {
     String authorization = headers.get(AUTHORIZATION);
     if (authorization != null) {
       requireSecrecy(call.getAttributes());

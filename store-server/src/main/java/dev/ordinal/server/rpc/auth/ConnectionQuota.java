@@ -25,7 +25,7 @@ public final class ConnectionQuota extends ServerTransportFilter {
   }
 
   /** Throws if this connection exceeds the quota of {@code caller}. */
-  static void requireRoom(Attributes connection, Principal caller) {
+  public static void requireRoom(Attributes connection, Principal caller) {
     Place place = connection.get(PLACE);
     if (place != null) {
       place.takeFor(caller);

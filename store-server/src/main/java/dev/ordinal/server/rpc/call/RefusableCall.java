@@ -7,17 +7,26 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.function.Function;
 
 /**
  * A call that any thread can end with an error. Whatever its service sends afterwards is dropped.
  */
 public final class RefusableCall<Q, R> extends SimpleForwardingServerCall<Q, R>
     implements AuthorizedCall.Transport {
+  private final Function<RequestFailure, StatusRuntimeException> encoding;
   private boolean closed;
   private volatile boolean refused;
 
   public RefusableCall(ServerCall<Q, R> call) {
+    this(call, Replies::toGrpc);
+  }
+
+  /** For a protocol that has its own {@code encoding} of errors. */
+  public RefusableCall(
+      ServerCall<Q, R> call, Function<RequestFailure, StatusRuntimeException> encoding) {
     super(call);
+    this.encoding = encoding;
   }
 
   @Override
@@ -28,8 +37,14 @@ public final class RefusableCall<Q, R> extends SimpleForwardingServerCall<Q, R>
   @Override
   public synchronized void refuse(RequestFailure failure) {
     if (!closed && !refused) {
+      fail(encoding.apply(failure));
+    }
+  }
+
+  /** As {@link #refuse}, with an error that is encoded already. */
+  public synchronized void fail(StatusRuntimeException why) {
+    if (!closed && !refused) {
       refused = true;
-      StatusRuntimeException why = Replies.toGrpc(failure);
       Metadata trailers = why.getTrailers();
       super.close(why.getStatus(), trailers == null ? new Metadata() : trailers);
     }

@@ -62,7 +62,8 @@ public final class Replies {
     return toGrpc(classify(failure));
   }
 
-  private RequestFailure classify(RuntimeException failure) {
+  /** The same before it is encoded. */
+  public RequestFailure classify(RuntimeException failure) {
     return switch (failure) {
       case RequestFailure expected -> expected;
       case NotRetained trimmed -> Errors.of(trimmed);

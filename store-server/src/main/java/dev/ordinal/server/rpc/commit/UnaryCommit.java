@@ -61,15 +61,17 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     @Override
     protected void onOutcome(Outcome outcome) {
       if (outcome instanceof Outcome.Committed committed) {
-        reply.onNext(
-            CommitReply.newBuilder()
-                .setCommitted(OutcomeCodec.toMessage(committed))
-                .setHistory(history)
-                .build());
-        reply.onCompleted();
+        succeed(CommitReply.newBuilder().setCommitted(OutcomeCodec.toMessage(committed)));
+      } else if (outcome instanceof Outcome.Evaluated evaluated) {
+        succeed(CommitReply.newBuilder().setEvaluated(OutcomeCodec.toMessage(evaluated)));
       } else {
         fail(Errors.of(outcome, origin, history));
       }
+    }
+
+    private void succeed(CommitReply.Builder message) {
+      reply.onNext(message.setHistory(history).build());
+      reply.onCompleted();
     }
 
     @Override

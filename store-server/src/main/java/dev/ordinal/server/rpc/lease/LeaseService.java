@@ -4,7 +4,6 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.proto.store.v1.Command;
 import dev.ordinal.proto.store.v1.LeaseGrantReply;
 import dev.ordinal.proto.store.v1.LeaseGrantRequest;
@@ -14,44 +13,33 @@ import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveReply;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
 import dev.ordinal.proto.store.v1.RevokeLease;
-import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.auth.Authorizer;
-import dev.ordinal.server.auth.IdentityQuotas;
-import dev.ordinal.server.auth.Owners;
+import dev.ordinal.server.auth.LeaseAccess;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.rpc.call.RpcCall;
 import dev.ordinal.server.rpc.read.PageReader;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The service {@code ordinal.store.v1.Lease}. */
 public final class LeaseService {
   private final Journal journal;
   private final Authorizer access;
+  private final LeaseAccess leases;
 
   public LeaseService(Journal journal, Authorizer access) {
     this.journal = journal;
     this.access = access;
+    this.leases = new LeaseAccess(journal, access);
   }
 
   public void grant(LeaseGrantRequest request, RpcCall<LeaseGrantReply> call) {
     Command.Builder grant = Command.newBuilder();
     grant.getGrantLeaseBuilder().setLease(request.getLease()).setTtlMillis(request.getTtlMillis());
-    List<Command.Builder> commands = List.of(grant);
-    IdentityQuotas.Amounts amounts = new IdentityQuotas.Amounts();
-    long lease = request.getLease();
-    String owner = access.grantor(call.caller(), lease);
-    if (owner != null) {
-      // Also for a renewal: the lease may end first, and the grant then makes a new one.
-      commands = List.of(grant, Owners.claim(owner, lease));
-      if (!access.isLeaseOf(owner, lease)) {
-        amounts = IdentityQuotas.Amounts.of(LeaseUse.ofLease(keysAfterGrant(owner, lease)));
-      }
-    }
+    LeaseAccess.Grant allowed = leases.authorizeGrant(call.caller(), request.getLease());
     call.propose(
-        commands,
-        amounts,
+        allowed.claim() == null ? List.of(grant) : List.of(grant, allowed.claim()),
+        allowed.amounts(),
         outcome -> {
           var granted = call.expect(Outcome.LeaseGranted.class, outcome);
           return LeaseGrantReply.newBuilder()
@@ -60,17 +48,6 @@ public final class LeaseService {
               .setHistory(call.history())
               .build();
         });
-  }
-
-  /** A lease without an owner that is granted again passes to {@code owner} with its keys. */
-  private List<Key> keysAfterGrant(String owner, long lease) {
-    List<Key> keys = new ArrayList<>(List.of(Ownership.leaseKey(owner, lease)));
-    LeaseImage present = journal.lease(lease);
-    if (present != null) {
-      keys.addAll(present.keys());
-      keys.addAll(present.claims().keySet());
-    }
-    return keys;
   }
 
   public void revoke(LeaseRevokeRequest request, RpcCall<LeaseRevokeReply> call) {
@@ -89,13 +66,12 @@ public final class LeaseService {
   }
 
   private LeaseTimeToLiveReply describe(LeaseTimeToLiveRequest request, RpcCall<?> call) {
-    access.requireLeases(call.caller(), List.of(request.getLease()));
     long clock = journal.head().clock().millis();
-    LeaseImage lease = journal.lease(request.getLease());
+    LeaseImage lease = leases.find(call.caller(), request.getLease());
     if (lease == null) {
       throw Errors.leaseUnknown(request.getLease());
     }
-    List<Key> keys = lease.keys().stream().filter(key -> !Ownership.isLeaseKey(key)).toList();
+    List<Key> keys = lease.keys();
     LeaseTimeToLiveReply.Builder reply =
         LeaseTimeToLiveReply.newBuilder()
             .setTtlMillis(lease.header().ttlMillis())
@@ -118,12 +94,6 @@ public final class LeaseService {
   }
 
   private LeaseListReply granted() {
-    LeaseListReply.Builder reply = LeaseListReply.newBuilder();
-    for (LeaseImage lease : journal.leases()) {
-      if (!lease.header().isOwn()) {
-        reply.addLeases(lease.header().id());
-      }
-    }
-    return reply.build();
+    return LeaseListReply.newBuilder().addAllLeases(leases.granted()).build();
   }
 }

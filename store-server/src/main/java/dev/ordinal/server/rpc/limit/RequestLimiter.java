@@ -153,7 +153,8 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
     return Errors.overloaded("bytes of calls and requests", bytes, bytes);
   }
 
-  private static long heapBytes(Metadata headers) {
+  /** The heap that a call holds for its headers. */
+  public static long heapBytes(Metadata headers) {
     long bytes = 0;
     for (byte[] nameOrValue : InternalMetadata.serialize(headers)) {
       bytes += nameOrValue.length + ARRAY_BYTES;

@@ -65,6 +65,9 @@ public final class PageReader {
             .setModifiedAt(version.order())
             .setCreatedAt(version.age().createdAt())
             .setWrites(version.age().writes());
+    if (version.lease() != Version.NO_LEASE) {
+      row.setLease(version.lease());
+    }
     if (!keyOnly) {
       switch (version.state()) {
         case KeyState.Stored(Value value) ->

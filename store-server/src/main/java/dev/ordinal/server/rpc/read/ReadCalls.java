@@ -9,12 +9,19 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.HotKeyQueue;
 import dev.ordinal.server.read.ReadConsistency;
+import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.rpc.call.RpcCall;
+import io.grpc.Context;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The methods {@code Read} and {@code ReadStream}. */
 public final class ReadCalls {
+  /** From this length on, the linearizable reads in a hot key's queue share read indexes. */
+  private static final int LONG_QUEUE = 3;
+
   private final StoreApi store;
   private final PageReader pages;
   private final HotKeyQueue hotKeys;
@@ -48,7 +55,7 @@ public final class ReadCalls {
         order -> call.inPool(traffic, () -> answer(query, order, call)));
   }
 
-  /** Waits for the requested consistency first, then for its turn, and reads the latest state. */
+  /** Waits for the requested consistency and for its turn, and reads the latest state. */
   private void readInTurn(ReadRequest request, ReadQuery query, RpcCall<ReadReply> call) {
     Key key = ReadQuery.key(request.getTurn().getKey());
     if (request.hasAt() || !query.isSmall() || !query.keys().contains(key)) {
@@ -59,13 +66,34 @@ public final class ReadCalls {
               + key);
     }
     call.admit();
-    HotKeyQueue.Contender contender =
-        new HotKeyQueue.Contender(
-            request.getTurn().getMillis(),
-            CurrentCall.readDeadline().left(),
-            call::isCancelled,
-            () -> answerInTurn(query, call));
-    call.read(consistency(request), request.getHistory(), _ -> hotKeys.enqueue(key, contender));
+    ReadDeadline deadline = CurrentCall.readDeadline();
+    Consumer<Runnable> enqueue =
+        answer ->
+            hotKeys.enqueue(
+                key,
+                new HotKeyQueue.Contender(
+                    request.getTurn().getMillis(), deadline.left(), call::isCancelled, answer));
+    Runnable answer = () -> answerInTurn(query, call);
+    if (request.hasLinearizable() && hotKeys.waiting(key) >= LONG_QUEUE) {
+      enqueue.accept(linearizably(request.getHistory(), call, answer));
+    } else {
+      call.read(consistency(request), request.getHistory(), _ -> enqueue.accept(answer));
+    }
+  }
+
+  /**
+   * Returns a task that runs {@code answer} once this replica has every commit that was
+   * acknowledged before now. Any read index that is requested from now on proves that, so after a
+   * long wait the task usually finds one and sends no message.
+   */
+  private static Runnable linearizably(long history, RpcCall<ReadReply> call, Runnable answer) {
+    long arrived = System.nanoTime();
+    return Context.current()
+        .wrap(() ->
+            call.run(() -> {
+              long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - arrived);
+              call.read(new ReadConsistency.Bounded(waitedMillis, 0), history, _ -> answer.run());
+            }));
   }
 
   /**

@@ -23,6 +23,14 @@ public final class FeedThread implements AutoCloseable {
   /** The pause grows up to this limit, so that messages take a sixteenth of all processors. */
   private static final long SPARING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(15);
 
+  /**
+   * A mirror that must be current waits for a progress mark, so marks are as frequent as the number
+   * of subscribers allows: each subscriber adds this much to their interval.
+   */
+  private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private static final long PROGRESS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
   private static final long SPARING = 16 / Runtime.getRuntime().availableProcessors();
 
   private final ConcurrencyLimit admission;
@@ -105,7 +113,8 @@ public final class FeedThread implements AutoCloseable {
       return Long.MAX_VALUE;
     }
     try {
-      return subscriber.pump(System.nanoTime());
+      long progressNanos = Math.min(subscribers.size() * PROGRESS_NANOS, PROGRESS_NANOS_MAX);
+      return subscriber.pump(System.nanoTime(), progressNanos);
     } catch (RuntimeException e) {
       remove(subscriber);
       subscriber.fail(replies.explained(e));

@@ -23,9 +23,6 @@ import java.util.function.Supplier;
  * thread while it loads the initial state, then the feed thread.
  */
 final class Subscriber implements AutoCloseable {
-  /** The interval of progress notifications while no commit matches the subscription. */
-  private static final long PROGRESS_MILLIS = 20;
-
   private static final int GATHER_MILLIS_MAX = 1_000;
 
   private final Subscription subscription;
@@ -35,6 +32,7 @@ final class Subscriber implements AutoCloseable {
   private final long history;
   private final CallFlow flow;
   private final ServerCallStreamObserver<SubscribeReply> reply;
+  private final ProgressThrottle throttle = new ProgressThrottle(System.nanoTime());
   private volatile boolean loading;
   private volatile boolean ended;
   private long notBeforeNanos = System.nanoTime();
@@ -75,10 +73,12 @@ final class Subscriber implements AutoCloseable {
   }
 
   /**
-   * Sends the next event, if any. Returns the nanoseconds until the next call is useful; 0 if it
-   * sent one.
+   * Sends the next event, if any. Returns the nanoseconds until the next call is useful; 0 if there
+   * was one.
+   *
+   * @param progressNanos the least time between two progress marks. Records do not wait for it
    */
-  long pump(long nowNanos) {
+  long pump(long nowNanos, long progressNanos) {
     if (loading) {
       return Long.MAX_VALUE;
     }
@@ -89,11 +89,11 @@ final class Subscriber implements AutoCloseable {
       return Long.MAX_VALUE;
     }
     FeedEvent event = subscription.next();
-    if (event == null) {
-      return Long.MAX_VALUE;
+    FeedEvent due = throttle.pass(event, nowNanos, progressNanos);
+    if (due != null) {
+      send(due, nowNanos);
     }
-    send(event, nowNanos);
-    return 0;
+    return event != null || due != null ? 0 : throttle.nanosUntilDue(nowNanos);
   }
 
   private void send(FeedEvent event, long nowNanos) {
@@ -104,10 +104,8 @@ final class Subscriber implements AutoCloseable {
             notBeforeNanos = nowNanos + gatherNanos;
             yield records.get().of(history, batch);
           }
-          case FeedEvent.Progress(long order) -> {
-            notBeforeNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(PROGRESS_MILLIS);
-            yield message().setProgress(Progress.newBuilder().setOrder(order)).build();
-          }
+          case FeedEvent.Progress(long order) ->
+              message().setProgress(Progress.newBuilder().setOrder(order)).build();
           case FeedEvent.SnapshotRequired(long floor, long lastOrder) -> {
             ended = true;
             yield message()

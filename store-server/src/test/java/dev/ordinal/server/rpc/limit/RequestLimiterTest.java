@@ -88,7 +88,10 @@ class RequestLimiterTest {
         }
         into.put(here, outer.apply(encoded(field, elements)));
       }
-      if (nested) {
+      // A branch contains steps. Each field is followed once, which still nests it in the others.
+      if (nested
+          && !path.contains("." + field.getName() + ".")
+          && !path.endsWith("." + field.getName())) {
         repeat(
             field.getMessageType(),
             here,

@@ -15,11 +15,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** The options of the demo. */
 final class DemoOptions {
   private static final int REPLICAS_TO_LOSE_ONE = 3;
   private static final long SEED = 1;
+  private static final int STORY_BATCH = 25;
+  private static final int STORY_ALTERNATIVES = 3;
 
   @Within(min = 1, max = 7)
   @Option(
@@ -65,7 +68,10 @@ final class DemoOptions {
   @Option(
       names = "--batch",
       paramLabel = "N",
-      description = "Tasks in one transaction, 1 to 100 (default: ${DEFAULT-VALUE}).")
+      description =
+          "Tasks in one transaction, 1 to 100 (default: ${DEFAULT-VALUE}). Without this option,"
+              + " --alternatives, --json and --watch, the demo uses batches of 25 and 3"
+              + " alternatives.")
   private int batch = 1;
 
   @Within(min = 1, max = 10)
@@ -107,6 +113,14 @@ final class DemoOptions {
 
     @Option(names = "--pods", paramLabel = "FILE", required = true, description = "Tasks as CSV.")
     private Path pods = Path.of("");
+  }
+
+  /** Uses batches and alternatives, unless {@code given} has one of these options. */
+  void preferBatches(ParseResult given) {
+    if (!given.hasMatchedOption("--batch") && !given.hasMatchedOption("--alternatives")) {
+      batch = STORY_BATCH;
+      alternatives = STORY_ALTERNATIVES;
+    }
   }
 
   /** Throws {@link IllegalArgumentException} if an option is not allowed. */

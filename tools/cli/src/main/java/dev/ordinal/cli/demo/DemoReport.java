@@ -24,6 +24,9 @@ record DemoReport(
     boolean verified,
     List<String> faults,
     double seconds,
+    double setUpSeconds,
+    double electionSeconds,
+    double placingSeconds,
     Latency latency,
     List<Scheduler> schedulers,
     List<Replica> replicas) {
@@ -78,11 +81,18 @@ record DemoReport(
     }
   }
 
+  /**
+   * How long the demo took.
+   *
+   * @param seconds from the registration of the nodes until the schedulers have ended
+   */
+  record Times(double seconds, Timeline.Parts parts) {}
+
   static DemoReport of(
       List<SchedulerReport> members,
       Verification.Result verification,
       int leaderChanges,
-      double seconds,
+      Times times,
       List<ReplicaStatus> statuses) {
     List<Scheduler> schedulers = members.stream().map(Scheduler::of).toList();
     Map<String, Long> byKind = new TreeMap<>();
@@ -100,7 +110,10 @@ record DemoReport(
         verification.digests(),
         verification.verified(),
         verification.faults(),
-        seconds,
+        times.seconds(),
+        times.parts().setUp(),
+        times.parts().election(),
+        times.parts().placing(),
         Latency.of(members, SchedulerReport::committingMicros),
         schedulers,
         statuses.stream().map(Replica::of).toList());

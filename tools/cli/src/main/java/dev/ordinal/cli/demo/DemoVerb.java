@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code ordinal demo}: the main job, from nothing to a verified result. */
 @Command(
@@ -50,8 +52,15 @@ public final class DemoVerb extends Verb {
       description = "Run slowly, and show it in the console, which stays open until Ctrl-C.")
   private boolean watch;
 
+  @SuppressWarnings("NullAway.Init") // picocli sets it before call()
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws Exception {
+    if (!json && !watch) {
+      options.preferBatches(command.commandLine().getParseResult());
+    }
     options.check();
     if (watch && json) {
       throw new IllegalArgumentException(
@@ -67,17 +76,19 @@ public final class DemoVerb extends Verb {
     if (verbose) {
       System.err.println(options.description());
     }
+    Timeline timeline = new Timeline(System::nanoTime);
     try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data())) {
-      return watch ? watched(workload, cluster) : print(run(workload, cluster));
+      return watch ? watched(workload, cluster, timeline) : print(run(workload, cluster, timeline));
     }
   }
 
-  private int watched(PlacementWorkload workload, LocalCluster cluster) throws Exception {
+  private int watched(PlacementWorkload workload, LocalCluster cluster, Timeline timeline)
+      throws Exception {
     try (Console console = Console.local(cluster.addresses(), Console.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());
-      int code = print(run(workload, cluster));
+      int code = print(run(workload, cluster, timeline));
       return serve(
           "The console stays open: drag its time slider to see the past. End with Ctrl-C.",
           () -> stop(console, cluster, code));
@@ -101,7 +112,8 @@ public final class DemoVerb extends Verb {
     return (verbose ? report.details() + gap + gap : "") + Story.ending(report);
   }
 
-  private DemoReport run(PlacementWorkload workload, LocalCluster cluster) throws Exception {
+  private DemoReport run(PlacementWorkload workload, LocalCluster cluster, Timeline timeline)
+      throws Exception {
     List<String> addresses = cluster.addresses();
     long started = System.nanoTime();
     try (OrdinalClient client = OrdinalClient.builder(addresses).name("demo").build();
@@ -111,7 +123,9 @@ public final class DemoVerb extends Verb {
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();
       }
-      List<SchedulerReport> members = work(workload, cluster, client, leaders, registered);
+      SchedulerGroup group = new SchedulerGroup(addresses, workload.cluster(), registered);
+      List<SchedulerReport> members =
+          work(workload, group, new Store(cluster, client, leaders), timeline);
       double seconds = (System.nanoTime() - started) / 1e9;
       List<Placement> acknowledged =
           members.stream().flatMap(member -> member.placements().stream()).toList();
@@ -123,36 +137,44 @@ public final class DemoVerb extends Verb {
       Verification.Result verification =
           new Verification(workload, addresses).verify(client, acknowledged);
       List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
-      return DemoReport.of(members, verification, leaders.changes(), seconds, statuses);
+      return DemoReport.of(
+          members,
+          verification,
+          leaders.changes(),
+          new DemoReport.Times(seconds, timeline.parts()),
+          statuses);
     }
   }
 
+  /** The replicas, and the demo's own connections to them. */
+  private record Store(LocalCluster cluster, OrdinalClient client, LeaderWatch leaders) {}
+
   private List<SchedulerReport> work(
-      PlacementWorkload workload,
-      LocalCluster cluster,
-      OrdinalClient client,
-      LeaderWatch leaders,
-      OrderId registered)
+      PlacementWorkload workload, SchedulerGroup group, Store store, Timeline timeline)
       throws Exception {
     int tasks = workload.tasks().size();
     Progress progress = new Progress();
-    SlowMotion slow = new SlowMotion(client, tasks);
+    SchedulerListener both = new Listeners(List.of(progress, timeline));
+    SlowMotion slow = new SlowMotion(store.client(), tasks);
     List<SchedulerGroup.Member> members = new ArrayList<>();
     for (int index = 0; index < options.schedulers(); index++) {
       List<PendingTask> share =
           PlacementScheduler.share(workload.tasks(), index, options.schedulers());
       SchedulerSettings settings = options.settings(index);
-      SchedulerListener listener = watch ? slow.listener(settings.name(), progress) : progress;
+      SchedulerListener listener = watch ? slow.listener(settings.name(), both) : both;
       members.add(new SchedulerGroup.Member(settings, share, listener));
     }
-    LiveLine line = new LiveLine(System.err, progress, leaders, tasks);
+    LiveLine line = new LiveLine(System.err, progress, store.leaders(), tasks);
     try (line;
         slow;
-        LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME)) {
+        LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME, timeline)) {
       if (options.killsLeader(!json)) {
-        kill.arm(cluster, leaders, () -> progress.settled() >= tasks / 2, line::say);
+        kill.arm(
+            store.cluster(), store.leaders(), () -> progress.settled() >= tasks / 2, line::say);
       }
-      return new SchedulerGroup(cluster.addresses(), workload.cluster(), registered).work(members);
+      List<SchedulerReport> reports = group.work(members, timeline::beginPlacing);
+      timeline.endPlacing();
+      return reports;
     }
   }
 }

@@ -17,9 +17,11 @@ final class LeaderKill implements AutoCloseable {
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leader-kill").factory());
 
   private final long deadMillis;
+  private final Timeline timeline;
 
   /** The killed replica is started again after {@code downtime}. */
-  LeaderKill(Duration downtime) {
+  LeaderKill(Duration downtime, Timeline timeline) {
+    this.timeline = timeline;
     this.deadMillis = downtime.toMillis();
   }
 
@@ -47,6 +49,7 @@ final class LeaderKill implements AutoCloseable {
     int node = leaders.leader();
     ReplicaProcess leader = cluster.replica(node);
     long killed = System.nanoTime();
+    timeline.leaderKilled();
     leader.kill();
     say.accept("Half-way, the leader of the store is killed: node %d.".formatted(node));
     try {
@@ -55,8 +58,7 @@ final class LeaderKill implements AutoCloseable {
       }
       if (leaders.leader() != node) {
         say.accept(
-            "Node %d leads %.1f s later. Nothing that was placed is lost."
-                .formatted(leaders.leader(), millisSince(killed) / 1e3));
+            "Node %d leads now. Nothing that was placed is lost.".formatted(leaders.leader()));
       }
       TimeUnit.MILLISECONDS.sleep(Math.max(0, deadMillis - millisSince(killed)));
     } catch (InterruptedException runIsOver) {

@@ -20,7 +20,7 @@ final class Story {
             .formatted(count(replicas, "replica")));
   }
 
-  /** The result in three sentences, or the faults that were found. */
+  /** The result in four sentences, or the faults that were found. */
   static String ending(DemoReport report) {
     if (!report.verified()) {
       String indent = System.lineSeparator() + "  ";
@@ -32,7 +32,8 @@ final class Story {
             .formatted(
                 count(report.schedulers().size(), "scheduler"),
                 count(report.placed(), "task"),
-                report.seconds()),
+                report.placingSeconds()),
+        otherTimes(report),
         "%s refused, and no node was ever overbooked."
             .formatted(
                 report.conflicts() == 1
@@ -45,6 +46,13 @@ final class Story {
                     report.unplaced() == 1
                         ? "1 task waits"
                         : "%,d tasks wait".formatted(report.unplaced())));
+  }
+
+  private static String otherTimes(DemoReport report) {
+    String setUp = "Setting up the store took another %.1f s".formatted(report.setUpSeconds());
+    return report.electionSeconds() == 0
+        ? setUp + "."
+        : "%s, and the election %.1f s.".formatted(setUp, report.electionSeconds());
   }
 
   private static String count(long number, String thing) {

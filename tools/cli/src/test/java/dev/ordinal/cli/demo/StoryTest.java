@@ -3,21 +3,60 @@ package dev.ordinal.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.scheduler.submit.SchedulerReport;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class StoryTest {
   private static final int COLUMNS = 80;
 
   @Test
-  void whatCameOfItIsThreeSentences() {
+  void whatCameOfItIsFourSentences() {
     String ending = Story.ending(report(7_845, 307, 1_583));
     assertThat(ending.lines())
         .containsExactly(
-            "2 schedulers placed 7,845 tasks in 9.4 s, without a single lock.",
+            "2 schedulers placed 7,845 tasks in 2.5 s, without a single lock.",
+            "Setting up the store took another 3.1 s, and the election 0.4 s.",
             "1,583 clashes were refused, and no node was ever overbooked.",
             "The cluster is full, so 307 tasks wait.");
+  }
+
+  @Test
+  void theLongestPauseAfterTheKillIsTheElectionAndNoPartOfPlacing() {
+    Iterator<Long> seconds = List.of(10L, 13L, 18L, 19L, 21L, 22L, 23L).iterator();
+    Timeline timeline = new Timeline(() -> TimeUnit.SECONDS.toNanos(seconds.next()));
+
+    timeline.beginPlacing();
+    timeline.committed();
+    timeline.leaderKilled();
+    timeline.committed();
+    timeline.committed();
+    timeline.committed();
+    timeline.endPlacing();
+
+    assertThat(timeline.parts()).isEqualTo(new Timeline.Parts(3, 2, 8));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--tasks=5 | batch 25, alternatives 3",
+        "--batch=1 | batch 1, alternatives 1",
+        "--alternatives=2 | batch 1, alternatives 2"
+      })
+  void theStoryUsesBatchesAndAlternativesUnlessOneOfThemIsGiven(String option, String used) {
+    DemoOptions options = new DemoOptions();
+
+    options.preferBatches(
+        new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(option));
+
+    assertThat(options.description()).endsWith(used);
   }
 
   @Test
@@ -67,6 +106,9 @@ class StoryTest {
         faults.isEmpty(),
         faults,
         9.4,
+        3.1,
+        0.4,
+        2.5,
         latency,
         List.of(scheduler, scheduler),
         List.of());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.AccessControl;
+import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Guard;
@@ -25,6 +26,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Retention;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Step;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Timeline;
@@ -202,6 +204,9 @@ class OnePrefixTest {
         .orThrow();
     client.commit(Transaction.afterPrevious().put(KEY, VALUE).build()).orThrow();
     client.commit(Transaction.blind().withoutSession().put(KEY, VALUE).build()).orThrow();
+    ConditionalTransaction steps = ConditionalTransaction.of(Step.setValue(KEY, VALUE));
+    assertThat(client.evaluate(steps).outcome()).isInstanceOf(Outcome.Committed.class);
+    assertThat(client.evaluateAsync(steps).join().outcome()).isInstanceOf(Outcome.Committed.class);
   }
 
   private static void reads(OrdinalClient client) {
@@ -218,6 +223,9 @@ class OnePrefixTest {
     assertThat(snapshot.getAsync(KEY).join()).isPresent();
     assertThat(snapshot.getAllAsync(List.of(KEY)).join()).containsKey(KEY);
     assertThat(snapshot.info(KEY)).isPresent();
+    assertThat(snapshot.leaseOf(KEY)).isEmpty();
+    assertThat(snapshot.leaseOfAsync(KEY).join()).isEmpty();
+    assertThat(snapshot.scan(KeyRange.prefix("app/"), 1)).isNotEmpty();
     assertThat(snapshot.infoAsync(KEY).join()).isPresent();
   }
 
@@ -263,6 +271,7 @@ class OnePrefixTest {
     OrderId written = client.commit(PUT).orThrow().order();
     try (Mirror mirror = client.mirror(PREFIXES)) {
       CompletableFuture<Object> event = new CompletableFuture<>();
+      mirror.preferLeader();
       mirror.listen(event::complete);
       mirror.listenForRefusals(event::completeExceptionally);
       readsAll(mirror.awaitLoaded().join());

@@ -1,0 +1,81 @@
+package dev.ordinal.client;
+
+import com.google.protobuf.TextFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A transaction whose conditions choose its writes. The store evaluates them when it applies the
+ * transaction, so it needs no snapshot and never conflicts.
+ *
+ * <pre>{@code
+ * Evaluation result =
+ *     client.evaluate(
+ *         ConditionalTransaction.of(
+ *             Step.when(Condition.on(leader).absent())
+ *                 .then(Step.put(leader, me))
+ *                 .otherwise(Step.put(standby, me))));
+ * }</pre>
+ *
+ * <p>All conditions see the state before the transaction, and the writes on the chosen path are
+ * atomic. It is immutable, and each {@link OrdinalClient#evaluate} is a transaction of its own. The
+ * store needs feature level 0.3.
+ */
+public final class ConditionalTransaction {
+  /** The most steps of one transaction, over all branches. It may have as many conditions. */
+  public static final int STEPS_MAX = 4096;
+
+  /** How deep branches may be nested. */
+  public static final int DEPTH_MAX = 32;
+
+  private final List<dev.ordinal.proto.store.v1.Step> steps;
+  private final Map<String, String> labels;
+  private final Transaction transaction;
+
+  private ConditionalTransaction(
+      List<dev.ordinal.proto.store.v1.Step> steps, Map<String, String> labels, boolean session) {
+    Limits.check(steps, labels);
+    this.steps = steps;
+    this.labels = labels;
+    this.transaction = new Transaction(steps, labels, session);
+  }
+
+  /**
+   * A transaction of at least one step.
+   *
+   * @throws IllegalArgumentException if it exceeds a limit; the message says what is allowed
+   */
+  public static ConditionalTransaction of(Step... steps) {
+    return new ConditionalTransaction(Step.messages(steps), Map.of(), true);
+  }
+
+  /** A copy with one more label, see {@link Transaction.Builder#label}. */
+  public ConditionalTransaction label(String name, String value) {
+    Map<String, String> more = new LinkedHashMap<>(labels);
+    more.put(name, value);
+    return new ConditionalTransaction(steps, more, transaction.usesSession());
+  }
+
+  /** A copy that is sent without a session, see {@link Transaction.Builder#withoutSession}. */
+  public ConditionalTransaction withoutSession() {
+    return new ConditionalTransaction(steps, labels, false);
+  }
+
+  /** The transaction encoded as in {@code transaction.proto}, without a session. */
+  public byte[] toBytes() {
+    return transaction.toBytes();
+  }
+
+  /** The form in which it is sent and retried. */
+  Transaction transaction() {
+    return transaction;
+  }
+
+  @Override
+  public String toString() {
+    return "ConditionalTransaction["
+        + TextFormat.printer().emittingSingleLine(true).printToString(transaction.message()).strip()
+        + "]";
+  }
+}

@@ -1,0 +1,85 @@
+# shellcheck shell=bash
+# Sourced by ./ordinal: sizes the JVM of a replica. The server divides the rest of its memory, and checks these sizes
+# (MemoryPlan.java).
+
+# add_memory_flags VERB ARGUMENT...
+add_memory_flags() {
+  local mib=512
+  if [[ " $1 ${2:-} " == *" server "* || $1 == unsafe-recover ]]; then mib=$(memory_mib "$@"); fi
+  flags+=("-Dordinal.memory.mib=$mib")
+  mib=$((mib < 4096 ? mib : 4096))
+  flags+=("-Xms$((mib * 3 / 8))m" "-Xmx$((mib * 5 / 8))m" "-XX:MaxDirectMemorySize=$((mib / 16 > 48 ? mib / 16 : 48))m")
+  # The heap grows beyond its first size only for live data, such as leases, sessions and connections at their limits.
+  flags+=(-XX:GCTimeRatio=1)
+}
+
+# Prints the memory for these arguments, in MiB. The server refuses a size that is malformed or too small.
+memory_mib() (
+  local least=512 mib=0 formatted=''
+  shopt -s nocasematch
+  setting dir "$@"
+  { read -r formatted <"$value/profile"; } 2>/dev/null || true
+  setting profile "$@"
+  if [[ $value == large || $formatted == large ]]; then least=2048; fi
+  if [ -z "$value" ]; then mib=$(share_mib); fi
+  setting memory "$@"
+  if [[ $value =~ ^([0-9]{1,7})(\.([0-9]{1,3}))?\ *([mgt])i?b?$ ]]; then
+    local thousandths="${BASH_REMATCH[3]}000"
+    mib=$((10#${BASH_REMATCH[1]}${thousandths:0:3}))
+    case "${BASH_REMATCH[4]}" in g) mib=$((mib << 10)) ;; t) mib=$((mib << 20)) ;; esac
+    mib=$((mib / 1000))
+  fi
+  echo $((mib > least ? mib : least))
+)
+
+# Prints the default: a quarter of the machine, or half of a control group's limit if that is less. The rest caches files.
+share_mib() {
+  local mib=0 name kib bytes file
+  if [ -r /proc/meminfo ]; then
+    while read -r name kib _; do
+      if [ "$name" = MemTotal: ]; then mib=$((kib >> 12)); fi
+    done </proc/meminfo
+  elif bytes=$(sysctl -n hw.memsize 2>/dev/null); then
+    mib=$((bytes >> 22))
+  fi
+  while read -r file; do
+    if [ -r "$file" ] && read -r bytes <"$file" && [[ $bytes =~ ^[0-9]{1,18}$ ]] && ((bytes >> 21 < mib)); then mib=$((bytes >> 21)); fi
+  done <<<"$(limit_files)"
+  echo "$mib"
+}
+
+# Prints where the memory limits of this process's control group and of its ancestors may be, for cgroup v1 and v2.
+limit_files() {
+  local controllers group top file
+  [ -r /proc/self/cgroup ] || return 0
+  while IFS=: read -r _ controllers group; do
+    case ",$controllers," in
+      ,,) top=/sys/fs/cgroup file=memory.max ;;
+      *,memory,*) top=/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    while [[ $group == /* ]]; do
+      echo "$top$group/$file"
+      group=${group%/*}
+    done
+    echo "$top/$file"
+  done </proc/self/cgroup
+}
+
+# setting KEY WORD...: sets `value` to the server's option KEY, from these arguments or else from their --config file.
+setting() {
+  local key=$1 previous='' config='' word line
+  shift
+  value=
+  for word in "$@"; do
+    case "$previous" in "--$key") value=$word ;; --config) config=$word ;; esac
+    case "$word" in "--$key="*) value=${word#*=} ;; --config=*) config=${word#*=} ;; esac
+    previous=$word
+  done
+  # Only a regular file is read here: a pipe can be read once, and the server needs it.
+  [ -z "$value" ] && [ -f "$config" ] && [ -r "$config" ] || return 0
+  local property="^[[:space:]]*${key}[[:space:]=:]+(.*[^[:space:]])"
+  while IFS= read -r line || [ -n "$line" ]; do
+    if [[ $line =~ $property ]]; then value=${BASH_REMATCH[1]}; fi
+  done <"$config"
+}

@@ -1,0 +1,128 @@
+package dev.ordinal.server.forward;
+
+import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.codec.CommandEncoder;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.error.ForwardingErrors;
+import dev.ordinal.server.error.RequestFailure;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's write on the replica that took it. Thread-safe.
+ *
+ * <p>Invariant: an attempt begins only in the state {@code WAITING}, and the write returns to that
+ * state only if the attempt surely had no effect. So it is never applied twice.
+ */
+final class PendingWrite {
+  private final @Nullable AuthorizedCall author;
+  private final Payload command;
+  private final boolean isTransaction;
+  private final boolean isRenewal;
+  private final long deadlineNanos;
+  private final WriteCallback callback;
+
+  private State state = State.WAITING;
+  private @Nullable RequestFailure lastFailure;
+  private Runnable onEnd = () -> {};
+
+  private enum State {
+    WAITING,
+    SENT,
+    ANSWERED
+  }
+
+  PendingWrite(
+      @Nullable AuthorizedCall author,
+      Command command,
+      long deadlineNanos,
+      WriteCallback callback) {
+    this.author = author;
+    this.command = Payload.wrap(CommandEncoder.encode(command));
+    this.isTransaction = command instanceof Command.Submit;
+    this.isRenewal = command instanceof Command.KeepAlive;
+    this.deadlineNanos = deadlineNanos;
+    this.callback = callback;
+  }
+
+  @Nullable AuthorizedCall author() {
+    return author;
+  }
+
+  Payload command() {
+    return command;
+  }
+
+  boolean isTransaction() {
+    return isTransaction;
+  }
+
+  /** A renewal of leases is idempotent, so even an undetermined one is sent again. */
+  boolean isRenewal() {
+    return isRenewal;
+  }
+
+  WriteCallback callback() {
+    return callback;
+  }
+
+  boolean isOverdue(long nowNanos) {
+    return nowNanos - deadlineNanos >= 0;
+  }
+
+  /** Begins an attempt. Returns false if the write was answered, and must not be sent. */
+  synchronized boolean begin() {
+    if (state != State.WAITING) {
+      return false;
+    }
+    state = State.SENT;
+    return true;
+  }
+
+  /** Records that the attempt had no effect. Returns false if the write was answered. */
+  synchronized boolean notAccepted(RequestFailure why) {
+    if (state == State.ANSWERED) {
+      return false;
+    }
+    state = State.WAITING;
+    lastFailure = why;
+    return true;
+  }
+
+  synchronized boolean isAnswered() {
+    return state == State.ANSWERED;
+  }
+
+  /** Runs {@code cleanUp} when the write is answered, or now if it was. */
+  synchronized void onEnd(Runnable cleanUp) {
+    if (state == State.ANSWERED) {
+      cleanUp.run();
+    } else {
+      onEnd = cleanUp;
+    }
+  }
+
+  /** Returns true once: that caller answers the client. */
+  synchronized boolean end() {
+    if (state == State.ANSWERED) {
+      return false;
+    }
+    state = State.ANSWERED;
+    onEnd.run();
+    return true;
+  }
+
+  /** Ends the write without a result. Returns what to tell the client; null if it was answered. */
+  synchronized @Nullable RequestFailure abandon() {
+    boolean wasSent = state == State.SENT;
+    if (!end()) {
+      return null;
+    }
+    if (wasSent) {
+      return ForwardingErrors.undetermined("no result came in time");
+    }
+    return lastFailure != null
+        ? lastFailure
+        : ForwardingErrors.noLeader("this replica reached no leader in time");
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordinal.server.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.ordinal.proto.etcd.KVGrpc;
+import dev.ordinal.proto.etcd.LeaseGrantRequest;
+import dev.ordinal.proto.etcd.LeaseGrpc;
+import dev.ordinal.proto.etcd.PutRequest;
+import dev.ordinal.proto.etcd.RangeRequest;
+import dev.ordinal.proto.etcd.RangeResponse;
+import io.grpc.Channel;
+import java.util.concurrent.TimeUnit;
+
+/** Short forms of etcd's requests. */
+final class Etcd {
+  private static final long SECONDS_MAX = 30;
+
+  private Etcd() {}
+
+  static ByteString bytes(String text) {
+    return ByteString.copyFromUtf8(text);
+  }
+
+  static KVGrpc.KVBlockingStub kv(Channel member) {
+    return KVGrpc.newBlockingStub(member).withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
+  }
+
+  static LeaseGrpc.LeaseBlockingStub leases(Channel member) {
+    return LeaseGrpc.newBlockingStub(member).withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
+  }
+
+  static PutRequest.Builder putOf(String key, String value) {
+    return PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value));
+  }
+
+  /** Returns its revision. */
+  static long put(Channel member, String key, String value) {
+    return kv(member).put(putOf(key, value).build()).getHeader().getRevision();
+  }
+
+  static RangeResponse get(Channel member, String key) {
+    return kv(member).range(RangeRequest.newBuilder().setKey(bytes(key)).build());
+  }
+
+  /** The keys that start with {@code name} and a slash. */
+  static RangeRequest.Builder under(String name) {
+    return RangeRequest.newBuilder().setKey(bytes(name + "/")).setRangeEnd(bytes(name + "0"));
+  }
+
+  /** Returns its ID. */
+  static long grant(Channel member, long seconds) {
+    return leases(member)
+        .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build())
+        .getID();
+  }
+}
