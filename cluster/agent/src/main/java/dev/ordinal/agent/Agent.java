@@ -10,6 +10,7 @@ import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskReport;
@@ -233,7 +234,8 @@ public final class Agent implements AutoCloseable {
       @Nullable String containerInstanceArn,
       List<Resource> totalResources,
       List<Attribute> attributes,
-      @Nullable List<Device> platformDevices) {}
+      @Nullable List<Device> platformDevices,
+      ContainerInstance.VersionInfo versionInfo) {}
 
   private record Device(String id, String type) {}
 
@@ -251,7 +253,8 @@ public final class Agent implements AutoCloseable {
             Resource.taken(Resource.PORTS, List.of("22")),
             Resource.taken(Resource.PORTS_UDP, List.of())),
         List.copyOf(attributes.values()),
-        devices.isEmpty() ? null : devices);
+        devices.isEmpty() ? null : devices,
+        new ContainerInstance.VersionInfo(ManagerSocket.AGENT_VERSION, null, null));
   }
 
   /** Notes what a registration was answered; returns the instance. */

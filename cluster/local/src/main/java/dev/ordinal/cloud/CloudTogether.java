@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal cloud together}: runs all schedulers on one cluster and checks the result. */
@@ -41,12 +42,14 @@ final class CloudTogether extends Verb {
       description = "The time limit for each of five steps (default: ${DEFAULT-VALUE}).")
   private int patienceSeconds = 900;
 
+  @Mixin private LauncherOption launcher = new LauncherOption();
+
   @Override
   public Integer call() throws InterruptedException, IOException {
     Path output = Files.createTempDirectory("ordinal-together");
     System.out.println("the output of all programs is in " + output);
-    try (ProgramProcesses programs = new ProgramProcesses(output)) {
-      programs.startManagers(2 * agents);
+    try (ProgramProcesses programs = new ProgramProcesses(launcher.launcher(), output)) {
+      programs.startManagers(2, 2 * agents);
       programs.startSchedulers();
       Result result =
           new Together(programs, agents, Duration.ofSeconds(patienceSeconds), System.out::println)

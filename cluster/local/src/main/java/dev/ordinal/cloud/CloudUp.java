@@ -2,6 +2,7 @@ package dev.ordinal.cloud;
 
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.console.Console;
+import dev.ordinal.console.ConsoleOptions;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal cloud up}: runs until it is interrupted. */
@@ -89,14 +91,7 @@ final class CloudUp extends Verb {
       description = "The first replica's port, as in 'ordinal up' (default: ${DEFAULT-VALUE}).")
   private int storePort = 7411;
 
-  @Within(min = 0, max = 65_535)
-  @Option(
-      names = "--console-port",
-      paramLabel = "PORT",
-      description =
-          "The console's port on 127.0.0.1 (default: ${DEFAULT-VALUE}); any free one if it is in"
-              + " use.")
-  private int consolePort = Console.PORT;
+  @Mixin private ConsoleOptions consoleOptions = new ConsoleOptions();
 
   @Option(names = "--tls", description = "Encrypt everything, with certificates in DIR/certs.")
   private boolean tls;
@@ -109,6 +104,7 @@ final class CloudUp extends Verb {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    consoleOptions.check();
     if (docker && agents > 1) {
       agents = 1; // One engine is one instance: it has each port once.
     }
@@ -140,11 +136,12 @@ final class CloudUp extends Verb {
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
-    Console console = Console.local(store.addresses(), consolePort, URI.create(cloud.endpoint()));
+    Optional<Console> console =
+        consoleOptions.start(store.addresses(), URI.create(cloud.endpoint()));
     // The wait is long if Docker does not answer, so Ctrl-C must already stop everything.
     store.beforeStopping(() -> {
       supervisor.close();
-      console.close();
+      console.ifPresent(Console::close);
       cloud.close();
     });
     cloud.awaitReady();
@@ -167,13 +164,12 @@ final class CloudUp extends Verb {
     }
   }
 
-  private String firstSteps(Cloud cloud, Console console, Path certificates) {
+  private String firstSteps(Cloud cloud, Optional<Console> console, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
     String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();
     return """
-    ready: %2$d container instances in the cluster default, at %1$s
-    console: %7$s
+    ready: %2$d container instances in the cluster default, at %1$s%7$s
 
     Use any AWS CLI, with any keys and region:%4$s
       export AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any AWS_DEFAULT_REGION=us-east-1
@@ -201,6 +197,6 @@ final class CloudUp extends Verb {
             trust,
             identity,
             manager,
-            console.url());
+            console.map(each -> "%nconsole: %s".formatted(each.url())).orElse(""));
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordinal.cloud;
 
 import dev.ordinal.local.EndedOnce;
-import dev.ordinal.local.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +20,12 @@ final class VerbProcess implements AutoCloseable {
   /**
    * Starts it.
    *
-   * @param words the verb and its arguments
+   * @param command the launcher, the verb and its arguments
    * @param output the file for its output
    */
-  VerbProcess(List<String> words, Path output) throws IOException {
+  VerbProcess(List<String> command, Path output) throws IOException {
     this.process =
-        new ProcessBuilder(Launcher.ofThisProgram().command(words))
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
@@ -42,6 +41,10 @@ final class VerbProcess implements AutoCloseable {
     if (!process.isAlive()) {
       throw new IOException("a program has ended: " + Files.readString(output).strip());
     }
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   /** Its resident memory in MiB; 0 if it has ended. */

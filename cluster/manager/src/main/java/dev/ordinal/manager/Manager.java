@@ -62,6 +62,7 @@ public final class Manager implements AutoCloseable {
   private Manager(Settings settings) {
     this.client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
     this.store = new ClusterStore(client);
+    store.preferLeader();
     this.presence = new Presence(client);
     ApiContext site =
         new ApiContext(store, settings.realm(), InstantSource.system(), settings.instancesMax());

@@ -22,6 +22,7 @@ import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.scheduler.chain.RankingCache;
 import dev.ordinal.scheduler.chain.Rules;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -128,7 +129,8 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     return QueuePlanner.plan(
         seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL),
         new Room(
-            instances.stream().map(InstanceState::forPlacement).toList(),
+            // The planner tries states that never come, whose rankings are not worth keeping.
+            seen.fleet(cluster).caching(RankingCache.NONE),
             new Amount(registered(instances, Resource.CPU), registered(instances, Resource.MEMORY)),
             near),
         jobs.stream()
@@ -221,9 +223,12 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     boolean _ = store.hold(seen, who, rooms, HELD_MAX);
   }
 
-  /** Deletes a finished job, so that its name can be used again. */
-  void forget(Job seen) {
-    changeUnchanged(seen, draft -> draft.delete(Job.SHELF, seen.name()));
+  /** Deletes those finished jobs that are unchanged, so that their names can be used again. */
+  void forget(List<Job> seen) {
+    store.update(draft ->
+        seen.stream()
+            .filter(job -> isUnchanged(draft, job))
+            .forEach(job -> draft.delete(Job.SHELF, job.name())));
   }
 
   private void changeUnchanged(Job seen, Consumer<Draft> change) {

@@ -1,7 +1,9 @@
 package dev.ordinal.blox;
 
+import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.Realm;
 import java.net.InetSocketAddress;
@@ -15,13 +17,18 @@ import java.util.List;
  */
 public final class Blox implements AutoCloseable {
   private final ClusterStore store;
-  private final DaemonScheduler scheduler;
+  private final ReconcileLoop scheduler;
   private final HttpListener server;
 
   private Blox(ApiContext site, InetSocketAddress address, Duration healthyAfter) {
     this.store = site.store();
     this.server = BloxHandler.listen(address, site);
-    this.scheduler = new DaemonScheduler(site, healthyAfter);
+    this.scheduler =
+        new ReconcileLoop(
+            site.store(),
+            "daemons",
+            null,
+            new DaemonReconciler(new TaskLauncher(site.store(), site.realm()), healthyAfter));
   }
 
   /**

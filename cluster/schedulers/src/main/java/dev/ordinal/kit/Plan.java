@@ -57,7 +57,7 @@ final class Plan {
     TaskTemplate tasks = template(wish, definition.get());
     for (int index = 0; index < wish.count() && launches.size() < Wish.Run.COUNT_MAX; index++) {
       String id = self.taskId(wish.name(), index);
-      if (seen.task(self.cluster(), id).isEmpty()) {
+      if (!seen.hasTask(self.cluster(), id)) {
         Optional<Launch> launch = places.place(tasks, id, wish.choice());
         if (launch.isEmpty()) {
           waiting.put(wish.name(), told(new PlacementExplanation(places.reasons())));

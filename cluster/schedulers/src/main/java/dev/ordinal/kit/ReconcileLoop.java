@@ -3,70 +3,149 @@ package dev.ordinal.kit;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.SchedulerFigures;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a scheduler on its own thread: after every change, and at least once a second, as the end of
- * a pause is no change. It also publishes the scheduler's figures ({@link SchedulerFigures}), by
- * which copies know of each other and divide the work ({@link Shares}).
+ * Runs a scheduler on its own thread, and tells it what has changed. It also publishes the
+ * scheduler's figures ({@link SchedulerFigures}), by which copies know of each other and divide the
+ * work ({@link Shares}).
  */
 public final class ReconcileLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
-  private static final int PAUSE_SECONDS_MAX = 1;
+
+  /** Changes gather for this long between two passes. */
+  private static final Duration PAUSE_MIN = Duration.ofMillis(10);
+
+  /** The figures are checked at least this often. */
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+
+  /** If more transactions wait for the next pass, it reconciles everything instead. */
+  private static final int CHANGES_MAX = 10_000;
 
   private final ClusterStore store;
   private final String name;
   private final @Nullable String cluster;
-  private final BiConsumer<Catalog, Shares> pass;
+  private final WorkQueue work;
   private final Announcement announcement;
-  private final Semaphore changed = new Semaphore(1);
+  private final BlockingQueue<Touched> changes = new LinkedBlockingQueue<>(CHANGES_MAX);
+  private final AtomicBoolean hasMissedChanges = new AtomicBoolean(true);
   private final ExecutorService thread;
-  private Shares shares = Shares.ALL;
+  private Set<String> lastCopies = Set.of();
 
   /**
-   * Begins.
+   * Begins to reconcile the items that changes affect.
    *
    * @param name of the scheduler, shared by its copies, and of the thread
    * @param cluster the only one that it works in; null: all
    */
   public ReconcileLoop(
-      ClusterStore store, String name, @Nullable String cluster, BiConsumer<Catalog, Shares> pass) {
+      ClusterStore store, String name, @Nullable String cluster, Reconciler reconciler) {
     this.store = store;
     this.name = name;
     this.cluster = cluster;
-    this.pass = pass;
+    this.work =
+        new WorkQueue(
+            reconciler,
+            store::latest,
+            new WorkQueue.Clocks(
+                System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
     this.announcement = store.announcement(name);
     this.thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).factory());
-    store.listen(changed::release);
+    store.watch(change -> {
+      if (!changes.offer(change)) {
+        hasMissedChanges.set(true);
+      }
+    });
     thread.execute(this::run);
   }
 
+  /**
+   * The same for a scheduler that looks at everything in each pass. It runs after every change, and
+   * once a second, as the end of a pause is no change. Slow passes run less often.
+   */
+  public ReconcileLoop(
+      ClusterStore store, String name, @Nullable String cluster, BiConsumer<Catalog, Shares> pass) {
+    this(store, name, cluster, new Whole(new Name(Objects.toString(cluster, ""), name), pass));
+  }
+
+  /** One item, which every change affects. */
+  private record Whole(Name only, BiConsumer<Catalog, Shares> pass) implements Reconciler {
+    @Override
+    public List<Name> all(Catalog seen) {
+      return List.of(only);
+    }
+
+    @Override
+    public List<Name> affected(Catalog seen, Touched change) {
+      return List.of(only);
+    }
+
+    @Override
+    public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+      pass.accept(seen, shares);
+      return Revisit.SOON;
+    }
+  }
+
   private void run() {
+    List<Touched> taken = new ArrayList<>();
     try {
       while (!thread.isShutdown()) {
-        boolean _ = changed.tryAcquire(PAUSE_SECONDS_MAX, TimeUnit.SECONDS);
-        int _ = changed.drainPermits();
-        attempt("scheduler", name, this::reconcile);
+        int _ = changes.drainTo(taken);
+        boolean isDone = pass(taken);
+        taken.clear();
+        Thread.sleep(isDone ? PAUSE_MIN : PAUSE_MAX);
+        long pause = Math.min(work.leftNanos(), PAUSE_MAX.minus(PAUSE_MIN).toNanos());
+        Touched first = changes.poll(pause, TimeUnit.NANOSECONDS);
+        if (first != null) {
+          taken.add(first);
+        }
       }
     } catch (InterruptedException closed) {
       // Nothing is left to do.
     }
   }
 
-  private void reconcile() {
+  /** Returns false if the pass has failed; the next one then reconciles everything. */
+  private boolean pass(List<Touched> taken) {
     SchedulerFigures figures = store.figures(name, cluster);
     attempt("figures of", name, () -> announcement.tell(figures, store.latest()));
-    Catalog seen = store.latest();
-    shares = shares.next(seen.copies(figures), announcement.name(), System.nanoTime());
-    pass.accept(seen, shares);
+    try {
+      if (hasMissedChanges.getAndSet(false)) {
+        work.addAll();
+      }
+      work.add(taken);
+      SortedSet<String> copies = store.latest().copies(figures);
+      if (!copies.equals(lastCopies)) {
+        lastCopies = copies;
+        work.addUnsettled();
+      }
+      work.pass(shares -> shares.next(copies, announcement.name(), System.nanoTime()));
+      return true;
+    } catch (RuntimeException failure) {
+      hasMissedChanges.set(true);
+      failed("scheduler", name, failure);
+      return false;
+    }
   }
 
   /**
@@ -79,12 +158,16 @@ public final class ReconcileLoop implements AutoCloseable {
     try {
       part.run();
     } catch (RuntimeException failure) {
-      if (!Thread.currentThread().isInterrupted()) { // Otherwise the loop is being closed.
-        LOG.atWarn()
-            .addKeyValue(what, name)
-            .setCause(failure)
-            .log("failed in this pass; the next one tries again");
-      }
+      failed(what, name, failure);
+    }
+  }
+
+  static void failed(String what, String name, RuntimeException failure) {
+    if (!Thread.currentThread().isInterrupted()) { // Otherwise the loop is being closed.
+      LOG.atWarn()
+          .addKeyValue(what, name)
+          .setCause(failure)
+          .log("failed in this pass; the next one tries again");
     }
   }
 

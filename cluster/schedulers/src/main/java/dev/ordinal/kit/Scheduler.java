@@ -1,40 +1,27 @@
 package dev.ordinal.kit;
 
-import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.SchedulerFigures;
-import dev.ordinal.manager.model.Task;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the wishes of a {@link Policy}, again after every change. If another scheduler was
  * faster, it plans anew. Any number of schedulers and copies can share a cluster.
  */
 public final class Scheduler implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
-
   private final ClusterStore store;
   private final Identity self;
-  private final Policy policy;
-  private final TaskLauncher launcher;
+  private final PolicyReconciler wishes;
   private final ReconcileLoop loop;
-  private volatile SortedMap<String, String> waiting = Collections.emptySortedMap();
 
   private Scheduler(ClusterStore store, Identity self, Policy policy) {
     this.store = store;
     this.self = self;
-    this.policy = policy;
-    this.launcher = new TaskLauncher(store, self.realm());
-    this.loop = new ReconcileLoop(store, self.name(), self.cluster(), this::reconcile);
+    this.wishes = new PolicyReconciler(store, self, policy);
+    this.loop = new ReconcileLoop(store, self.name(), self.cluster(), wishes);
   }
 
   /**
@@ -82,67 +69,7 @@ public final class Scheduler implements AutoCloseable {
 
   /** Why wishes had to wait in the last pass, by name. */
   public SortedMap<String, String> waiting() {
-    return waiting;
-  }
-
-  private void reconcile(Catalog seen, Shares shares) {
-    List<Task> unwanted = new ArrayList<>();
-    List<Wish.Run> batch = new ArrayList<>();
-    SortedMap<String, String> reasons = new TreeMap<>();
-    for (Wish wish : policy.wishes(seen)) {
-      switch (wish) {
-        case Wish.Stop(Task task) -> unwanted.add(task);
-        case Wish.Run run when run.together() -> {
-          submit(batch, shares, reasons);
-          batch.clear();
-          submit(List.of(run), shares, reasons);
-        }
-        case Wish.Run run -> batch.add(run);
-      }
-    }
-    submit(batch, shares, reasons);
-    stop(unwanted);
-    tell(reasons);
-  }
-
-  /**
-   * Commits the wishes in one transaction. What is refused is planned again in the next pass.
-   *
-   * @param wishes one that starts all of its tasks or none, or others
-   */
-  private void submit(List<Wish.Run> wishes, Shares shares, SortedMap<String, String> reasons) {
-    if (wishes.isEmpty()) {
-      return;
-    }
-    Catalog seen = store.latest();
-    Plan plan = new Plan(seen, self, launcher.plan(seen, self.cluster()), shares);
-    wishes.forEach(plan::place);
-    reasons.putAll(plan.waiting());
-    boolean together = wishes.getFirst().together();
-    boolean isInVain = together && !plan.waiting().isEmpty();
-    if (!plan.launches().isEmpty() && !isInVain) {
-      boolean _ = store.launch(seen, plan.launches(), together);
-    }
-  }
-
-  private void stop(List<Task> unwanted) {
-    List<Task> running =
-        unwanted.stream()
-            .filter(task -> !task.progress().isToStop())
-            .limit(Wish.Run.COUNT_MAX)
-            .toList();
-    if (!running.isEmpty()) {
-      store.update(draft -> running.forEach(draft::stop));
-    }
-  }
-
-  private void tell(SortedMap<String, String> reasons) {
-    reasons.forEach((wish, reason) -> {
-      if (!reason.equals(waiting.get(wish))) {
-        LOG.atInfo().addKeyValue("wish", wish).addKeyValue("reason", reason).log("no place");
-      }
-    });
-    waiting = Collections.unmodifiableSortedMap(reasons);
+    return wishes.waiting();
   }
 
   /** Stops scheduling. Its tasks keep running. */

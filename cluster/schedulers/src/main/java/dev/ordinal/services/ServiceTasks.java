@@ -1,5 +1,7 @@
 package dev.ordinal.services;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.launch.TaskLauncher;
@@ -17,10 +19,12 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,7 +39,10 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
           "INACTIVE", "AGENT", "ATTRIBUTE", "RESOURCE:CPU", "RESOURCE:MEMORY", "RESOURCE:PORTS");
 
   /** The limit of starts for one service in one pass, so that others get their turn. */
-  private static final int STARTS_MAX = 100;
+  static final int STARTS_MAX = 500;
+
+  /** In one transaction. */
+  private static final int BATCH = 100;
 
   private static final long HOUR_MILLIS = 3_600_000;
 
@@ -68,7 +75,7 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
                 .filter(shares::has)
                 .limit(STARTS_MAX)
                 .toList();
-        yield result(ids.size(), launcher.start(tasks, ids, false));
+        yield inBatches(service, ids, some -> launcher.start(tasks, some, false));
       }
       case Starts.OneOnEach(_, List<String> instances) -> {
         SequencedMap<String, String> places = new LinkedHashMap<>();
@@ -78,9 +85,40 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
             .forEach(instance ->
                 places.put(
                     free(seen, service, instance + "/").findFirst().orElseThrow(), instance));
-        yield result(places.size(), launcher.startOn(tasks, places));
+        yield inBatches(
+            service,
+            List.copyOf(places.keySet()),
+            some ->
+                launcher.startOn(
+                    tasks, new LinkedHashMap<>(Maps.filterKeys(places, some::contains))));
       }
     };
+  }
+
+  /** Starts one batch after the other, until none of a batch has room or the service changes. */
+  private Result inBatches(
+      Service service, List<String> ids, Function<List<String>, TaskLauncher.Started> start) {
+    List<String> started = new ArrayList<>();
+    Result last = new Result(List.of(), "", "");
+    for (List<String> batch : Lists.partition(ids, BATCH)) {
+      Result result = result(batch.size(), start.apply(batch));
+      started.addAll(result.tasks());
+      last = result.obstacle().isEmpty() ? last : result;
+      if (result.tasks().isEmpty() || !isAsSeen(service)) {
+        break;
+      }
+    }
+    return new Result(started, last.obstacle(), last.details());
+  }
+
+  private boolean isAsSeen(Service seen) {
+    return launcher
+        .store()
+        .latest()
+        .service(seen.clusterName(), seen.serviceName())
+        .filter(now -> now.isActive() && now.deployments().equals(seen.deployments()))
+        .filter(now -> now.desiredCount() == seen.desiredCount())
+        .isPresent();
   }
 
   /**
@@ -92,12 +130,10 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
     Deployment newest = service.deployments().getFirst();
     long hour = (clock.millis() - newest.createdAt().millis()) / HOUR_MILLIS;
     String cluster = service.clusterName();
+    String origin = service.serviceArn() + "/" + newest.id() + "/" + hour + "/" + place;
     return IntStream.iterate(0, number -> number + 1)
-        .mapToObj(number ->
-            TaskTemplate.id(
-                "%s/%s/%d/%s%d".formatted(service.serviceArn(), newest.id(), hour, place, number),
-                0))
-        .filter(id -> seen.task(cluster, id).isEmpty());
+        .mapToObj(number -> TaskTemplate.id(origin + number, 0))
+        .filter(id -> !seen.hasTask(cluster, id));
   }
 
   private static TaskTemplate template(Catalog seen, ManagedService managed, String deployment) {

@@ -13,7 +13,9 @@ import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.services.plan.Situation;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,19 +25,44 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks up what planners need to know about tasks, and what the tasks' records do not say. */
-public record TaskFacts(Catalog seen, Moment now) {
+public final class TaskFacts {
+  private final Catalog seen;
+  private final Moment now;
+
+  /** The longest check time of each definition that was needed, by ARN. */
+  private final Map<String, Optional<Duration>> checkTimes = new HashMap<>();
+
+  /** For one thread. */
+  public TaskFacts(Catalog seen, Moment now) {
+    this.seen = seen;
+    this.now = now;
+  }
+
+  Catalog seen() {
+    return seen;
+  }
+
+  public Moment now() {
+    return now;
+  }
+
   /**
    * The longest time that the task's health checks need for their first result. Empty if it has
    * none, or if its agent is too old to run them.
    */
   public Optional<Duration> checkTime(Task task) {
-    return seen.definition(task.taskDefinitionArn()).stream()
+    return checkTimes
+        .computeIfAbsent(task.taskDefinitionArn(), this::longestCheckTime)
+        .filter(_ -> runsChecks(task));
+  }
+
+  private Optional<Duration> longestCheckTime(String definitionArn) {
+    return seen.definition(definitionArn).stream()
         .flatMap(definition -> definition.containerDefinitions().stream())
         .filter(ContainerDefinition::isEssential)
         .flatMap(container -> Stream.ofNullable(container.healthCheck()))
         .map(TaskFacts::checkTime)
-        .max(Comparator.naturalOrder())
-        .filter(_ -> runsChecks(task));
+        .max(Comparator.naturalOrder());
   }
 
   private static Duration checkTime(ContainerDefinition.HealthCheck check) {

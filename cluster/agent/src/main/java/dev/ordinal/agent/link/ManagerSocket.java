@@ -28,6 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The websocket over which a manager sends tasks to an agent, and opens channels to it. */
 public final class ManagerSocket implements AutoCloseable {
 
+  /** The agent names it when it registers too, so that connecting changes no record. */
+  public static final String AGENT_VERSION = "ordinal";
+
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
   private static final int LOOK_SECONDS = 5;
 
@@ -47,12 +50,13 @@ public final class ManagerSocket implements AutoCloseable {
   /** The URL from which an instance receives its tasks. */
   static URI uri(String endpoint, String cluster, String instance) {
     return URI.create(
-        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=ordinal&seqNum=1&%s=1"
+        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=%s&seqNum=1&%s=1"
             .formatted(
                 endpoint.replaceFirst("^http", "ws"),
                 AgentPaths.SOCKET,
                 URLEncoder.encode(cluster, StandardCharsets.UTF_8),
                 URLEncoder.encode(instance, StandardCharsets.UTF_8),
+                AGENT_VERSION,
                 AgentPaths.CHANNELS));
   }
 

@@ -47,12 +47,7 @@ public record AgentReports(ApiContext site) {
     String name = Cluster.nameIn(cluster);
     if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
       String id = Realm.name(Realm.Kind.TASK, task);
-      site.store()
-          .update(draft ->
-              draft
-                  .task(name, id)
-                  .map(Versioned::value)
-                  .ifPresent(known -> draft.update(known, after(known, report, draft))));
+      site.store().taskUpdates().apply(name, id, (known, seen) -> after(known, report, seen));
     }
   }
 

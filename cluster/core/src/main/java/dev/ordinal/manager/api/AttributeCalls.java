@@ -93,8 +93,10 @@ record AttributeCalls(ApiContext site) {
     }
     Catalog catalog = site.read(request);
     String cluster = catalog.activeCluster(asked.cluster());
+    String firstInstance = asked.after().replaceFirst("(?s) .*", "");
     Stream<Attribute> listed =
-        catalog.instanceStates(cluster).stream()
+        catalog
+            .instanceStatesFrom(cluster, firstInstance)
             .map(InstanceState::instance)
             .filter(ContainerInstance::isRegistered)
             .flatMap(instance -> instance.attributes().stream().map(each -> of(instance, each)))

@@ -29,7 +29,7 @@ record DescribedTask(
     return of(task, catalog.tags(ResourceName.of(task.value())));
   }
 
-  private static DescribedTask of(Versioned<Task> task, List<Tag> tags) {
+  static DescribedTask of(Versioned<Task> task, List<Tag> tags) {
     return new DescribedTask(
         task.value().described(), task.version(), "CONNECTED", task.value().createdAt(), tags);
   }

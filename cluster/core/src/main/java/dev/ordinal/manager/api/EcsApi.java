@@ -6,6 +6,10 @@ import dev.ordinal.manager.model.EcsException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** The operations of the ECS API, by name. */
 public final class EcsApi {
@@ -32,9 +36,9 @@ public final class EcsApi {
 
   /** An operation and the type of its request. */
   private record Operation<T>(Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
-    private String answer(String body, ApiRequest request, ForeignArns foreignArns) {
+    private String answer(String body, JsonNode tree, ApiRequest request, ForeignArns foreignArns) {
       T asked = ApiRequest.JSON.read(body, type);
-      foreignArns.check(body);
+      foreignArns.check(tree);
       return ApiRequest.JSON.write(answer.apply(asked, request));
     }
   }
@@ -45,7 +49,8 @@ public final class EcsApi {
    * @throws EcsException the error for the client
    */
   public String answer(String operation, String body, ApiRequest request) {
-    RequestCheck.check(operation, body);
+    JsonNode tree = tree(body);
+    RequestCheck.check(operation, tree);
     Operation<?> known = operations.getOrDefault(operation, ownOperations.get(operation));
     if (known == null) {
       throw new EcsException(
@@ -54,7 +59,16 @@ public final class EcsApi {
           operation,
           String.join(", ", operations.keySet()));
     }
-    return known.answer(body, request, foreignArns);
+    return known.answer(body, tree, request, foreignArns);
+  }
+
+  /** A malformed body is reported when it is bound, with the field at which it fails. */
+  private static JsonNode tree(String body) {
+    try {
+      return JsonMapper.shared().readTree(body);
+    } catch (JacksonException malformed) {
+      return MissingNode.getInstance();
+    }
   }
 
   /** The record to which each operation's request is bound. */

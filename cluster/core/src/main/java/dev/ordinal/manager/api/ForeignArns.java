@@ -7,11 +7,11 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.TaskDefinition;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Refuses a request that names a resource of another region or account. Operations look only at the
@@ -39,25 +39,29 @@ record ForeignArns(ApiContext site) {
           "serviceDeploymentArns",
           "serviceRevisionArns");
 
-  /** Throws {@link EcsException} for the first such ARN in {@code body}, which is valid JSON. */
-  void check(String body) {
-    JsonNode request = JsonMapper.shared().readTree(body);
-    FIELDS.stream()
-        .map(request::path)
-        .flatMap(value -> value.isArray() ? value.valueStream() : Stream.of(value))
-        .filter(JsonNode::isString)
-        .flatMap(value -> Realm.of(value.stringValue()).stream())
-        .map(realm ->
-            realm.account().isEmpty() ? new Realm(realm.region(), site.realm().account()) : realm)
-        .distinct()
-        .filter(realm -> !realm.equals(site.realm()) && !isStored(realm))
-        .findFirst()
-        .ifPresent(realm -> {
-          throw EcsException.invalid(
-              "Invalid identifier: an ARN is for region %s and account %s, but this manager serves"
-                  + " %s and %s. Check the endpoint, or use the resource's name.",
-              realm.region(), realm.account(), site.realm().region(), site.realm().account());
-        });
+  /** Throws {@link EcsException} for the first such ARN in {@code request}. */
+  void check(JsonNode request) {
+    Set<Realm> named = new LinkedHashSet<>();
+    for (String field : FIELDS) {
+      JsonNode value = request.path(field);
+      for (JsonNode each : value.isArray() ? value : List.of(value)) {
+        if (each.isString()) {
+          Realm.of(each.stringValue()).map(this::withAccount).ifPresent(named::add);
+        }
+      }
+    }
+    for (Realm realm : named) {
+      if (!realm.equals(site.realm()) && !isStored(realm)) {
+        throw EcsException.invalid(
+            "Invalid identifier: an ARN is for region %s and account %s, but this manager serves"
+                + " %s and %s. Check the endpoint, or use the resource's name.",
+            realm.region(), realm.account(), site.realm().region(), site.realm().account());
+      }
+    }
+  }
+
+  private Realm withAccount(Realm realm) {
+    return realm.account().isEmpty() ? new Realm(realm.region(), site.realm().account()) : realm;
   }
 
   private boolean isStored(Realm realm) {

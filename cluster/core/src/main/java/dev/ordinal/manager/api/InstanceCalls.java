@@ -152,7 +152,8 @@ record InstanceCalls(ApiContext site) {
     Catalog catalog = site.read(request);
     String cluster = catalog.activeCluster(asked.cluster());
     Stream<InstanceState> listed =
-        catalog.instanceStates(cluster).stream()
+        catalog
+            .instanceStatesFrom(cluster, asked.after())
             .filter(state -> isListed(state.instance().status(), status))
             .filter(state -> filter.isEmpty() || filter.get().matches(state.forPlacement()));
     Page<InstanceState> page = Page.of(listed, InstanceState::id, false, asked);

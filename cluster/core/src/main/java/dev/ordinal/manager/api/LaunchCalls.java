@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskOptions;
@@ -22,6 +23,7 @@ import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -64,6 +66,34 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
     if (count < 1 || count > STARTED_MAX) {
       throw EcsException.invalid("count is 1 to %d, not %d.", STARTED_MAX, count);
     }
+    return runAtOnce(asked, count, request).orElseGet(() -> run(asked, count, request));
+  }
+
+  /**
+   * The usual case: all tasks fit at the first attempt. A random placement needs no current state,
+   * because the commit checks all that it relies on. A strategy does, to count every earlier task.
+   */
+  private Optional<TaskCalls.Tasks> runAtOnce(Run asked, int count, ApiRequest request) {
+    boolean isRandom =
+        ApiRequest.orEmpty(asked.placementStrategy()).stream()
+            .allMatch(strategy -> "random".equals(strategy.type()));
+    Premises premises = new Premises(isRandom ? site.store().latest() : site.store().current());
+    TaskTemplate tasks;
+    List<String> ids;
+    try {
+      tasks = template(asked, premises);
+      ids = ids(asked, count, request, premises);
+    } catch (EcsException perhapsOutdated) {
+      return Optional.empty();
+    }
+    List<Tag> tags = tasks.options().tags();
+    return launcher
+        .tryStart(premises, tasks, ids)
+        .map(started -> started.stream().map(task -> DescribedTask.of(task, tags)).toList())
+        .map(described -> new TaskCalls.Tasks(described, List.of()));
+  }
+
+  private TaskCalls.Tasks run(Run asked, int count, ApiRequest request) {
     Catalog seen = site.store().current();
     TaskTemplate tasks = template(asked, seen);
     List<String> ids = ids(asked, count, request, seen);

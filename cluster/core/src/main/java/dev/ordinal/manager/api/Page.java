@@ -39,7 +39,7 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
     }
 
     /** The last item of the part before; empty: none. */
-    private String after() {
+    default String after() {
       String nextToken = Strings.nullToEmpty(nextToken());
       try {
         return new String(Base64.getUrlDecoder().decode(nextToken), StandardCharsets.UTF_8);
@@ -53,6 +53,8 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
    * Returns the requested part of {@code all}. Items added or removed between two requests cause
    * neither repeated nor missing items.
    *
+   * @param all may leave out what comes before {@link Asked#after}; it is read only as far as
+   *     needed
    * @param key the sort key of {@code all}
    */
   static <T> Page<T> of(Stream<T> all, Function<T, String> key, boolean descending, Asked asked) {

@@ -263,9 +263,7 @@ record ServiceCalls(ApiContext site) {
           } else if (present.desiredCount() > 0 && !Boolean.TRUE.equals(asked.force())) {
             throw EcsException.invalid("The service cannot be stopped while it is scaled above 0.");
           }
-          boolean hasTasks =
-              seen.tasksByGroup(cluster).getOrDefault(present.group(), List.of()).stream()
-                  .anyMatch(task -> !task.progress().isStopped());
+          boolean hasTasks = seen.liveTaskCount(cluster, present.group()) > 0;
           ManagedService next =
               managed.with(
                   present.scaledTo(0, now).with(hasTasks ? Status.DRAINING : Status.INACTIVE));
@@ -347,7 +345,7 @@ record ServiceCalls(ApiContext site) {
         ApiRequest.constant(Management.class, asked.resourceManagementType(), Management.CUSTOMER);
     Stream<Service> listed =
         catalog
-            .services(cluster)
+            .servicesFrom(cluster, asked.after())
             .filter(each -> each.isActive() && management == Management.CUSTOMER)
             .filter(each -> asked.schedulingStrategy() == null || each.isDaemon() == daemons)
             .filter(each -> launchType == null || launchType.equals(launchType(catalog, each)));

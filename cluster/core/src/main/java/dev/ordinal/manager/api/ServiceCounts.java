@@ -22,7 +22,7 @@ record ServiceCounts(Service service, List<Task> tasks) {
     boolean isEverywhere = service.isDaemon() && service.isActive();
     return new ServiceCounts(
         isEverywhere ? service.wanting(daemons(service, catalog)) : service,
-        catalog.tasksByGroup(service.clusterName()).getOrDefault(service.group(), List.of()));
+        catalog.liveTasks(service.clusterName(), service.group()));
   }
 
   /** The number of instances that the daemon should run on. */

@@ -105,13 +105,28 @@ record TaskCalls(ApiContext site) {
     Catalog catalog = site.read(request);
     String cluster = catalog.activeCluster(asked.cluster());
     Stream<Task> listed =
-        catalog
-            .tasks(cluster)
-            .map(Versioned::value)
+        candidates(asked, desired, cluster, catalog)
             .filter(task -> task.progress().desiredStatus() == desired)
             .filter(filter(asked, cluster, catalog));
     Page<Task> page = Page.of(listed, Task::id, false, asked);
     return new Arns(page.items().stream().map(Task::taskArn).toList(), page.nextToken());
+  }
+
+  /** The tasks from the end of the last page on, by ID. Uses an index if the request allows it. */
+  private static Stream<Task> candidates(
+      Listing asked, TaskStatus desired, String cluster, Catalog catalog) {
+    if (asked.containerInstance() != null && desired != TaskStatus.STOPPED) {
+      String instance = InstanceCalls.id(cluster, asked.containerInstance());
+      return catalog.instanceState(cluster, instance).stream()
+          .flatMap(_ -> catalog.tasksOn(cluster, instance).stream())
+          .map(Versioned::value);
+    } else if (asked.serviceName() != null) {
+      String group = group(asked.serviceName(), cluster, catalog);
+      return desired == TaskStatus.STOPPED
+          ? catalog.groupFrom(cluster, group, asked.after())
+          : catalog.liveTasksFrom(cluster, group, asked.after());
+    }
+    return catalog.tasksFrom(cluster, asked.after()).map(Versioned::value);
   }
 
   private static Predicate<Task> filter(Listing asked, String cluster, Catalog catalog) {

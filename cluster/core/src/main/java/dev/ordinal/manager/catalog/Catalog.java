@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
@@ -25,18 +24,16 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.Webhook;
 import dev.ordinal.manager.placement.Held;
-import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,11 +56,8 @@ public class Catalog {
     return view;
   }
 
-  /** Holds as long as nothing has changed what {@code key} has here. */
-  Guard unchanged(Key key) {
-    return view.get(key)
-        .map(row -> Guard.valueEquals(key, row.value()))
-        .orElseGet(() -> Guard.absent(key));
+  Documents documents() {
+    return documents;
   }
 
   /** The order ID. */
@@ -150,59 +144,33 @@ public class Catalog {
 
   /** The instance with its free resources, tasks and connection. */
   public Optional<InstanceState> instanceState(String cluster, String instance) {
-    return view.get(Keys.INSTANCES.key(cluster, instance)).map(row -> state(cluster, row));
+    return view.get(Keys.INSTANCES.key(cluster, instance))
+        .map(row -> InstanceRows.read(this, cluster, row).state());
   }
 
   /** All instances of a cluster by ID, including deregistered ones. */
   public List<InstanceState> instanceStates(String cluster) {
-    return view.scan(Keys.INSTANCES.under(cluster)).map(row -> state(cluster, row)).toList();
+    return instanceStatesFrom(cluster, "").toList();
+  }
+
+  /** The same from the ID {@code first} on. */
+  public Stream<InstanceState> instanceStatesFrom(String cluster, String first) {
+    return view.scan(Keys.INSTANCES.from(first, cluster))
+        .map(row -> InstanceRows.read(this, cluster, row).state());
   }
 
   /** The instances of a cluster, without deregistered ones, in the form that placement uses. */
   public List<Instance> forPlacement(String cluster) {
-    return instanceStates(cluster).stream()
-        .filter(state -> state.instance().isRegistered())
-        .map(InstanceState::forPlacement)
-        .toList();
+    return List.copyOf(fleet(cluster).instances());
   }
 
-  private InstanceState state(String cluster, Row row) {
-    String id = Keys.last(row.key());
-    Optional<Row> agent = view.get(Keys.AGENTS.key(cluster, id));
-    Optional<Row> cpu = view.get(Keys.freeCpu(cluster, id));
-    Optional<Row> memory = view.get(Keys.freeMemory(cluster, id));
-    List<Row> ports = view.scan(Keys.PORTS.under(cluster, id)).toList();
-    List<Row> tasks = view.scan(Keys.PLACED.under(cluster, id)).toList();
-    ContainerInstance instance = documents.read(row, ContainerInstance.class);
-    List<String> gpus = Gpus.free(this, cluster, id, instance);
-    Free free =
-        new Free(
-            cpu.map(each -> each.counter().value()).orElse(0L),
-            memory.map(each -> each.counter().value()).orElse(0L),
-            new TreeSet<>(ports.stream().map(each -> port(each.key())).toList()),
-            gpus.size());
-    long version =
-        Stream.of(Stream.of(row), agent.stream(), cpu.stream(), ports.stream(), tasks.stream())
-            .flatMap(Function.identity())
-            .mapToLong(each -> each.modifiedAt().value())
-            .max()
-            .orElseThrow();
-    return new InstanceState(
-        cluster,
-        id,
-        instance,
-        version,
-        agent.isPresent(),
-        free,
-        tasks.stream().map(each -> documents.read(each, Placed.class)).toList(),
-        gpus);
-  }
-
-  private static Port port(Key key) {
-    List<String> parts = List.of(key.text().split("/"));
-    Port.Protocol protocol =
-        Port.Protocol.valueOf(parts.get(parts.size() - 2).toUpperCase(Locale.ROOT));
-    return new Port(protocol, Integer.parseInt(parts.getLast()));
+  /** The same, indexed for a planner. */
+  public Fleet fleet(String cluster) {
+    return Fleet.of(
+        instanceStatesFrom(cluster, "")
+            .filter(state -> state.instance().isRegistered())
+            .map(InstanceState::forPlacement)
+            .toList());
   }
 
   /** The room held on a cluster's instances, by holder and instance. */
@@ -224,13 +192,71 @@ public class Catalog {
     return find(Keys.TASKS.key(cluster, task), Task.class);
   }
 
-  /** All tasks of a cluster, by ID. */
-  public Stream<Versioned<Task>> tasks(String cluster) {
-    return all(Keys.TASKS.under(cluster), Task.class);
+  /** Whether the task is stored. Does not parse it. */
+  public boolean hasTask(String cluster, String task) {
+    return view.get(Keys.TASKS.key(cluster, task)).isPresent();
   }
 
+  /** All tasks of a cluster, by ID. */
+  public Stream<Versioned<Task>> tasks(String cluster) {
+    return tasksFrom(cluster, "");
+  }
+
+  /** The same from the ID {@code first} on. */
+  public Stream<Versioned<Task>> tasksFrom(String cluster, String first) {
+    return all(Keys.TASKS.from(first, cluster), Task.class);
+  }
+
+  /** Parses every task. For one group, use {@link #tasks(String, String)}. */
   public Map<String, List<Task>> tasksByGroup(String cluster) {
     return tasks(cluster).map(Versioned::value).collect(Collectors.groupingBy(Task::group));
+  }
+
+  /** The groups that have a stored task. */
+  public SortedSet<String> groups(String cluster) {
+    return taskGroups(cluster).navigableKeySet();
+  }
+
+  /** All tasks of a group, by ID. */
+  public List<Task> tasks(String cluster, String group) {
+    return groupFrom(cluster, group, "").toList();
+  }
+
+  /** The same from the ID {@code first} on. */
+  public Stream<Task> groupFrom(String cluster, String group, String first) {
+    return tasks(cluster, group(cluster, group).from(first));
+  }
+
+  /** The tasks of a group that have not stopped, by ID. */
+  public List<Task> liveTasks(String cluster, String group) {
+    return liveTasksFrom(cluster, group, "").toList();
+  }
+
+  /** The same from the ID {@code first} on. */
+  public Stream<Task> liveTasksFrom(String cluster, String group, String first) {
+    return tasks(cluster, group(cluster, group).live().tailSet(first, true).stream());
+  }
+
+  /** Their number. */
+  public int liveTaskCount(String cluster, String group) {
+    return group(cluster, group).live().size();
+  }
+
+  /** The tasks of a group that have stopped, by ID. */
+  public Stream<Task> stoppedTasks(String cluster, String group) {
+    return tasks(cluster, group(cluster, group).stopped().keySet().stream());
+  }
+
+  private Stream<Task> tasks(String cluster, Stream<String> ids) {
+    return ids.map(id -> task(cluster, id).orElseThrow().value());
+  }
+
+  private TaskGroup group(String cluster, String group) {
+    return taskGroups(cluster).getOrDefault(group, TaskGroup.EMPTY);
+  }
+
+  NavigableMap<String, TaskGroup> taskGroups(String cluster) {
+    return TaskGroup.of(view.scan(Keys.TASKS.under(cluster)), documents);
   }
 
   /** The tasks that are on an instance and have not stopped, by ID. */
@@ -246,7 +272,12 @@ public class Catalog {
 
   /** All services of a cluster by name, including deleted ones. */
   public Stream<Service> services(String cluster) {
-    return all(Keys.SERVICES.under(cluster), Service.class).map(Versioned::value);
+    return servicesFrom(cluster, "");
+  }
+
+  /** The same from the name {@code first} on. */
+  public Stream<Service> servicesFrom(String cluster, String first) {
+    return all(Keys.SERVICES.from(first, cluster), Service.class).map(Versioned::value);
   }
 
   /** The active services with this name in this cluster, ignoring case as DNS does. */

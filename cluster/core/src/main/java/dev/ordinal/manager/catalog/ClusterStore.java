@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import com.google.common.collect.Lists;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Group;
@@ -20,11 +19,9 @@ import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Amount;
 import java.time.Duration;
@@ -58,14 +55,12 @@ public final class ClusterStore implements AutoCloseable {
   /** Each read takes up to the client's read timeout, 10 s by default. */
   private static final int START_READS_MAX = 6;
 
-  /** In one transaction. */
-  private static final int FORGOTTEN_MAX = 1_000;
-
   private final OrdinalClient client;
   private final Mirror mirror;
   private final Documents documents;
-  private final InstanceIndex instances;
+  private final CatalogIndex index;
   private final LaunchTally tally = new LaunchTally();
+  private final TaskUpdates taskUpdates;
   private final boolean closesClient;
 
   /** The labels of its changes and launches. */
@@ -83,8 +78,9 @@ public final class ClusterStore implements AutoCloseable {
     this.closesClient = closesClient;
     this.documents = new Documents();
     this.mirror = client.mirror(List.of(Keys.ROOT));
-    this.instances = new InstanceIndex(documents, mirror.view());
-    mirror.listen(instances);
+    this.index = new CatalogIndex(documents, mirror.view());
+    this.taskUpdates = new TaskUpdates(this, client);
+    mirror.listen(index);
   }
 
   private ClusterStore(ClusterStore base, Map<String, String> labels) {
@@ -92,7 +88,8 @@ public final class ClusterStore implements AutoCloseable {
     this.closesClient = false;
     this.documents = base.documents;
     this.mirror = base.mirror;
-    this.instances = base.instances;
+    this.index = base.index;
+    this.taskUpdates = base.taskUpdates;
     this.labels = labels;
   }
 
@@ -132,6 +129,7 @@ public final class ClusterStore implements AutoCloseable {
    */
   public static ClusterStore connectScheduler(List<String> addresses, String name) {
     ClusterStore store = connect(addresses, name, ClusterStore::currentAtStart);
+    store.preferLeader();
     // The store checks rights before guards, and these guards never hold together.
     Key key = Keys.SCHEDULERS.key("any");
     Transaction never =
@@ -142,7 +140,7 @@ public final class ClusterStore implements AutoCloseable {
             .build();
     if (store.client.commit(never) instanceof Outcome.Invalid(String why)) {
       store.close();
-      throw refused(why);
+      throw StoreErrors.refused(why);
     }
     return store;
   }
@@ -179,13 +177,20 @@ public final class ClusterStore implements AutoCloseable {
             && known.kind() == OrdinalException.Kind.TIMED_OUT);
   }
 
+  /** Waits until {@link #latest} includes {@code order}. */
+  void await(OrderId order) {
+    if (latest().order() < order.value()) {
+      Catalog _ = heard(mirror.awaitOrder(order));
+    }
+  }
+
   private Catalog heard(CompletableFuture<Mirror.View> view) {
     try {
-      return instances.catalog(view.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
+      return index.catalog(view.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
     } catch (CompletionException failure) {
       throw failure.getCause() instanceof OrdinalException known
-          ? failed(known)
-          : unavailable(String.valueOf(failure.getCause()));
+          ? StoreErrors.failed(known)
+          : StoreErrors.unavailable(String.valueOf(failure.getCause()));
     }
   }
 
@@ -212,8 +217,13 @@ public final class ClusterStore implements AutoCloseable {
    * @throws OrdinalException if the store no longer retains it
    */
   public Catalog at(long order) {
+    return at(order, latest());
+  }
+
+  /** The same, at the cost of the changes between {@code near} and {@code order}. */
+  public Catalog at(long order, Catalog near) {
     Catalog _ = atLeast(order);
-    return instances.catalogAt(client, OrderId.of(order));
+    return index.catalogAt(client, OrderId.of(order), near);
   }
 
   /** Whether the store still has all changes after {@code order}. */
@@ -222,9 +232,17 @@ public final class ClusterStore implements AutoCloseable {
     return order >= retained.floor().value() && order <= current().order();
   }
 
-  /** The local copy, without asking the store. It includes all changes made through this object. */
+  /**
+   * The local copy, without asking the store. It includes all changes made through this object,
+   * except those of {@link #launchAll} and {@link #taskUpdates}.
+   */
   public Catalog latest() {
-    return instances.catalog();
+    return index.catalog();
+  }
+
+  /** For programs that wait for their own commits, see {@link Mirror#preferLeader}. */
+  public void preferLeader() {
+    mirror.preferLeader();
   }
 
   /** Calls {@code listener} after every change. It must not block. */
@@ -232,7 +250,19 @@ public final class ClusterStore implements AutoCloseable {
     mirror.listen(_ -> listener.run());
   }
 
-  /** Is called when the tasks of an instance change. */
+  /**
+   * Tells {@code watcher} what each transaction changed, once {@link #latest} includes it. The
+   * first call reports {@linkplain Touched#everything everything}. It must not block.
+   */
+  public void watch(Consumer<Touched> watcher) {
+    mirror.listen(event ->
+        watcher.accept(
+            event instanceof MirrorEvent.Loaded
+                ? Touched.all(event.view().order().value())
+                : index.touched()));
+  }
+
+  /** For programs of release 0.2.0; others use {@link #watch}. */
   public interface TaskListener {
     void tasksChanged(String cluster, String instance);
 
@@ -268,42 +298,7 @@ public final class ClusterStore implements AutoCloseable {
    * number.
    */
   public int forget(Moment moment) {
-    int all = 0;
-    for (Cluster cluster : latest().clusters()) {
-      all += forgetServices(cluster.clusterName(), moment);
-    }
-    all += forgetEnded(current(), moment);
-    Catalog unused = current();
-    delete(unused, DeletedDefinitions.unused(unused, moment));
-    Catalog left = current();
-    delete(left, new Leftovers(left).orphans());
-    return all;
-  }
-
-  /** Keeps what was written since {@code seen}. What is refused waits for the next time. */
-  private void delete(Catalog seen, List<Key> keys) {
-    for (List<Key> some : Lists.partition(keys, FORGOTTEN_MAX)) {
-      Transaction.Builder deletions = Transaction.reading(seen.view());
-      some.forEach(deletions::delete);
-      boolean _ = isDone(client.commit(deletions.build()));
-    }
-  }
-
-  /** One by one, and as they were read: a service can be created again at any time. */
-  private int forgetServices(String cluster, Moment moment) {
-    List<Service> gone =
-        latest().services(cluster).filter(each -> each.isGoneSince(moment)).toList();
-    gone.forEach(service ->
-        changeIf(
-            now -> now.service(cluster, service.serviceName()).equals(Optional.of(service)),
-            draft -> draft.deleteService(cluster, service.serviceName())));
-    return gone.size();
-  }
-
-  private int forgetEnded(Catalog seen, Moment moment) {
-    List<Key> old = new Leftovers(seen).endedBefore(moment);
-    delete(seen, old);
-    return old.size();
+    return new Sweep(this, client).forget(moment);
   }
 
   /**
@@ -322,17 +317,17 @@ public final class ClusterStore implements AutoCloseable {
                 return body.apply(new Draft(view, documents));
               });
     } catch (OrdinalException failure) {
-      throw failed(failure);
+      throw StoreErrors.failed(failure);
     }
     return switch (done.outcome()) {
       case Outcome.Committed committed -> {
-        Catalog _ = heard(mirror.awaitOrder(committed.order()));
+        await(committed.order());
         yield done.value();
       }
       case Outcome.Refused refused when isAtLimit(refused) ->
           throw EcsException.client("The cluster has reached its limit.");
-      case Outcome.Invalid(String why) -> throw refused(why);
-      case Outcome other -> throw unavailable(other.toString());
+      case Outcome.Invalid(String why) -> throw StoreErrors.refused(why);
+      case Outcome other -> throw StoreErrors.unavailable(other.toString());
     };
   }
 
@@ -358,6 +353,11 @@ public final class ClusterStore implements AutoCloseable {
     });
   }
 
+  /** Stores the progress of many tasks in few transactions. */
+  public TaskUpdates taskUpdates() {
+    return taskUpdates;
+  }
+
   private static boolean isAtLimit(Outcome.Refused refused) {
     return refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.BOUND);
   }
@@ -369,8 +369,26 @@ public final class ClusterStore implements AutoCloseable {
    * @return whether all were placed
    */
   public boolean launch(Catalog seen, List<Launch> launches, boolean together) {
-    return launch(
-        seen, List.of(), launches, List.of(), together ? Policy.all() : Policy.incremental());
+    Policy policy = together ? Policy.all() : Policy.incremental();
+    return isDone(commit(LaunchTransaction.of(seen, List.of(), launches, List.of(), policy)));
+  }
+
+  /**
+   * Places all these tasks if the premises still hold, or does nothing. It waits only for the
+   * commit, not for the local copy.
+   *
+   * @return the tasks as they are stored; empty: none was placed
+   */
+  public Optional<List<Versioned<Task>>> launchAll(Premises premises, List<Launch> launches) {
+    List<Group> before = List.of(premises.group());
+    LaunchTransaction all =
+        LaunchTransaction.of(premises.unrecorded(), before, launches, List.of(), Policy.all());
+    return switch (commit(all)) {
+      case Outcome.Committed committed -> Optional.of(all.placed(committed));
+      case Outcome.Refused _, Outcome.TooOld _, Outcome.OutOfRange _ -> Optional.empty();
+      case Outcome.Invalid(String why) -> throw StoreErrors.refused(why);
+      case Outcome other -> throw StoreErrors.unavailable(other.toString());
+    };
   }
 
   /**
@@ -383,7 +401,8 @@ public final class ClusterStore implements AutoCloseable {
     Task first = launches.getFirst().task();
     RoomReservation held = RoomReservation.of(seen, first.clusterName(), first.group());
     List<Group> before = held.isEmpty() ? List.of() : List.of(held.end());
-    return launch(seen, before, launches, List.of(kept.group()), Policy.all());
+    List<Group> after = List.of(kept.group());
+    return isDone(commit(LaunchTransaction.of(seen, before, launches, after, Policy.all())));
   }
 
   /**
@@ -421,40 +440,22 @@ public final class ClusterStore implements AutoCloseable {
     }
   }
 
-  private boolean launch(
-      Catalog seen, List<Group> before, List<Launch> launches, List<Group> after, Policy policy) {
-    Transaction transaction;
-    try {
-      transaction = transaction(seen, before, launches, after, policy);
-    } catch (IllegalArgumentException tooLarge) {
-      List<Launch> small = launches.stream().map(Launch::onFirst).toList();
-      transaction = transaction(seen, before, small, after, policy);
-    }
-    Outcome outcome = client.commit(transaction);
-    tally.count(seen.order(), before.size(), launches, outcome);
-    return isDone(outcome);
-  }
-
-  private Transaction transaction(
-      Catalog seen, List<Group> before, List<Launch> launches, List<Group> after, Policy policy) {
-    Transaction.Builder transaction = Transaction.reading(seen.view()).policy(policy);
-    labels.forEach(transaction::label);
-    before.forEach(transaction::group);
-    Gpus.assigned(seen, launches).forEach(launch -> transaction.group(launch.group(seen)));
-    after.forEach(transaction::group);
-    return transaction.build();
+  private Outcome commit(LaunchTransaction launch) {
+    Outcome outcome = client.commit(launch.transaction(labels));
+    tally.count(launch.seen().order(), launch.before().size(), launch.launches(), outcome);
+    return outcome;
   }
 
   /** Waits until the local copy includes the commit. Returns whether all groups were accepted. */
-  private boolean isDone(Outcome outcome) {
+  boolean isDone(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed(OrderId order, List<GroupOutcome> groups) -> {
-        Catalog _ = heard(mirror.awaitOrder(order));
+        await(order);
         yield groups.stream().allMatch(GroupOutcome::isAccepted);
       }
       case Outcome.Refused _, Outcome.TooOld _ -> false;
-      case Outcome.Invalid(String why) -> throw refused(why);
-      case Outcome other -> throw unavailable(other.toString());
+      case Outcome.Invalid(String why) -> throw StoreErrors.refused(why);
+      case Outcome other -> throw StoreErrors.unavailable(other.toString());
     };
   }
 
@@ -472,19 +473,6 @@ public final class ClusterStore implements AutoCloseable {
   public Announcement announcement(String scheduler) {
     labels = Map.of(SCHEDULER_LABEL, scheduler);
     return new Announcement(client, scheduler);
-  }
-
-  private static EcsException failed(OrdinalException failure) {
-    String why = String.valueOf(failure.getMessage());
-    return failure.kind() == OrdinalException.Kind.REFUSED ? refused(why) : unavailable(why);
-  }
-
-  private static EcsException refused(String why) {
-    return new EcsException(EcsException.Kind.SERVER, "The store refused: %s", why);
-  }
-
-  private static EcsException unavailable(String why) {
-    return new EcsException(EcsException.Kind.SERVER, "The store did not answer: %s", why);
   }
 
   @Override

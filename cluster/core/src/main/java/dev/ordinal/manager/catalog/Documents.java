@@ -2,25 +2,78 @@ package dev.ordinal.manager.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Task;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Converts between records and rows with JSON. A mirror keeps an unchanged row as the same object,
- * so each version is parsed only once.
+ * so most records are parsed once and kept as long as their row. Tasks are too many for that, so
+ * their cache is bounded.
  */
 final class Documents {
   private static final JsonMapper MAPPER = Times.MILLIS.mapper();
 
-  private final Cache<Row, Object> read = Caffeine.newBuilder().weakKeys().build();
+  /** A cached task takes about 3 KiB, so the cache takes at most a fifth of the heap. */
+  private static final int HEAP_BYTES_A_TASK = 16 << 10;
+
+  private static final int TASKS_MIN = 1 << 10;
+  private static final int TASKS_MAX = 1 << 17;
+
+  /** The tasks of a group share a few equal values. */
+  private static final int PLACED_MAX = 1 << 14;
+
+  private final Cache<Row, Object> read =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+  private final ParsedValues<Placed> placed = new ParsedValues<>(PLACED_MAX);
+  private final ParsedValues<Task> tasks =
+      new ParsedValues<>(
+          Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_A_TASK, TASKS_MIN, TASKS_MAX));
 
   static Value write(Object document) {
     return Value.of(MAPPER.writeValueAsBytes(document));
   }
 
+  /** Also caches the task, so that its row need not be parsed when it arrives. */
+  Value write(Key key, Task task) {
+    Value value = write(task);
+    tasks.put(key.hashCode(), value, task);
+    return value;
+  }
+
   <T> T read(Row row, Class<T> type) {
-    return type.cast(read.get(row, any -> MAPPER.readValue(any.value().toBytes(), type)));
+    Value value = row.value();
+    if (type == Task.class) {
+      return type.cast(tasks.get(row.key().hashCode(), value, any -> parse(any, Task.class)));
+    } else if (type == Placed.class) {
+      return type.cast(placed.get(value.hashCode(), value, any -> parse(any, Placed.class)));
+    }
+    return type.cast(read.get(row, _ -> parse(value, type)));
+  }
+
+  /** Empty if the row is not a task. Such a row must not keep the others from being indexed. */
+  Optional<TaskHead> head(Row row) {
+    if (!(row.content() instanceof Value value)) {
+      return Optional.empty();
+    }
+    Task known = tasks.find(row.key().hashCode(), value);
+    if (known != null) {
+      tasks.put(row.key().hashCode(), value, known); // Drops the writer's copy of the bytes.
+      return Optional.of(TaskHead.of(known));
+    }
+    try {
+      return Optional.ofNullable(parse(value, TaskHead.class)).filter(head -> head.group() != null);
+    } catch (JacksonException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static <T> T parse(Value value, Class<T> type) {
+    return MAPPER.readValue(value.toBytes(), type);
   }
 }

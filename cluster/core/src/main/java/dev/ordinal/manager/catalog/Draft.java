@@ -227,9 +227,9 @@ public final class Draft extends Catalog {
     }
     String cluster = before.clusterName();
     String instance = before.instanceId();
-    Need need = Needs.of(before, definition(before.taskDefinitionArn()).orElseThrow());
     Task task = before.with(after);
-    view.put(Keys.TASKS.key(cluster, task.id()), Documents.write(task));
+    Key key = Keys.TASKS.key(cluster, task.id());
+    view.put(key, documents().write(key, task));
     if (before.progress().lastStatus() != after.lastStatus()) {
       count(cluster, before.progress().lastStatus(), -1);
       count(cluster, after.lastStatus(), 1);
@@ -238,6 +238,7 @@ public final class Draft extends Catalog {
       return;
     }
     if (after.isStopped()) {
+      Need need = Needs.of(before, definition(before.taskDefinitionArn()).orElseThrow());
       view.delete(Keys.PLACED.key(cluster, instance, task.id()));
       view.add(Keys.freeCpu(cluster, instance), need.cpu());
       view.add(Keys.freeMemory(cluster, instance), need.memory());

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -89,24 +90,30 @@ public record InstanceState(
 
   /** The instance in the form that placement uses. */
   public Instance forPlacement() {
+    return forPlacement(agent(), attributes());
+  }
+
+  /** The same with parts that were computed before. */
+  Instance forPlacement(Instance.Agent agent, SortedMap<String, String> attributes) {
+    SortedMap<String, Integer> groups = new TreeMap<>();
+    for (Placed task : tasks) {
+      if (task.isToRun()) {
+        groups.merge(task.group(), 1, Integer::sum);
+      }
+    }
+    return new Instance(
+        id, instance.status() == ContainerInstance.Status.ACTIVE, agent, free, attributes, groups);
+  }
+
+  SortedMap<String, String> attributes() {
     SortedMap<String, String> attributes = new TreeMap<>();
     for (Attribute attribute : instance.attributes()) {
       attributes.put(attribute.name(), attribute.value() == null ? "" : attribute.value());
     }
-    SortedMap<String, Integer> groups = new TreeMap<>();
-    tasks.stream()
-        .filter(Placed::isToRun)
-        .forEach(task -> groups.merge(task.group(), 1, Integer::sum));
-    return new Instance(
-        id,
-        instance.status() == ContainerInstance.Status.ACTIVE,
-        agent(),
-        free,
-        attributes,
-        groups);
+    return ImmutableSortedMap.copyOfSorted(attributes);
   }
 
-  private Instance.Agent agent() {
+  Instance.Agent agent() {
     ContainerInstance.VersionInfo versions = instance.versionInfo();
     String version = versions == null ? null : versions.agentVersion();
     String machine = instance.ec2InstanceId();

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.base.Strings;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.manager.model.EcsException;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,12 +65,27 @@ enum Keys {
   POSTER;
 
   /** The prefix of all keys. */
-  static final Key ROOT = Key.of("ecs/");
+  static final Key ROOT = Key.of(Keys.ROOT_TEXT);
+
+  private static final String ROOT_TEXT = "ecs/";
+
+  /** The last parts of the keys of {@link #FREE}. */
+  static final String CPU = "cpu";
+
+  static final String MEMORY = "memory";
+
+  private static final Map<String, Keys> BY_WORD =
+      Stream.of(values()).collect(Collectors.toMap(kind -> kind.word, kind -> kind));
+
+  private static final int REVISION_DIGITS = 10;
 
   private static final List<String> OF_INSTANCES =
       Stream.of(INSTANCES, FREE, PORTS, AGENTS, PLACED).map(kind -> kind.word).toList();
 
   private static final int PART_LENGTH_MAX = 300;
+
+  /** Enough for a key with two IDs. */
+  private static final int USUAL_LENGTH = 112;
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
@@ -82,6 +99,19 @@ enum Keys {
     return KeyRange.prefix(path(word, names) + "/");
   }
 
+  /** The same from the name {@code first} on, which can be any text. */
+  KeyRange from(String first, String... names) {
+    KeyRange all = under(names);
+    String start = first.length() > PART_LENGTH_MAX ? first.substring(0, PART_LENGTH_MAX) : first;
+    byte[] key = (all.start().text() + start).getBytes(StandardCharsets.UTF_8);
+    return new KeyRange(Key.of(key), all.end());
+  }
+
+  /** The kind whose keys have {@code word} as their second part. */
+  static Optional<Keys> kind(String word) {
+    return Optional.ofNullable(BY_WORD.get(word));
+  }
+
   boolean has(Key key) {
     return parts(key).get(1).equals(word);
   }
@@ -91,11 +121,11 @@ enum Keys {
   }
 
   static Key freeCpu(String cluster, String instance) {
-    return FREE.key(cluster, instance, "cpu");
+    return FREE.key(cluster, instance, CPU);
   }
 
   static Key freeMemory(String cluster, String instance) {
-    return FREE.key(cluster, instance, "memory");
+    return FREE.key(cluster, instance, MEMORY);
   }
 
   static Key port(String cluster, String instance, Port port) {
@@ -117,7 +147,8 @@ enum Keys {
 
   /** The revision is padded, so that keys sort by number. */
   static Key definition(String family, int revision) {
-    return DEFINITIONS.key(family, "%010d".formatted(revision));
+    return DEFINITIONS.key(
+        family, Strings.padStart(Integer.toString(revision), REVISION_DIGITS, '0'));
   }
 
   static Key on(Shelf<?> shelf, String name) {
@@ -178,12 +209,17 @@ enum Keys {
 
   /** Names come from requests and can be anything. */
   private static String path(String kind, String... names) {
-    List<String> parts = Stream.concat(Stream.of(kind), Stream.of(names)).toList();
-    for (String name : parts) {
-      if (name.length() > PART_LENGTH_MAX || name.indexOf('/') >= 0) {
-        throw EcsException.invalid("'%s' is not a valid name.", name);
-      }
+    StringBuilder path = new StringBuilder(USUAL_LENGTH).append(ROOT_TEXT).append(checked(kind));
+    for (String name : names) {
+      path.append('/').append(checked(name));
     }
-    return ROOT.text() + String.join("/", parts);
+    return path.toString();
+  }
+
+  private static String checked(String name) {
+    if (name.length() > PART_LENGTH_MAX || name.indexOf('/') >= 0) {
+      throw EcsException.invalid("'%s' is not a valid name.", name);
+    }
+    return name;
   }
 }

@@ -56,12 +56,23 @@ public record Launch(
    * The launch as part of a transaction. Several schedulers can place tasks on one instance at the
    * same time. An instance is skipped if it has changed, if room or a port runs short, or if
    * another task of the group was faster there; the launch is refused if all of them are skipped.
+   *
+   * <p>A single instance is guarded by the version of its record. That check belongs to the whole
+   * group, so each of several instances is guarded by the record's content.
    */
   Group group(Catalog seen) {
     Task first = task();
     Group.Builder group =
         Group.builder().require(Guard.absent(Keys.TASKS.key(first.clusterName(), first.id())));
-    places.forEach(task -> group.alternative(alternative(seen, task)));
+    if (places.size() == 1) {
+      group.read(Keys.INSTANCES.key(first.clusterName(), first.instanceId()));
+    }
+    // The store mostly takes the first, so that one is written last and stays in the cache.
+    places.reversed().stream()
+        .map(task -> alternative(seen, task))
+        .toList()
+        .reversed()
+        .forEach(group::alternative);
     if (looksAtTasks) {
       group.read(Keys.PLACED.under(first.clusterName(), first.instanceId()));
     }
@@ -71,38 +82,49 @@ public record Launch(
   private Alternative alternative(Catalog seen, Task task) {
     String cluster = task.clusterName();
     String instance = task.instanceId();
+    String id = task.id();
+    Key key = Keys.TASKS.key(cluster, id);
     List<Guard> guards = new ArrayList<>();
     guards.add(Guard.exists(Keys.AGENTS.key(cluster, instance)));
-    guards.add(seen.unchanged(Keys.INSTANCES.key(cluster, instance)));
+    if (places.size() > 1) {
+      guards.add(unchanged(seen, Keys.INSTANCES.key(cluster, instance)));
+    }
     List<Operation> operations = new ArrayList<>();
     operations.add(Operation.add(Keys.freeCpu(cluster, instance), -need.cpu()));
     operations.add(Operation.add(Keys.freeMemory(cluster, instance), -need.memory()));
     operations.add(Operation.add(Keys.count(cluster, ClusterCounter.PENDING), 1));
-    operations.add(put(Keys.TASKS.key(cluster, task.id()), Documents.write(task)));
-    operations.add(
-        put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(Placed.of(task))));
+    operations.add(put(key, seen.documents().write(key, task)));
+    operations.add(put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task))));
     if (!tags.isEmpty()) {
       operations.add(put(Keys.tags(ResourceName.of(task)), Documents.write(new StoredTags(tags))));
     }
     for (Port port : need.ports()) {
       Key taken = Keys.port(cluster, instance, port);
       guards.add(Guard.absent(taken));
-      operations.add(put(taken, Value.of(task.id())));
+      operations.add(put(taken, Value.of(id)));
     }
     List<Key> gpus = Gpus.wantedBy(task);
     for (Key gpu : gpus) {
       guards.add(Guard.absent(gpu));
-      operations.add(put(gpu, Value.of(task.id())));
+      operations.add(put(gpu, Value.of(id)));
     }
     if (gpus.size() < need.gpus()) {
       guards.add(Gpus.shortage(task));
     }
     Key lastStart = Keys.alone(cluster, instance, task.group());
-    operations.add(put(lastStart, Value.of(task.id())));
+    operations.add(put(lastStart, Value.of(id)));
     if (isAlone) {
-      guards.add(seen.unchanged(lastStart));
+      guards.add(unchanged(seen, lastStart));
     }
     return new Alternative(guards, operations);
+  }
+
+  /** Holds as long as {@code key} has the content that it has in {@code seen}. */
+  private static Guard unchanged(Catalog seen, Key key) {
+    return seen.view()
+        .get(key)
+        .map(row -> Guard.valueEquals(key, row.value()))
+        .orElseGet(() -> Guard.absent(key));
   }
 
   private static Operation put(Key key, Value value) {
@@ -116,9 +138,8 @@ public record Launch(
       case PHANTOM -> Conflict.TASKS;
       case NOT_A_COUNTER -> Conflict.INSTANCE;
       case GUARD -> guarded(refusal.key());
-      case WRITE,
-          DELETE,
-          JOURNAL_MOVED,
+      case WRITE, DELETE -> isOfInstance(refusal.key()) ? Conflict.INSTANCE : Conflict.OTHER;
+      case JOURNAL_MOVED,
           IS_A_COUNTER,
           COUNTER_EXISTS,
           INITIAL_OUT_OF_BOUNDS,
@@ -140,6 +161,10 @@ public record Launch(
     } else if (Keys.AGENTS.has(key)) {
       return Conflict.AGENT;
     }
-    return Keys.INSTANCES.has(key) ? Conflict.INSTANCE : Conflict.TASKS;
+    return isOfInstance(key) ? Conflict.INSTANCE : Conflict.TASKS;
+  }
+
+  private static boolean isOfInstance(@Nullable Key key) {
+    return key != null && Keys.INSTANCES.has(key);
   }
 }

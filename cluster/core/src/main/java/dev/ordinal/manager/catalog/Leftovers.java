@@ -19,10 +19,10 @@ record Leftovers(Catalog seen) {
   }
 
   private Stream<Key> tasks(String cluster, Moment moment) {
-    return seen.tasks(cluster)
-        .map(Versioned::value)
-        .filter(task -> task.progress().isStopped() && task.stoppedMillis() < moment.millis())
-        .map(task -> Keys.TASKS.key(cluster, task.id()));
+    return seen.taskGroups(cluster).values().stream()
+        .flatMap(group -> group.stopped().entrySet().stream())
+        .filter(task -> task.getValue() < moment.millis())
+        .map(task -> Keys.TASKS.key(cluster, task.getKey()));
   }
 
   private Stream<Key> instances(String cluster, Moment moment) {
@@ -43,7 +43,7 @@ record Leftovers(Catalog seen) {
   }
 
   private boolean lacksTask(Row row, String task) {
-    return seen.task(Keys.parts(row.key()).get(2), task).isEmpty();
+    return !seen.hasTask(Keys.parts(row.key()).get(2), task);
   }
 
   private boolean lacksResource(Row tags) {

@@ -20,85 +20,105 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.pcollections.TreePMap;
 
 /**
- * The rows of the clusters at an earlier order ID: a later view, and the earlier state of the keys
- * that have changed in between. So it costs as much as the changes, not as the clusters.
+ * The rows of the clusters at an earlier order ID: a view of the mirror, and the state of the keys
+ * that differ from it. So it costs as much as the changes, not as the clusters.
  */
 final class PastView implements Mirror.View {
-  /** Further back, reading all rows is cheaper than reading the journal. */
+  /** Beyond this distance, reading all rows is cheaper than reading the journal. */
   private static final long RECORDS_MAX = 200_000;
 
   private static final int KEYS_IN_READ = 500;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private final Mirror.View later;
+  private final ReadView mirrored;
   private final OrderId order;
 
   /** An empty value: the key did not exist. */
-  private final NavigableMap<Key, Optional<Row>> earlier;
+  private final TreePMap<Key, Optional<Row>> differing;
 
-  private PastView(Mirror.View later, OrderId order, NavigableMap<Key, Optional<Row>> earlier) {
-    this.later = later;
+  private final List<Key> changedKeys;
+
+  private PastView(ReadView near, OrderId order, Map<Key, Optional<Row>> changes) {
     this.order = order;
-    this.earlier = earlier;
+    this.changedKeys = List.copyOf(changes.keySet());
+    if (near instanceof PastView past) {
+      this.mirrored = past.mirrored;
+      this.differing = past.differing.plusAll(changes);
+    } else {
+      this.mirrored = near;
+      this.differing = TreePMap.from(changes);
+    }
   }
 
   /**
-   * Reads the state at {@code order}, which is before {@code later}.
+   * Reads the state at {@code order} as a difference from {@code near}, which may be earlier or
+   * later.
    *
    * @throws OrdinalException if the store does not retain it, or does not answer
    */
-  static PastView read(OrdinalClient client, Mirror.View later, OrderId order) {
+  static PastView read(OrdinalClient client, ReadView near, OrderId order) {
     Snapshot past = client.snapshot(Consistency.at(order));
-    NavigableMap<Key, Optional<Row>> earlier = new TreeMap<>();
-    if (later.order().value() - order.value() > RECORDS_MAX) {
+    Map<Key, Optional<Row>> changes = new TreeMap<>();
+    if (Math.abs(near.order().value() - order.value()) > RECORDS_MAX) {
       KeyRange all = KeyRange.prefix(Keys.ROOT);
-      later.scan(all).forEach(row -> earlier.put(row.key(), Optional.empty()));
-      past.scan(all).forEach(row -> keep(row, later, earlier));
-      return new PastView(later, order, earlier);
+      near.scan(all).forEach(row -> changes.put(row.key(), Optional.empty()));
+      past.scan(all).forEach(row -> keep(row, near, changes));
+      return new PastView(near, order, changes);
     }
-    List<Key> existed = new ArrayList<>();
-    new JournalRange(order, later.order(), List.of(Keys.ROOT))
-        .forEach(
-            client,
-            PATIENCE,
-            (record, _) -> record.changes().forEach(change -> note(change, earlier, existed)));
-    for (List<Key> keys : Lists.partition(existed, KEYS_IN_READ)) {
-      past.getAll(keys).forEach((key, row) -> earlier.put(key, Optional.of(row)));
+    boolean goesBack = order.isBefore(near.order());
+    List<Key> toRead = new ArrayList<>();
+    Consumer<Change> note =
+        change -> {
+          boolean isFirst = changes.putIfAbsent(change.key(), Optional.empty()) == null;
+          // A key that was created after the wanted moment did not exist then.
+          if (isFirst && !(goesBack && change.priorOrder().equals(OrderId.NONE))) {
+            toRead.add(change.key());
+          }
+        };
+    new JournalRange(goesBack ? order : near.order(), order.max(near.order()), List.of(Keys.ROOT))
+        .forEach(client, PATIENCE, (record, _) -> record.changes().forEach(note));
+    for (List<Key> keys : Lists.partition(toRead, KEYS_IN_READ)) {
+      past.getAll(keys).forEach((key, row) -> changes.put(key, Optional.of(row)));
     }
-    return new PastView(later, order, earlier);
+    return new PastView(near, order, changes);
   }
 
-  private static void keep(Row row, ReadView later, Map<Key, Optional<Row>> earlier) {
-    if (later.get(row.key()).filter(row::equals).isPresent()) {
-      earlier.remove(row.key());
+  private static void keep(Row row, ReadView near, Map<Key, Optional<Row>> changes) {
+    if (near.get(row.key()).filter(row::equals).isPresent()) {
+      changes.remove(row.key());
     } else {
-      earlier.put(row.key(), Optional.of(row));
+      changes.put(row.key(), Optional.of(row));
     }
   }
 
-  /** The first change of a key tells whether it existed. */
-  private static void note(Change change, Map<Key, Optional<Row>> earlier, List<Key> existed) {
-    boolean isFirst = earlier.putIfAbsent(change.key(), Optional.empty()) == null;
-    if (isFirst && !change.priorOrder().equals(OrderId.NONE)) {
-      existed.add(change.key());
-    }
-  }
-
-  /** The keys that differ from the later view. */
+  /** The keys that differ from the view that this one was read from. */
   Stream<Key> changedKeys() {
-    return earlier.keySet().stream();
+    return changedKeys.stream();
+  }
+
+  /** The view of the mirror that {@code view} is based on, or is. */
+  static ReadView base(ReadView view) {
+    return view instanceof PastView past ? past.mirrored : view;
+  }
+
+  /** The keys with this prefix in which {@code view} may differ from its {@link #base}. */
+  static Stream<Key> overlaid(ReadView view, KeyRange prefix) {
+    return view instanceof PastView past
+        ? past.differing.tailMap(prefix.start()).keySet().stream().takeWhile(prefix::contains)
+        : Stream.empty();
   }
 
   @Override
   public HistoryId history() {
-    return later.history();
+    return mirrored.history();
   }
 
   @Override
@@ -108,22 +128,22 @@ final class PastView implements Mirror.View {
 
   @Override
   public Optional<Row> get(Key key) {
-    Optional<Row> row = earlier.get(key);
-    return row == null ? later.get(key) : row;
+    Optional<Row> row = differing.get(key);
+    return row == null ? mirrored.get(key) : row;
   }
 
   @Override
   public Stream<Row> scan(KeyRange range) {
     Key end = range.end();
     SortedMap<Key, Optional<Row>> changed =
-        end == null ? earlier.tailMap(range.start()) : earlier.subMap(range.start(), end);
+        end == null ? differing.tailMap(range.start()) : differing.subMap(range.start(), end);
     if (changed.isEmpty()) {
-      return later.scan(range);
+      return mirrored.scan(range);
     }
     return Streams.stream(
         Iterators.mergeSorted(
             List.of(
-                later.scan(range).filter(row -> !changed.containsKey(row.key())).iterator(),
+                mirrored.scan(range).filter(row -> !changed.containsKey(row.key())).iterator(),
                 changed.values().stream()
                     .filter(Optional::isPresent)
                     .map(Optional::get)

@@ -6,9 +6,7 @@ import dev.ordinal.manager.fields.FieldTable.Owner;
 import dev.ordinal.manager.model.EcsException;
 import java.util.Map;
 import java.util.Objects;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Refuses a request, by name, for an operation or field that the manager would have to ignore. */
 public final class RequestCheck {
@@ -19,12 +17,12 @@ public final class RequestCheck {
   }
 
   /**
-   * Checks a request against {@link FieldTable#ECS}. An unknown operation and a malformed body
-   * pass: they fail when the request is bound.
+   * Checks a request against {@link FieldTable#ECS}. An unknown operation and a body that is no
+   * object pass: they fail when the request is bound.
    *
    * @throws EcsException names the refused operation, or the first refused or unknown field
    */
-  public static void check(String operation, String body) {
+  public static void check(String operation, JsonNode request) {
     Owner known = FieldTable.ECS.owners().get(operation);
     if (known == null || known.kind() == Kind.OBJECT) {
       return;
@@ -34,12 +32,6 @@ public final class RequestCheck {
           "The operation %s is not supported. %s",
           operation,
           known.note());
-    }
-    JsonNode request;
-    try {
-      request = JsonMapper.shared().readTree(body);
-    } catch (JacksonException malformed) {
-      return;
     }
     new RequestCheck(known.kind() != Kind.REPORT).checkObject(known, request, "");
   }

@@ -13,7 +13,6 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,6 @@ public record ServiceSummary(
   public static Summaries<ServiceSummary> list(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     String cluster = TaskSelection.activeCluster(catalog, query.cluster());
-    Map<String, List<Task>> tasks = catalog.tasksByGroup(cluster);
     List<Instance> instances = catalog.forPlacement(cluster);
     ClusterEvidence evidence = inspector.evidence(cluster);
     List<ServiceSummary> rows =
@@ -57,7 +55,7 @@ public record ServiceSummary(
                 Boolean.TRUE.equals(query.all()) || each.status() != Service.Status.INACTIVE)
             .map(service -> ServiceRecords.joined(catalog, service))
             .map(managed -> {
-              List<Task> own = tasks.getOrDefault(managed.service().group(), List.of());
+              List<Task> own = catalog.tasks(cluster, managed.service().group());
               return of(managed, new ServiceDiagnosis(managed, own, instances, evidence));
             })
             .filter(row -> !Boolean.TRUE.equals(query.problems()) || row.state.isProblem())

@@ -104,12 +104,7 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
   }
 
   private static List<Task> group(Catalog catalog, String cluster, String group) {
-    return catalog
-        .tasks(cluster)
-        .map(Versioned::value)
-        .filter(task -> task.group().equals(group))
-        .sorted(LIVE_AND_NEW_FIRST)
-        .toList();
+    return catalog.tasks(cluster, group).stream().sorted(LIVE_AND_NEW_FIRST).toList();
   }
 
   private static Optional<TaskSelection> task(Catalog catalog, String cluster, String prefix) {
@@ -118,9 +113,9 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
     }
     List<Task> found =
         catalog
-            .tasks(cluster)
+            .tasksFrom(cluster, prefix)
             .map(Versioned::value)
-            .filter(task -> task.id().startsWith(prefix))
+            .takeWhile(task -> task.id().startsWith(prefix))
             .limit(CANDIDATES_MAX)
             .toList();
     if (found.size() > 1) {

@@ -40,13 +40,18 @@ public record PlacementExplanation(
    */
   public static PlacementExplanation of(
       Catalog seen, String cluster, String definition, List<PlacementConstraint> constraints) {
-    String name = seen.activeCluster(cluster);
-    TaskDefinition known = seen.usableDefinition(definition);
+    List<InstanceState> instances = seen.instanceStates(seen.activeCluster(cluster));
+    return on(instances, seen.usableDefinition(definition), constraints);
+  }
+
+  /** The same for these instances only. */
+  public static PlacementExplanation on(
+      List<InstanceState> instances, TaskDefinition known, List<PlacementConstraint> constraints) {
     Rules rules = PlacementRules.of("family:" + known.family(), known, constraints, List.of());
     Need need = Needs.of(known);
     SortedMap<String, String> reasons = new TreeMap<>();
     SortedMap<String, String> details = new TreeMap<>();
-    for (InstanceState state : seen.instanceStates(name)) {
+    for (InstanceState state : instances) {
       Obstacle obstacle = Planner.obstacle(state.forPlacement(), need, rules);
       reasons.put(state.id(), obstacle == null ? FITS : reason(obstacle));
       Optional<String> detail =

@@ -3,11 +3,15 @@ package dev.ordinal.manager.launch;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.launch.LaunchPlan.Alternatives;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.placement.Needs;
 import java.time.InstantSource;
@@ -44,7 +48,7 @@ public record TaskLauncher(
 
   /** Begins a plan in the state {@code seen}; {@link ClusterStore#launch} commits it. */
   public LaunchPlan plan(Catalog seen, String cluster) {
-    return new LaunchPlan(this, seen, cluster);
+    return new LaunchPlan(this, seen, cluster, Alternatives.ALWAYS);
   }
 
   /**
@@ -53,17 +57,34 @@ public record TaskLauncher(
    * @param instances the best first; the store takes the first that has room
    */
   public Launch launch(TaskTemplate tasks, String id, List<String> instances) {
-    Moment now = new Moment(clock.millis());
     Catalog seen = store.latest();
-    ArnFormat arns = seen.arnFormat(realm);
-    // Only what runs on the first one is guarded.
-    List<String> allowed = tasks.dependsOnTasks() ? instances.subList(0, 1) : instances;
-    return new Launch(
-        allowed.stream().map(instance -> tasks.task(id, instance, arns, seen, now)).toList(),
-        Needs.of(tasks.definition()),
-        tasks.rules().distinctInstance(),
-        tasks.dependsOnTasks(),
-        tasks.options().tags());
+    var occasion =
+        new TaskTemplate.Occasion(seen, seen.arnFormat(realm), new Moment(clock.millis()));
+    return tasks.launch(id, instances, Needs.of(tasks.definition()), occasion);
+  }
+
+  /**
+   * Makes one attempt to start all these tasks, and waits only for its commit. The state may be
+   * outdated, so a failure proves nothing: {@link #start} gives the answer then.
+   *
+   * @param premises what {@code tasks} and {@code ids} were derived from
+   * @return the new tasks; empty: none was started
+   */
+  public Optional<List<Versioned<Task>>> tryStart(
+      Premises premises, TaskTemplate tasks, List<String> ids) {
+    Catalog seen = premises.unrecorded();
+    ArnFormat _ = premises.arnFormat(realm); // The plan's ARNs depend on these settings.
+    LaunchPlan plan = new LaunchPlan(this, seen, tasks.cluster(), Alternatives.IF_CONTENDED);
+    List<Launch> launches = new ArrayList<>();
+    for (String id : ids) {
+      Optional<Launch> launch =
+          seen.hasTask(tasks.cluster(), id) ? Optional.empty() : plan.place(tasks, id);
+      if (launch.isEmpty()) {
+        return Optional.empty();
+      }
+      launches.add(launch.get());
+    }
+    return store.launchAll(premises, launches);
   }
 
   /**
@@ -119,11 +140,12 @@ public record TaskLauncher(
       Catalog now = seen;
       ids.forEach(
           id -> now.task(cluster, id).ifPresent(task -> task.value().requireSameRequest(token)));
-      List<String> missing = ids.stream().filter(id -> now.task(cluster, id).isEmpty()).toList();
+      List<String> missing = ids.stream().filter(id -> !now.hasTask(cluster, id)).toList();
       if (missing.isEmpty()) {
         return new Started(ids, new TreeMap<>());
       }
-      LaunchPlan plan = plan(now, cluster);
+      Alternatives alternatives = attempt == 1 ? Alternatives.IF_CONTENDED : Alternatives.ALWAYS;
+      LaunchPlan plan = new LaunchPlan(this, now, cluster, alternatives);
       List<Launch> launches =
           missing.stream().flatMap(id -> placing.apply(plan, id).stream()).toList();
       boolean isInVain = together && launches.size() < missing.size();

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.launch;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Container;
@@ -14,7 +15,6 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.DefinitionRules;
-import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
@@ -126,16 +126,34 @@ public record TaskTemplate(
         .toString();
   }
 
-  /** Creates the task with this ID on {@code instance}. */
-  Task task(String id, String instance, ArnFormat arns, Catalog seen, Moment now) {
+  /** The state and the time in which tasks are created. */
+  record Occasion(Catalog seen, ArnFormat arns, Moment now) {}
+
+  /**
+   * The launch of the task with this ID on one of {@code instances}, the best first.
+   *
+   * @param need that of the definition
+   */
+  Launch launch(String id, List<String> instances, Need need, Occasion occasion) {
+    // Only what runs on the first one is guarded.
+    List<String> allowed = dependsOnTasks() ? instances.subList(0, 1) : instances;
+    return new Launch(
+        allowed.stream().map(instance -> task(id, instance, need, occasion)).toList(),
+        need,
+        rules.distinctInstance(),
+        dependsOnTasks(),
+        options.tags());
+  }
+
+  private Task task(String id, String instance, Need need, Occasion occasion) {
+    ArnFormat arns = occasion.arns();
     String arn = arns.task(cluster, id);
-    Need need = Needs.of(definition);
     List<Container> containers = new ArrayList<>();
     for (ContainerDefinition container : definition.containerDefinitions()) {
       containers.add(
           pending(container, arns.container(cluster, id, id(id, containers.size())), arn));
     }
-    Optional<ContainerInstance> host = seen.instance(cluster, instance);
+    Optional<ContainerInstance> host = occasion.seen().instance(cluster, instance);
     return new Task(
         arn,
         arns.realm().arn(Realm.Kind.CLUSTER, cluster),
@@ -145,7 +163,7 @@ public record TaskTemplate(
         overrides,
         startedBy,
         rules.group(),
-        now,
+        occasion.now(),
         Long.toString(need.cpu()),
         Long.toString(need.memory()),
         Task.Progress.begun(containers),

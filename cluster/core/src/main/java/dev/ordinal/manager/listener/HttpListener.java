@@ -208,7 +208,9 @@ public final class HttpListener implements AutoCloseable {
       HttpResponseStatus status, String contentType, String body) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, status, Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
+            HttpVersion.HTTP_1_1,
+            status,
+            Unpooled.wrappedBuffer(body.getBytes(StandardCharsets.UTF_8)));
     response.headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
     // SDKs correct the time in their signatures by it.
     response

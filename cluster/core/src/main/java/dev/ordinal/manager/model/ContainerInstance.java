@@ -131,7 +131,12 @@ public record ContainerInstance(
 
   /** Whether it has the attribute of this name. */
   public boolean has(String attribute) {
-    return attributes.stream().anyMatch(each -> each.name().equals(attribute));
+    for (Attribute each : attributes) {
+      if (each.name().equals(attribute)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private SortedMap<String, Attribute> byName() {

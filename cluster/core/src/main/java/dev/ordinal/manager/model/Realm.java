@@ -1,7 +1,6 @@
 package dev.ordinal.manager.model;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -39,7 +38,7 @@ public record Realm(String region, String account) {
   }
 
   public String arn(Kind kind, String name) {
-    return "arn:aws:ecs:%s:%s:%s/%s".formatted(region, account, kind.word, name);
+    return "arn:aws:ecs:" + region + ":" + account + ":" + kind.word + "/" + name;
   }
 
   /**
@@ -48,7 +47,11 @@ public record Realm(String region, String account) {
    * @throws EcsException if it is the ARN of something else
    */
   public static String name(Kind kind, String text) {
-    return text.startsWith("arn:") ? path(kind, text).getLast() : text;
+    if (!text.startsWith("arn:")) {
+      return text;
+    }
+    String path = path(kind, text);
+    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /**
@@ -72,8 +75,9 @@ public record Realm(String region, String account) {
 
   /** The cluster in a long ARN; empty for a short ARN or a name. */
   public static Optional<String> cluster(Kind kind, String text) {
-    List<String> path = text.startsWith("arn:") ? path(kind, text) : List.of();
-    return path.size() > 1 ? Optional.of(path.getFirst()) : Optional.empty();
+    String path = text.startsWith("arn:") ? path(kind, text) : "";
+    int slash = path.indexOf('/');
+    return slash < 0 ? Optional.empty() : Optional.of(path.substring(0, slash));
   }
 
   /** The kind of resource that {@code text} is the ARN of. */
@@ -83,13 +87,18 @@ public record Realm(String region, String account) {
         .findFirst();
   }
 
-  /** The names that follow the kind. */
-  private static List<String> path(Kind kind, String arn) {
-    List<String> parts = List.of(resource(arn).split("/"));
-    if (parts.size() < 2 || !parts.getFirst().equals(kind.word)) {
+  /** The names that follow the kind, without slashes at the end. */
+  private static String path(Kind kind, String arn) {
+    int slash = arn.indexOf('/');
+    int start = arn.lastIndexOf(':', slash) + 1;
+    int end = arn.length();
+    while (end > 0 && arn.charAt(end - 1) == '/') {
+      end--;
+    }
+    if (slash - start != kind.word.length() || !arn.startsWith(kind.word, start) || end <= slash) {
       throw EcsException.invalid("%s is not the ARN of a %s.", arn, kind.word);
     }
-    return parts.subList(1, parts.size());
+    return arn.substring(slash + 1, end);
   }
 
   private static String resource(String arn) {

@@ -1,6 +1,6 @@
 package dev.ordinal.scheduler.chain;
 
-import java.util.Collections;
+import com.google.common.collect.ImmutableSortedSet;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -14,12 +14,19 @@ import java.util.TreeSet;
  */
 public record Free(long cpu, long memory, SortedSet<Port> takenPorts, int gpus) {
   public Free {
-    takenPorts = Collections.unmodifiableSortedSet(new TreeSet<>(takenPorts));
+    takenPorts = ImmutableSortedSet.copyOf(takenPorts);
   }
 
   /** Without GPUs. */
   public Free(long cpu, long memory, SortedSet<Port> takenPorts) {
     this(cpu, memory, takenPorts, 0);
+  }
+
+  long of(Strategy.Amount amount) {
+    return switch (amount) {
+      case CPU -> cpu;
+      case MEMORY -> memory;
+    };
   }
 
   /** What is left once a task has taken {@code need}. */

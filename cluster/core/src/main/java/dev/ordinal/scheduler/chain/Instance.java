@@ -1,8 +1,8 @@
 package dev.ordinal.scheduler.chain;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.scheduler.query.Subject;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,8 +27,9 @@ public record Instance(
     SortedMap<String, Integer> groups)
     implements Subject {
   public Instance {
-    attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
-    groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
+    // An immutable map is not copied again, so all versions of an instance share their attributes.
+    attributes = ImmutableSortedMap.copyOf(attributes);
+    groups = ImmutableSortedMap.copyOf(groups);
   }
 
   /**
@@ -79,6 +80,9 @@ public record Instance(
 
   /** The attributes that a task with this need requires and that it does not have. */
   public List<String> lacks(Need need) {
+    if (need.attributes().isEmpty() && need.containerAttributes().isEmpty()) {
+      return List.of();
+    }
     List<String> ofContainers = agent.runsContainers() ? need.containerAttributes() : List.of();
     return Stream.concat(need.attributes().stream(), ofContainers.stream())
         .filter(attribute -> !meets(attribute))

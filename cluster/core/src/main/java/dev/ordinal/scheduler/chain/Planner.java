@@ -1,14 +1,13 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Places one task after the other, each seeing those before it. The order is that of the ECS
  * developer guide, "Amazon ECS task placement": what the task needs, constraints, strategies,
  * choice.
+ *
+ * <p>Strategies are exact, and use a {@link Ranking}. Without a strategy, the planner draws
+ * instances until one fits, and ranks them only if few do.
  */
 public final class Planner {
   /**
@@ -24,20 +26,40 @@ public final class Planner {
    */
   private static final int OTHERS_MAX = 2;
 
-  private final SortedMap<String, Instance> instances = new TreeMap<>();
+  /** If a quarter of the instances fit, one search in 10,000 needs more draws. */
+  private static final int DRAWS_MAX = 32;
+
   private final RandomGenerator chance;
+  private Fleet fleet;
 
   /** For what was placed last: most often the next task is of the same kind. */
-  private @Nullable Candidates candidates;
+  private @Nullable Ranking ranking;
+
+  /** Likewise for the last task that found no place. Any change of the fleet discards it. */
+  private @Nullable Failure failure;
+
+  private record Failure(Ranking.Criteria criteria, Decision.Nowhere decision) {}
 
   public Planner(Collection<Instance> instances, RandomGenerator chance) {
-    instances.forEach(instance -> this.instances.put(instance.id(), instance));
+    this(Fleet.of(instances), chance);
+  }
+
+  /** Takes constant time. */
+  public Planner(Fleet fleet, RandomGenerator chance) {
+    this.fleet = fleet;
     this.chance = chance;
   }
 
   /** A copy. Neither sees what the other places from now on. */
   public Planner copy() {
-    return new Planner(instances.values(), chance);
+    Planner copy = new Planner(fleet, chance);
+    copy.ranking = ranking;
+    return copy;
+  }
+
+  /** The instances with everything that was placed so far. */
+  public Fleet fleet() {
+    return fleet;
   }
 
   /**
@@ -47,39 +69,12 @@ public final class Planner {
    * @param memory MiB
    */
   public void giveBack(String id, long cpu, long memory) {
-    Instance instance = instances.get(id);
-    if (instance != null) {
-      know(instance.withRoom(cpu, memory));
-    }
+    fleet.instance(id).ifPresent(instance -> know(instance.withRoom(cpu, memory)));
   }
 
   private void know(Instance instance) {
-    instances.put(instance.id(), instance);
-    if (candidates != null) {
-      candidates.look(instance);
-    }
-  }
-
-  /** Which instances a task can go to, and what is in the way on all others. */
-  private record Candidates(
-      Need need,
-      Rules rules,
-      SortedMap<String, Instance> fitting,
-      SortedMap<String, Obstacle> obstacles) {
-    Candidates(Need need, Rules rules) {
-      this(need, rules, new TreeMap<>(), new TreeMap<>());
-    }
-
-    void look(Instance instance) {
-      Obstacle obstacle = obstacle(instance, need, rules);
-      if (obstacle == null) {
-        fitting.put(instance.id(), instance);
-        obstacles.remove(instance.id());
-      } else {
-        fitting.remove(instance.id());
-        obstacles.put(instance.id(), obstacle);
-      }
-    }
+    fleet = fleet.with(instance);
+    failure = null;
   }
 
   /** Finds the best instance for a task and reserves its place there. */
@@ -89,26 +84,35 @@ public final class Planner {
 
   /** The choice that the strategies of {@code rules} make. */
   public Choice choice(Rules rules) {
-    return fitting -> {
-      List<Instance> left = fitting;
-      for (Strategy strategy : rules.strategies()) {
-        left = best(left, strategy, rules.group());
-      }
-      return Optional.of(any(left));
-    };
+    return new ByStrategies(this, rules);
+  }
+
+  /** The planner recognises this choice, and then uses its ranking instead of a list. */
+  private record ByStrategies(Planner planner, Rules rules) implements Choice {
+    @Override
+    public Optional<Instance> among(List<Instance> fitting) {
+      List<Instance> best =
+          Scoring.deciding(rules).isEmpty()
+              ? fitting
+              : Scoring.lowest(fitting, Scoring.of(planner.fleet, rules)::score);
+      return Optional.of(best.get(planner.chance.nextInt(best.size())));
+    }
   }
 
   /** The same, but {@code choice} chooses, not the strategies of {@code rules}. */
   public Decision place(Need need, Rules rules, Choice choice) {
-    Candidates known = candidates(need, rules);
-    List<Instance> fitting = List.copyOf(known.fitting().values());
-    Optional<Instance> chosen = fitting.isEmpty() ? Optional.empty() : choice.among(fitting);
+    Optional<Instance> chosen = choose(need, rules, choice, List.of());
     if (chosen.isEmpty()) {
-      return new Decision.Nowhere(new TreeMap<>(known.obstacles()));
-    } else if (!chosen.get().equals(known.fitting().get(chosen.get().id()))) {
+      return nowhere(need, rules);
+    } else if (!isCandidate(chosen.get(), need, rules)) {
       throw new IllegalArgumentException("the task does not fit on " + chosen.get().id());
     }
     return placed(chosen.get(), need, rules);
+  }
+
+  private boolean isCandidate(Instance instance, Need need, Rules rules) {
+    return fleet.instance(instance.id()).filter(instance::equals).isPresent()
+        && obstacle(instance, need, rules) == null;
   }
 
   /**
@@ -116,43 +120,85 @@ public final class Planner {
    * first. Reserves no place.
    */
   public List<Instance> others(Need need, Rules rules, Choice choice, Instance chosen) {
-    List<Instance> left = new ArrayList<>(candidates(need, rules).fitting().values());
-    left.removeIf(each -> each.id().equals(chosen.id()));
+    List<Instance> taken = new ArrayList<>(fleet.instance(chosen.id()).stream().toList());
     List<Instance> others = new ArrayList<>();
-    while (others.size() < OTHERS_MAX && !left.isEmpty()) {
-      Optional<Instance> next = choice.among(List.copyOf(left));
-      if (next.isEmpty() || !left.remove(next.get())) {
+    while (others.size() < OTHERS_MAX) {
+      Optional<Instance> next = choose(need, rules, choice, taken);
+      if (next.isEmpty() || taken.contains(next.get()) || !isCandidate(next.get(), need, rules)) {
         break;
       }
       others.add(next.get());
+      taken.add(next.get());
     }
     return others;
   }
 
-  private Candidates candidates(Need need, Rules rules) {
-    Candidates last = candidates;
-    if (last != null && last.need().equals(need) && last.rules().equals(rules)) {
-      return last;
+  private Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
+    if (!choice.equals(choice(rules))) {
+      Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
+      List<Instance> fitting = ranking(criteria).without(taken).fitting();
+      return fitting.isEmpty()
+          ? Optional.empty()
+          : choice.among(Collections.unmodifiableList(fitting));
     }
-    Candidates fresh = new Candidates(need, rules);
-    instances.values().forEach(fresh::look);
-    candidates = fresh;
-    return fresh;
+    Optional<Instance> drawn =
+        Scoring.deciding(rules).isEmpty() ? draw(need, rules, taken) : Optional.empty();
+    return drawn.or(() -> ranking(Ranking.Criteria.of(need, rules)).without(taken).best(chance));
+  }
+
+  /** Every instance that fits is drawn with equal chance. Empty: none was found. */
+  private Optional<Instance> draw(Need need, Rules rules, List<Instance> taken) {
+    List<Instance> all = fleet.instances();
+    for (int draws = Math.min(DRAWS_MAX, all.size()); draws > 0; draws--) {
+      Instance instance = all.get(chance.nextInt(all.size()));
+      if (obstacle(instance, need, rules) == null
+          && taken.stream().noneMatch(each -> each.id().equals(instance.id()))) {
+        return Optional.of(instance);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Ranking ranking(Ranking.Criteria criteria) {
+    Ranking last = ranking;
+    Ranking now =
+        last != null && last.criteria().equals(criteria) ? last.on(fleet) : fleet.ranking(criteria);
+    ranking = now;
+    return now;
+  }
+
+  /** The answer has an entry for every instance, so it is kept for the next task. */
+  private Decision nowhere(Need need, Rules rules) {
+    Ranking.Criteria criteria = Ranking.Criteria.of(need, rules);
+    Failure last = failure;
+    if (last != null && last.criteria().equals(criteria)) {
+      return last.decision();
+    }
+    Decision.Nowhere decision = nowhere(fleet.instances(), need, rules);
+    failure = new Failure(criteria, decision);
+    return decision;
+  }
+
+  private static Decision.Nowhere nowhere(List<Instance> instances, Need need, Rules rules) {
+    SortedMap<String, Obstacle> obstacles = new TreeMap<>();
+    for (Instance instance : instances) {
+      Obstacle obstacle = obstacle(instance, need, rules);
+      if (obstacle != null) {
+        obstacles.put(instance.id(), obstacle);
+      }
+    }
+    return new Decision.Nowhere(obstacles);
   }
 
   /** The same on one chosen instance, which the planner must know. */
   public Decision placeOn(String id, Need need, Rules rules) {
-    Instance instance = instances.get(id);
-    if (instance == null) {
-      throw new IllegalArgumentException("there is no instance " + id);
-    }
-    Obstacle obstacle = obstacle(instance, need, rules);
-    if (obstacle == null) {
-      return placed(instance, need, rules);
-    }
-    SortedMap<String, Obstacle> obstacles = new TreeMap<>();
-    obstacles.put(id, obstacle);
-    return new Decision.Nowhere(obstacles);
+    Instance instance =
+        fleet
+            .instance(id)
+            .orElseThrow(() -> new IllegalArgumentException("there is no instance " + id));
+    return obstacle(instance, need, rules) == null
+        ? placed(instance, need, rules)
+        : nowhere(List.of(instance), need, rules);
   }
 
   private Decision placed(Instance instance, Need need, Rules rules) {
@@ -173,9 +219,9 @@ public final class Planner {
       return Obstacle.CPU;
     } else if (free.memory() < need.memory()) {
       return Obstacle.MEMORY;
-    } else if (need.ports().stream().anyMatch(port -> free.takenPorts().contains(port))) {
+    } else if (!Collections.disjoint(free.takenPorts(), need.ports())) {
       return Obstacle.PORTS;
-    } else if (!rules.queries().stream().allMatch(query -> query.matches(instance))) {
+    } else if (!matchesAll(instance, rules.queries())) {
       return Obstacle.MEMBER_OF;
     } else if (rules.distinctInstance() && instance.tasksOf(rules.group()) > 0) {
       return Obstacle.DISTINCT_INSTANCE;
@@ -185,46 +231,7 @@ public final class Planner {
     return null;
   }
 
-  private List<Instance> best(List<Instance> fitting, Strategy strategy, String group) {
-    return switch (strategy) {
-      case Strategy.SpreadOverInstances() -> least(fitting, instance -> instance.tasksOf(group));
-      case Strategy.SpreadOverAttribute(String name) -> emptiestPart(fitting, name, group);
-      case Strategy.Binpack(Strategy.Amount amount) ->
-          least(fitting, instance -> left(instance, amount));
-      case Strategy.AnyOfThem() -> List.of(any(fitting));
-    };
-  }
-
-  /** Tasks on instances that are full count too. */
-  private List<Instance> emptiestPart(List<Instance> fitting, String name, String group) {
-    Function<Instance, @Nullable String> part = instance -> instance.attribute(name);
-    List<Instance> parted = fitting.stream().filter(each -> part.apply(each) != null).toList();
-    if (parted.isEmpty()) {
-      return fitting;
-    }
-    Map<String, Long> tasks = new TreeMap<>();
-    for (Instance instance : instances.values()) {
-      String value = part.apply(instance);
-      if (value != null) {
-        tasks.merge(value, (long) instance.tasksOf(group), Long::sum);
-      }
-    }
-    return least(parted, instance -> tasks.getOrDefault(String.valueOf(part.apply(instance)), 0L));
-  }
-
-  static List<Instance> least(List<Instance> instances, ToLongFunction<Instance> measure) {
-    long least = instances.stream().mapToLong(measure).min().orElseThrow();
-    return instances.stream().filter(each -> measure.applyAsLong(each) == least).toList();
-  }
-
-  private static long left(Instance instance, Strategy.Amount amount) {
-    return switch (amount) {
-      case CPU -> instance.free().cpu();
-      case MEMORY -> instance.free().memory();
-    };
-  }
-
-  private Instance any(List<Instance> instances) {
-    return instances.get(chance.nextInt(instances.size()));
+  private static boolean matchesAll(Instance instance, List<InstanceQuery> queries) {
+    return queries.isEmpty() || queries.stream().allMatch(query -> query.matches(instance));
   }
 }

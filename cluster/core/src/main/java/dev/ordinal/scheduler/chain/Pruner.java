@@ -1,12 +1,14 @@
 package dev.ordinal.scheduler.chain;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /**
  * Chooses instances that give up a task of a group, one after the other, each choice seeing those
@@ -16,15 +18,28 @@ import java.util.function.ToLongFunction;
  * alike.
  */
 public final class Pruner {
-  private final SortedMap<String, Instance> instances = new TreeMap<>();
+  private final Map<String, Host> hosts = new HashMap<>();
   private final List<Strategy> strategies;
   private final Need need;
 
-  /** How many tasks of the group stay so far, by instance. */
-  private final SortedMap<String, Long> staying = new TreeMap<>();
+  /** An instance that has tasks of the group. */
+  private static final class Host {
+    final Instance instance;
 
-  /** How many have been given up, likewise. */
-  private final SortedMap<String, Long> givenUp = new TreeMap<>();
+    /** For each strategy, the part of the cluster that this instance belongs to. */
+    final List<Part> parts = new ArrayList<>();
+
+    long givenUp;
+
+    Host(Instance instance) {
+      this.instance = instance;
+    }
+  }
+
+  /** An instance, or all with one value of an attribute. */
+  private static final class Part {
+    long staying;
+  }
 
   /**
    * @param need of each task of the group
@@ -35,57 +50,68 @@ public final class Pruner {
       List<Strategy> strategies,
       Need need,
       Collection<String> tasks) {
-    instances.forEach(instance -> this.instances.put(instance.id(), instance));
     this.strategies = List.copyOf(strategies);
     this.need = need;
-    tasks.forEach(instance -> staying.merge(instance, 1L, Long::sum));
+    Set<String> hosting = new HashSet<>(tasks);
+    instances.stream()
+        .filter(instance -> hosting.contains(instance.id()))
+        .forEach(instance -> hosts.put(instance.id(), new Host(instance)));
+    for (Strategy strategy : strategies) {
+      Map<String, Part> parts = new HashMap<>();
+      for (Host host : hosts.values()) {
+        host.parts.add(parts.computeIfAbsent(part(host.instance, strategy), _ -> new Part()));
+      }
+    }
+    tasks.stream()
+        .map(hosts::get)
+        .filter(Objects::nonNull)
+        .forEach(host -> host.parts.forEach(part -> part.staying++));
+  }
+
+  private static String part(Instance instance, Strategy strategy) {
+    return strategy instanceof Strategy.SpreadOverAttribute(String name)
+        ? String.valueOf(instance.attribute(name))
+        : instance.id();
   }
 
   /** Chooses the one of {@code candidates} that gives up a task. Each of them still has one. */
   public String next(SortedSet<String> candidates) {
-    List<Instance> left =
-        instances.values().stream().filter(each -> candidates.contains(each.id())).toList();
-    for (Strategy strategy : strategies) {
-      left = fullest(left, strategy);
-    }
-    String chosen = left.getFirst().id();
-    staying.merge(chosen, -1L, Long::sum);
-    givenUp.merge(chosen, 1L, Long::sum);
-    return chosen;
+    Host chosen =
+        candidates.stream()
+            .map(id -> Objects.requireNonNull(hosts.get(id), id))
+            .reduce((first, later) -> isFuller(later, first) ? later : first)
+            .orElseThrow();
+    chosen.parts.forEach(part -> part.staying--);
+    chosen.givenUp++;
+    return chosen.instance.id();
   }
 
-  private List<Instance> fullest(List<Instance> candidates, Strategy strategy) {
-    return switch (strategy) {
-      case Strategy.SpreadOverInstances() -> most(candidates, this::stayingOn);
-      case Strategy.SpreadOverAttribute(String name) ->
-          fullestPart(candidates, instance -> String.valueOf(instance.attribute(name)));
-      case Strategy.Binpack(Strategy.Amount amount) ->
-          most(candidates, instance -> left(instance, amount));
-      case Strategy.AnyOfThem() -> candidates;
+  /** The first strategy that tells them apart decides. */
+  private boolean isFuller(Host one, Host other) {
+    for (int strategy = 0; strategy < strategies.size(); strategy++) {
+      int order = Long.compare(excess(one, strategy), excess(other, strategy));
+      if (order != 0) {
+        return order > 0;
+      }
+    }
+    return false;
+  }
+
+  /** The host with the highest value suits this strategy least. */
+  private long excess(Host host, int strategy) {
+    return switch (strategies.get(strategy)) {
+      case Strategy.SpreadOverInstances _, Strategy.SpreadOverAttribute _ ->
+          host.parts.get(strategy).staying;
+      case Strategy.Binpack(Strategy.Amount amount) -> left(host, amount);
+      case Strategy.AnyOfThem _ -> 0;
     };
   }
 
-  private List<Instance> fullestPart(List<Instance> candidates, Function<Instance, String> part) {
-    SortedMap<String, Long> tasks = new TreeMap<>();
-    for (Instance instance : instances.values()) {
-      tasks.merge(part.apply(instance), stayingOn(instance), Long::sum);
-    }
-    return most(candidates, instance -> tasks.getOrDefault(part.apply(instance), 0L));
-  }
-
-  private static List<Instance> most(List<Instance> instances, ToLongFunction<Instance> measure) {
-    return Planner.least(instances, each -> -measure.applyAsLong(each));
-  }
-
-  private long stayingOn(Instance instance) {
-    return staying.getOrDefault(instance.id(), 0L);
-  }
-
-  private long left(Instance instance, Strategy.Amount amount) {
-    long tasks = givenUp.getOrDefault(instance.id(), 0L);
+  private long left(Host host, Strategy.Amount amount) {
+    Free free = host.instance.free();
     return switch (amount) {
-      case CPU -> instance.free().cpu() + tasks * need.cpu();
-      case MEMORY -> instance.free().memory() + tasks * need.memory();
+      case CPU -> free.cpu() + host.givenUp * need.cpu();
+      case MEMORY -> free.memory() + host.givenUp * need.memory();
     };
   }
 }

@@ -18,20 +18,28 @@ import org.jspecify.annotations.Nullable;
  * What a comparison looks at.
  *
  * @param ordering how its values compare with operands
- * @param isOfTasks whether it changes when tasks come and go
+ * @param scope what its values depend on
  * @param values those of an instance, as texts; none if it has none
  * @param operand turns a text of the query into the form that is compared
  */
 record Field(
     Ordering ordering,
-    boolean isOfTasks,
+    Scope scope,
     Function<Subject, List<String>> values,
     UnaryOperator<String> operand) {
   /** Amazon's slides used the plural, and ECS accepted it. */
   private static final List<String> ATTRIBUTE = List.of("attribute:", "attributes:");
 
+  /** What a field or query may depend on. Each scope includes those before it. */
+  enum Scope {
+    ATTRIBUTES,
+    AGENT,
+    TASKS
+  }
+
   private static Field of(Ordering ordering, Function<Subject, Object> value) {
-    return new Field(ordering, false, each -> List.of(value.apply(each).toString()), text -> text);
+    return new Field(
+        ordering, Scope.AGENT, each -> List.of(value.apply(each).toString()), text -> text);
   }
 
   /** The field that queries call so; null: there is none. */
@@ -44,20 +52,21 @@ record Field(
     }
     return switch (small) {
       case "task:group" ->
-          new Field(Ordering.TEXT, true, each -> List.copyOf(each.taskGroups()), same -> same);
+          new Field(
+              Ordering.TEXT, Scope.TASKS, each -> List.copyOf(each.taskGroups()), same -> same);
       case "agentconnected" -> of(Ordering.TEXT, Subject::isAgentConnected);
       case "ec2instanceid" -> of(Ordering.TEXT, Subject::ec2InstanceId);
       case "agentversion" -> of(Ordering.VERSION, Subject::agentVersion);
       case "registeredat" ->
           new Field(
               Ordering.NUMBER,
-              false,
+              Scope.AGENT,
               each -> List.of(Long.toString(each.registeredAtMillis())),
               time -> Long.toString(millis(time)));
       case "runningtaskscount" ->
           new Field(
               Ordering.NUMBER,
-              true,
+              Scope.TASKS,
               each -> List.of(Integer.toString(each.runningTasksCount())),
               Field::count);
       default -> null;
@@ -67,7 +76,7 @@ record Field(
   private static Field attribute(String name) {
     return new Field(
         Ordering.ANY,
-        false,
+        Scope.ATTRIBUTES,
         each -> Stream.ofNullable(each.attribute(name)).toList(),
         text -> text);
   }

@@ -18,14 +18,19 @@ public interface InstanceQuery {
   /** The longest text that is read, in characters. */
   int LENGTH_MAX = 2_000;
 
-  /** Whether {@code instance} meets it. */
+  /** Whether {@code instance} meets it. Planners cache the answer for an unchanged instance. */
   boolean matches(Subject instance);
 
   /** Whether that depends on the tasks that are there. */
   boolean looksAtTasks();
 
+  /** Whether it depends on nothing but the attributes of an instance. */
+  default boolean looksOnlyAtAttributes() {
+    return false;
+  }
+
   /**
-   * Reads a query.
+   * Reads a query. Queries with the same text are equal.
    *
    * @throws MalformedQueryException if {@code text} is none
    */

@@ -1,5 +1,6 @@
 package dev.ordinal.scheduler.query;
 
+import com.google.common.collect.Comparators;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayList;
@@ -25,15 +26,53 @@ final class QueryParser {
   private int at;
   private int depth;
 
+  /** The widest scope of the fields read so far. */
+  private Field.Scope scope = Field.Scope.ATTRIBUTES;
+
   QueryParser(String text) {
     this.text = text;
   }
 
-  private record Condition(Predicate<Subject> holds, boolean looksAtTasks)
-      implements InstanceQuery {
+  /** Equal texts give equal queries, so that planners recognise a query of an earlier request. */
+  private static final class Parsed implements InstanceQuery {
+    private final String text;
+    private final Predicate<Subject> holds;
+    private final Field.Scope scope;
+
+    Parsed(String text, Predicate<Subject> holds, Field.Scope scope) {
+      this.text = text;
+      this.holds = holds;
+      this.scope = scope;
+    }
+
     @Override
     public boolean matches(Subject instance) {
       return holds.test(instance);
+    }
+
+    @Override
+    public boolean looksAtTasks() {
+      return scope == Field.Scope.TASKS;
+    }
+
+    @Override
+    public boolean looksOnlyAtAttributes() {
+      return scope == Field.Scope.ATTRIBUTES;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Parsed query && text.equals(query.text);
+    }
+
+    @Override
+    public int hashCode() {
+      return text.hashCode();
+    }
+
+    @Override
+    public String toString() {
+      return text;
     }
   }
 
@@ -43,42 +82,39 @@ final class QueryParser {
           "an expression has at most %d characters, this one %d"
               .formatted(InstanceQuery.LENGTH_MAX, text.length()));
     }
-    Condition query = either();
+    Predicate<Subject> query = either();
     skipBlanks();
     if (at < text.length()) {
       throw expected("and, or, or the end");
     }
-    return query;
+    return new Parsed(text, query, scope);
   }
 
-  private Condition either() {
-    Condition left = both();
+  private Predicate<Subject> either() {
+    Predicate<Subject> left = both();
     while (accept("or") || accept("||")) {
-      Condition right = both();
-      left = new Condition(left.holds.or(right.holds), left.looksAtTasks || right.looksAtTasks);
+      left = left.or(both());
     }
     return left;
   }
 
-  private Condition both() {
-    Condition left = single();
+  private Predicate<Subject> both() {
+    Predicate<Subject> left = single();
     while (accept("and") || accept("&&")) {
-      Condition right = single();
-      left = new Condition(left.holds.and(right.holds), left.looksAtTasks || right.looksAtTasks);
+      left = left.and(single());
     }
     return left;
   }
 
-  private Condition single() {
+  private Predicate<Subject> single() {
     depth++;
     if (depth > DEPTH_MAX) {
       throw new MalformedQueryException(
           "an expression is at most %d levels deep".formatted(DEPTH_MAX));
     }
-    Condition single;
+    Predicate<Subject> single;
     if (accept("not") || accept("!")) {
-      Condition inner = single();
-      single = new Condition(inner.holds.negate(), inner.looksAtTasks);
+      single = single().negate();
     } else if (accept("(")) {
       single = either();
       expect(")");
@@ -89,7 +125,7 @@ final class QueryParser {
     return single;
   }
 
-  private Condition comparison() {
+  private Predicate<Subject> comparison() {
     skipBlanks();
     int start = at;
     while (at < text.length() && isPartOfName(text.charAt(at))) {
@@ -106,7 +142,8 @@ final class QueryParser {
       throw new MalformedQueryException(
           "%s cannot be compared by %s".formatted(name, operator.symbol()));
     }
-    return new Condition(condition(field, operator), field.isOfTasks());
+    scope = Comparators.max(scope, field.scope());
+    return condition(field, operator);
   }
 
   private Predicate<Subject> condition(Field field, Operator operator) {

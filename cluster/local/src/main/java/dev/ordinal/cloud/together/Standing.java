@@ -1,7 +1,5 @@
 package dev.ordinal.cloud.together;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.blox.model.DaemonDeployment;
@@ -9,32 +7,28 @@ import dev.ordinal.blox.model.Environment;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares a cluster with its goals, at one order ID. */
 final class Standing {
   private final Catalog seen;
 
-  /** The tasks that have not stopped, by group. */
-  private final Map<String, List<Task>> tasks;
-
   Standing(Catalog seen) {
     this.seen = seen;
-    this.tasks =
-        seen.tasks(Workload.CLUSTER)
-            .map(Versioned::value)
-            .filter(task -> !task.progress().isStopped())
-            .collect(groupingBy(Task::group));
   }
 
   private List<Task> present(String group) {
-    return tasks.getOrDefault(group, List.of());
+    return seen.liveTasks(Workload.CLUSTER, group);
+  }
+
+  private Stream<Task> present() {
+    return seen.groups(Workload.CLUSTER).stream().flatMap(group -> present(group).stream());
   }
 
   private static long running(List<Task> tasks, String deployment) {
@@ -105,21 +99,16 @@ final class Standing {
   }
 
   /** The ARNs of the tasks on these instances. */
-  List<String> tasksOn(List<String> instances) {
-    return tasks.values().stream()
-        .flatMap(List::stream)
+  Set<String> tasksOn(List<String> instances) {
+    return present()
         .filter(task -> instances.contains(task.containerInstanceArn()))
         .map(Task::taskArn)
-        .toList();
+        .collect(Collectors.toSet());
   }
 
   /** The goal that all tasks with these ARNs have stopped. */
-  Goal ended(List<String> arns) {
-    long present =
-        tasks.values().stream()
-            .flatMap(List::stream)
-            .filter(task -> arns.contains(task.taskArn()))
-            .count();
+  Goal ended(Set<String> arns) {
+    long present = present().filter(task -> arns.contains(task.taskArn())).count();
     return Goal.of("lost tasks ended", arns.size() - present, arns.size());
   }
 

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -109,7 +110,7 @@ public final class Together {
       throws InterruptedException {
     int returning = instances / 20;
     List<String> left = IntStream.range(0, 2 * returning).mapToObj(fleet::instance).toList();
-    List<String> lost = new Standing(store.current()).tasksOn(left);
+    Set<String> lost = new Standing(store.current()).tasksOn(left);
     for (int i = 0; i < left.size(); i++) {
       fleet.stop(i);
       if (i >= returning) {

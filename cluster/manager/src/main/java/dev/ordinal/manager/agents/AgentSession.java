@@ -14,16 +14,17 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -49,7 +50,7 @@ public final class AgentSession {
   private final Duration heartbeat;
   private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
 
-  /** The last status sent for each task. */
+  /** The last status sent for each task, by ID. */
   private final Map<String, TaskStatus> told = new TreeMap<>();
 
   private long heartbeatNanos = System.nanoTime();
@@ -80,22 +81,34 @@ public final class AgentSession {
   /** The instance that the agent belongs to. */
   record Name(String cluster, String instance) {}
 
-  private enum Signal {
-    TASKS_CHANGED,
+  private sealed interface Signal {}
+
+  private record TaskChanged(String id) implements Signal {}
+
+  private enum General implements Signal {
+    ANY_TASK_CHANGED,
     ENDED
   }
 
-  void tasksChanged() {
-    signals.add(Signal.TASKS_CHANGED);
+  /** The task came to the instance, was told to stop, or has left. */
+  void taskChanged(String id) {
+    signals.add(new TaskChanged(id));
+  }
+
+  void anyTaskChanged() {
+    signals.add(General.ANY_TASK_CHANGED);
   }
 
   /** Tells the session that the connection is closed. */
   public void end() {
-    signals.add(Signal.ENDED);
+    signals.add(General.ENDED);
   }
 
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
   public void received(String text) {
+    if (!text.contains(Ack.REFUSAL)) {
+      return; // Nearly all are acknowledgements, which are not worth parsing.
+    }
     JsonNode frame;
     try {
       frame = JsonMapper.shared().readTree(text);
@@ -122,9 +135,11 @@ public final class AgentSession {
   void run(String connection) {
     presence.connected(name.cluster(), name.instance(), connection);
     try {
-      tell();
-      for (Signal next = next(connection); next != Signal.ENDED; next = next(connection)) {
-        tell();
+      List<Signal> due = List.of(General.ANY_TASK_CHANGED);
+      while (!due.contains(General.ENDED)) {
+        tell(due);
+        due = new ArrayList<>(List.of(next(connection)));
+        signals.drainTo(due);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -147,7 +162,7 @@ public final class AgentSession {
       }
       giveSignOfLife(connection);
       if (isDelayed) {
-        return Signal.TASKS_CHANGED;
+        return General.ANY_TASK_CHANGED;
       }
     }
   }
@@ -161,24 +176,48 @@ public final class AgentSession {
     }
   }
 
-  private void tell() {
+  private void tell(List<Signal> due) {
     Catalog catalog = store.latest();
+    if (due.contains(General.ANY_TASK_CHANGED)) {
+      isDelayed = false;
+      List<Task> all =
+          catalog.tasksOn(name.cluster(), name.instance()).stream().map(Versioned::value).toList();
+      told.keySet().retainAll(all.stream().map(Task::id).collect(Collectors.toSet()));
+      send(catalog, all);
+      return;
+    }
+    List<Task> changed = new ArrayList<>();
+    for (Signal signal : new LinkedHashSet<>(due)) {
+      if (signal instanceof TaskChanged(String id)) {
+        // Schedulers may start a task of the same name again, so one that has left is forgotten.
+        present(catalog, id).ifPresentOrElse(changed::add, () -> told.remove(id));
+      }
+    }
+    send(catalog, changed);
+  }
+
+  private Optional<Task> present(Catalog catalog, String id) {
+    return catalog
+        .task(name.cluster(), id)
+        .map(Versioned::value)
+        .filter(task -> !task.progress().isStopped() && task.instanceId().equals(name.instance()));
+  }
+
+  /** Sends those of {@code candidates} whose desired status the agent does not know. */
+  private void send(Catalog catalog, List<Task> candidates) {
     List<PayloadMessage.OfTask> tasks = new ArrayList<>();
-    Set<String> present = new HashSet<>();
     TaskMessages messages = new TaskMessages(store, catalog, secrets.get());
-    isDelayed = false;
-    for (Versioned<Task> each : catalog.tasksOn(name.cluster(), name.instance())) {
-      Task task = each.value();
-      present.add(task.taskArn());
+    for (Task task : candidates) {
+      String id = task.id();
       TaskStatus desired = task.progress().desiredStatus();
-      if (told.get(task.taskArn()) != desired) {
+      if (told.get(id) != desired) {
         try {
           messages
               .of(task)
               .ifPresentOrElse(
                   message -> {
                     tasks.add(message);
-                    told.put(task.taskArn(), desired);
+                    told.put(id, desired);
                   },
                   () -> isDelayed = true);
         } catch (OrdinalException | EcsException unavailable) {
@@ -188,7 +227,7 @@ public final class AgentSession {
               .setCause(unavailable)
               .log("the store did not answer about a task's secrets; trying again");
         } catch (RuntimeException fault) {
-          told.put(task.taskArn(), desired);
+          told.put(id, desired);
           // The instance's other tasks must still be sent.
           LOG.atError()
               .addKeyValue("task", task.taskArn())
@@ -197,7 +236,6 @@ public final class AgentSession {
         }
       }
     }
-    told.keySet().retainAll(present); // Schedulers may start a task of the same name again.
     if (!tasks.isEmpty()) {
       link.send(Payloads.frame(PayloadMessage.TYPE, payload(catalog, tasks)));
     }

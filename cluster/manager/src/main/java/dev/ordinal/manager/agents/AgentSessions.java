@@ -2,6 +2,7 @@ package dev.ordinal.manager.agents;
 
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
@@ -14,7 +15,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 
 /** The agents that are connected to this manager. */
-public final class AgentSessions implements ClusterStore.TaskListener {
+public final class AgentSessions {
   private final ClusterStore store;
   private final Presence presence;
   private final PeerManagers peers;
@@ -35,7 +36,7 @@ public final class AgentSessions implements ClusterStore.TaskListener {
   public static AgentSessions on(
       ClusterStore store, Presence presence, PeerManagers peers, Supplier<SecretReader> secrets) {
     AgentSessions sessions = new AgentSessions(store, presence, peers, secrets);
-    store.listen(sessions);
+    store.watch(sessions::tell);
     return sessions;
   }
 
@@ -107,16 +108,16 @@ public final class AgentSessions implements ClusterStore.TaskListener {
         .sum();
   }
 
-  @Override
-  public void tasksChanged(String cluster, String instance) {
-    AgentSession session = sessions.get(new AgentSession.Name(cluster, instance));
-    if (session != null) {
-      session.tasksChanged();
+  private void tell(Touched touched) {
+    if (touched.everything()) {
+      sessions.values().forEach(AgentSession::anyTaskChanged);
     }
-  }
-
-  @Override
-  public void anythingChanged() {
-    sessions.values().forEach(AgentSession::tasksChanged);
+    for (Touched.Assignment changed : touched.assignments()) {
+      AgentSession session =
+          sessions.get(new AgentSession.Name(changed.cluster(), changed.instance()));
+      if (session != null) {
+        session.taskChanged(changed.task());
+      }
+    }
   }
 }

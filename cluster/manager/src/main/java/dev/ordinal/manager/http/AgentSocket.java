@@ -4,11 +4,14 @@ import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.protocol.AgentPaths;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +20,14 @@ final class AgentSocket extends TextSocket {
   /** Several heartbeats. An agent that answers none of them is disconnected. */
   private static final int SILENCE_SECONDS = 90;
 
+  /** The least time between two pings: a third of that between heartbeats. */
+  private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final Function<AgentLink, @Nullable AgentSession> opening;
   private final boolean servesChannels;
   private Optional<ChannelMultiplexer> channels = Optional.empty();
   private @Nullable AgentSession session;
+  private volatile long pingedNanos;
 
   AgentSocket(boolean servesChannels, Function<AgentLink, @Nullable AgentSession> opening) {
     this.servesChannels = servesChannels;
@@ -32,6 +39,7 @@ final class AgentSocket extends TextSocket {
   public void handlerAdded(ChannelHandlerContext context) {
     var _ =
         context.pipeline().addBefore(context.name(), null, new ReadTimeoutHandler(SILENCE_SECONDS));
+    pingedNanos = context.executor().ticker().nanoTime() - PING_NANOS;
     if (servesChannels) {
       int limit = AgentPaths.CHANNELS_MAX;
       channels =
@@ -42,9 +50,7 @@ final class AgentSocket extends TextSocket {
             new AgentLink() {
               @Override
               public void send(String text) {
-                var _ = context.write(new TextWebSocketFrame(text));
-                // What is written says nothing about a machine without power; its answer does.
-                var _ = context.writeAndFlush(new PingWebSocketFrame());
+                AgentSocket.this.send(context, text);
               }
 
               @Override
@@ -57,6 +63,18 @@ final class AgentSocket extends TextSocket {
                 var _ = context.close();
               }
             });
+  }
+
+  /** What is written says nothing about a machine without power; its answer to a ping does. */
+  private void send(ChannelHandlerContext context, String text) {
+    var _ =
+        context.writeAndFlush(
+            new TextWebSocketFrame(Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8))));
+    long now = context.executor().ticker().nanoTime();
+    if (now - pingedNanos >= PING_NANOS) {
+      pingedNanos = now;
+      var _ = context.writeAndFlush(new PingWebSocketFrame());
+    }
   }
 
   @Override

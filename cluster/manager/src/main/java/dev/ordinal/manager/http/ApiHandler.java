@@ -5,6 +5,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
+import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
 import dev.ordinal.manager.listener.ErrorText;
 import dev.ordinal.manager.listener.HttpListener;
@@ -27,6 +28,7 @@ final class ApiHandler {
   private final CloudWatchLogs logs;
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
+  private final TaskUpdates reports;
   private final Repeats repeats = new Repeats();
 
   ApiHandler(ApiContext site, AgentChannels agents, Authorizer authorizer) {
@@ -34,6 +36,23 @@ final class ApiHandler {
     this.api = new EcsApi(site);
     this.webhooks = new WebhookHandler(new WebhookCalls(site.store()));
     this.authorizer = authorizer;
+    this.reports = site.store().taskUpdates();
+  }
+
+  /** In the text format of Prometheus. */
+  String metrics() {
+    return """
+    # HELP ordinal_manager_reports_total Reports of agents that changed a task.
+    # TYPE ordinal_manager_reports_total counter
+    ordinal_manager_reports_total %d
+    # HELP ordinal_manager_report_commits_total Transactions that stored these reports.
+    # TYPE ordinal_manager_report_commits_total counter
+    ordinal_manager_report_commits_total %d
+    # HELP ordinal_manager_reports_waiting Reports that are not stored yet.
+    # TYPE ordinal_manager_reports_waiting gauge
+    ordinal_manager_reports_waiting %d
+    """
+        .formatted(reports.stored(), reports.commits(), reports.waiting());
   }
 
   /**
@@ -97,7 +116,8 @@ final class ApiHandler {
     if (request.header("x-amz-target").startsWith(CloudWatchLogs.TARGET)) {
       return false; // Only its reading calls are served.
     }
-    String operation = request.header("x-amz-target").replaceFirst(".*\\.", "");
+    String target = request.header("x-amz-target");
+    String operation = target.substring(target.lastIndexOf('.') + 1);
     boolean looks = Stream.of("Describe", "List", "Get").anyMatch(operation::startsWith);
     return !looks && !request.method().equals("GET");
   }
@@ -126,7 +146,7 @@ final class ApiHandler {
    */
   private static long atLeast(SignedRequest request) {
     String text = request.header("x-ordinal-order");
-    if (!text.matches("\\d{0,18}")) {
+    if (!text.isEmpty() && !text.matches("\\d{1,18}")) {
       throw EcsException.invalid("X-Ordinal-Order is an order ID, not '%s'.", text);
     }
     return text.isEmpty() ? 0 : Long.parseLong(text);

@@ -109,7 +109,8 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
       workers.execute(() ->
           send(
               context,
-              HttpListener.answer(HttpResponseStatus.OK, METRICS, channels.metrics()),
+              HttpListener.answer(
+                  HttpResponseStatus.OK, METRICS, channels.metrics() + api.metrics()),
               keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);

@@ -72,7 +72,7 @@ class AgentSessionTest {
     await()
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {
-          session.tasksChanged();
+          session.anyTaskChanged();
           return heard.size() >= 3;
         });
     session.end();

@@ -7,9 +7,11 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AgentSocketTest {
@@ -25,8 +27,8 @@ class AgentSocketTest {
     agent.runScheduledPendingTasks();
   }
 
-  @Test
-  void anAgentThatAnswersNoPingIsDisconnected() {
+  @BeforeEach
+  void connect() {
     agent.freezeTime();
     agent
         .pipeline()
@@ -37,6 +39,20 @@ class AgentSocketTest {
                   link.complete(opened);
                   return null;
                 }));
+  }
+
+  @Test
+  void messagesInQuickSuccessionShareOnePing() {
+    List.of("a", "b", "c").forEach(link.join()::send);
+    assertThat(agent.outboundMessages())
+        .hasSize(4)
+        .filteredOn(PingWebSocketFrame.class::isInstance)
+        .hasSize(1);
+    assertThat(agent.finishAndReleaseAll()).isTrue();
+  }
+
+  @Test
+  void anAgentThatAnswersNoPingIsDisconnected() {
     for (int i = 0; i < 10; i++) {
       heartbeat();
       assertThat(agent.writeInbound(new PongWebSocketFrame())).isFalse();

@@ -28,6 +28,9 @@ public record Job(
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>("jobs", Job.class);
 
+  /** How the group of a job's tasks begins. */
+  public static final String GROUP = "job:";
+
   public Job {
     parts = List.copyOf(parts);
   }
@@ -44,7 +47,7 @@ public record Job(
 
   /** The group of its tasks. */
   public String group() {
-    return "job:" + name;
+    return GROUP + name;
   }
 
   public boolean isOver() {

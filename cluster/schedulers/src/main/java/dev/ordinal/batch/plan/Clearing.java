@@ -6,6 +6,7 @@ import static java.util.Comparator.comparingLong;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.scheduler.chain.Decision;
+import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
 import java.util.ArrayList;
@@ -35,12 +36,12 @@ final class Clearing {
 
   private final Candidate job;
   private final List<Candidate> others;
-  private final SortedMap<String, Instance> instances = new TreeMap<>();
+  private final Fleet instances;
 
-  Clearing(Candidate job, Collection<Candidate> jobs, Collection<Instance> instances) {
+  Clearing(Candidate job, Collection<Candidate> jobs, Fleet instances) {
     this.job = job;
     this.others = jobs.stream().filter(each -> !each.equals(job)).sorted(WEAKEST).toList();
-    instances.forEach(instance -> this.instances.put(instance.id(), instance));
+    this.instances = instances;
   }
 
   /** The instances to wait for until other jobs have ended; empty if waiting would not help. */
@@ -54,7 +55,7 @@ final class Clearing {
    * otherwise; empty if that would not help.
    */
   Optional<Way> byStopping() {
-    SortedMap<String, Instance> soon = without((_, part) -> part.is(JobTask.State.STOPPING));
+    Fleet soon = without((_, part) -> part.is(JobTask.State.STOPPING));
     List<String> places = places(soon, List.of());
     if (!isEnough(places)) {
       places =
@@ -83,8 +84,8 @@ final class Clearing {
    * Chooses an instance for each waiting task, as far as possible. The choices in {@code first} are
    * kept.
    */
-  private List<String> places(SortedMap<String, Instance> cleared, List<String> first) {
-    Planner planner = new Planner(cleared.values(), new Random(0));
+  private List<String> places(Fleet cleared, List<String> first) {
+    Planner planner = new Planner(cleared, new Random(0));
     List<String> places = new ArrayList<>(first);
     first.forEach(instance -> planner.placeOn(instance, job.need(), job.rules()));
     while (!isEnough(places)
@@ -95,19 +96,23 @@ final class Clearing {
   }
 
   /** The instances as they would be without certain tasks of other jobs. */
-  private SortedMap<String, Instance> without(BiPredicate<Job, JobTask> gone) {
-    SortedMap<String, Instance> after = new TreeMap<>(instances);
+  private Fleet without(BiPredicate<Job, JobTask> gone) {
+    Fleet after = instances;
     for (Candidate other : others) {
-      other.job().parts().stream()
-          .filter(part -> part.isPresent() && gone.test(other.job(), part))
-          .forEach(part -> after.computeIfPresent(part.place(), (_, each) -> less(each, other)));
+      for (JobTask part : other.job().parts()) {
+        if (part.isPresent() && gone.test(other.job(), part)) {
+          Optional<Instance> host = Optional.ofNullable(part.place()).flatMap(after::instance);
+          after = host.map(each -> less(each, other)).map(after::with).orElse(after);
+        }
+      }
     }
     return after;
   }
 
   /** The tasks that must stop to make room on these instances. */
-  private SortedMap<String, SortedSet<Integer>> stops(
-      SortedMap<String, Instance> soon, List<String> places) {
+  private SortedMap<String, SortedSet<Integer>> stops(Fleet fleet, List<String> places) {
+    SortedMap<String, Instance> soon = new TreeMap<>();
+    places.forEach(place -> soon.put(place, fleet.instance(place).orElseThrow()));
     SortedMap<String, SortedSet<Integer>> stops = new TreeMap<>();
     for (String place : places) {
       while (!fits(Objects.requireNonNull(soon.get(place))) && stopNext(place, soon, stops)) {}

@@ -14,6 +14,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Decision;
+import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
@@ -276,7 +277,7 @@ public final class QueuePlanner {
 
   /** Holds the part of the needed room that is free already. */
   private void hold(Applicant next, Way way) {
-    for (Instance instance : room.seenBy(next.candidate)) {
+    for (Instance instance : room.seenBy(next.candidate).instances()) {
       int tasks = way.places().getOrDefault(instance.id(), 0);
       Amount part =
           Amount.NONE.plus(next.candidate.need(), tasks).within(Amount.of(instance.free()));
@@ -291,9 +292,11 @@ public final class QueuePlanner {
    * stay.
    */
   private void keep(Set<String> chosen) {
-    planner =
-        new Planner(
-            room.instances().stream().filter(each -> !chosen.contains(each.id())).toList(), chance);
+    Fleet others = room.instances();
+    for (String id : chosen) {
+      others = others.without(id);
+    }
+    planner = new Planner(others, chance);
     for (Applicant each : applicants) {
       each.places.values().stream()
           .filter(instance -> !chosen.contains(instance))

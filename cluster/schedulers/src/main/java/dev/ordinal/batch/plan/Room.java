@@ -3,8 +3,11 @@ package dev.ordinal.batch.plan;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Planner;
 import java.util.List;
+import java.util.Random;
 import java.util.function.BiPredicate;
 
 /**
@@ -14,11 +17,7 @@ import java.util.function.BiPredicate;
  * @param near whether a job, by name, should first go to an instance, by ID. So copies of the
  *     scheduler that start different jobs do not choose the same instances
  */
-public record Room(List<Instance> instances, Amount all, BiPredicate<String, String> near) {
-  public Room {
-    instances = List.copyOf(instances);
-  }
-
+public record Room(Fleet instances, Amount all, BiPredicate<String, String> near) {
   /** Applies {@code choice} to instances near the job, if there are any. */
   Choice near(Job job, Choice choice) {
     return fitting -> {
@@ -29,12 +28,9 @@ public record Room(List<Instance> instances, Amount all, BiPredicate<String, Str
   }
 
   /** The instances as {@code candidate} sees them: the room held for it counts as free. */
-  List<Instance> seenBy(Candidate candidate) {
-    return instances.stream()
-        .map(instance -> {
-          Amount held = candidate.held().getOrDefault(instance.id(), Amount.NONE);
-          return instance.withRoom(held.cpu(), held.memory());
-        })
-        .toList();
+  Fleet seenBy(Candidate candidate) {
+    Planner planner = new Planner(instances, new Random(0));
+    candidate.held().forEach((id, held) -> planner.giveBack(id, held.cpu(), held.memory()));
+    return planner.fleet();
   }
 }

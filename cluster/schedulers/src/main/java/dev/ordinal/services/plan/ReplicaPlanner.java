@@ -1,5 +1,9 @@
 package dev.ordinal.services.plan;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toCollection;
+import static java.util.stream.Collectors.toList;
+
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -7,11 +11,15 @@ import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Pruner;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -173,6 +181,9 @@ final class ReplicaPlanner {
    * healthy task would stop in its place.
    */
   private List<Task> scaledIn() {
+    if (current.size() <= wanted) {
+      return List.of();
+    }
     List<Task> counted =
         current.stream()
             .filter(task -> !health.isUnhealthy(task, grace))
@@ -211,32 +222,34 @@ final class ReplicaPlanner {
             demand.rules().strategies(),
             demand.need(),
             tasks.stream().filter(situation::isHome).map(Task::instanceId).toList());
-    while (leaving.size() < Math.min(count, ServicePlan.STOPS_MAX) && !staying.isEmpty()) {
-      Task next = next(staying, pruner);
-      staying.remove(next);
-      leaving.add(next);
+    long most = Math.min(count, ServicePlan.STOPS_MAX);
+    for (List<Task> equals :
+        staying.stream().collect(groupingBy(this::worth, TreeMap::new, toList())).values()) {
+      equals.stream()
+          .filter(task -> !situation.isHome(task))
+          .limit(most - leaving.size())
+          .forEach(leaving::add);
+      leaving.addAll(pruned(equals, most - leaving.size(), pruner));
     }
     return leaving;
   }
 
-  /**
-   * Chooses the next task to stop; among equally valuable ones, the one that suits the strategies
-   * least.
-   */
-  private Task next(List<Task> staying, Pruner pruner) {
-    int lowest = staying.stream().mapToInt(this::worth).min().orElseThrow();
-    List<Task> candidates = staying.stream().filter(task -> worth(task) == lowest).toList();
-    Optional<Task> homeless =
-        candidates.stream().filter(task -> !situation.isHome(task)).findFirst();
-    if (homeless.isPresent()) {
-      return homeless.get();
+  /** Chooses up to {@code count} equally valuable tasks, those that suit the strategies least. */
+  private List<Task> pruned(List<Task> equals, long count, Pruner pruner) {
+    NavigableMap<String, Deque<Task>> byInstance =
+        equals.stream()
+            .filter(situation::isHome)
+            .collect(groupingBy(Task::instanceId, TreeMap::new, toCollection(ArrayDeque::new)));
+    List<Task> pruned = new ArrayList<>();
+    while (pruned.size() < count && !byInstance.isEmpty()) {
+      String instance = pruner.next(byInstance.navigableKeySet());
+      Deque<Task> there = Objects.requireNonNull(byInstance.get(instance));
+      pruned.add(there.removeFirst());
+      if (there.isEmpty()) {
+        byInstance.remove(instance);
+      }
     }
-    String instance =
-        pruner.next(new TreeSet<>(candidates.stream().map(Task::instanceId).toList()));
-    return candidates.stream()
-        .filter(task -> task.instanceId().equals(instance))
-        .findFirst()
-        .orElseThrow();
+    return pruned;
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  */
 public record ServicePlan(
     List<Starts> starts, List<Task> stops, State state, SortedSet<String> needed) {
-  static final int STOPS_MAX = 100;
+  public static final int STOPS_MAX = 100;
 
   public ServicePlan {
     starts = List.copyOf(starts);

@@ -1,5 +1,6 @@
 package dev.ordinal.services.plan;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
@@ -7,7 +8,6 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -30,7 +30,7 @@ public record Situation(
   public static final String ENVIRONMENT_GROUP = "daemon:";
 
   public Situation {
-    instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
+    instances = ImmutableSortedMap.copyOfSorted(instances);
     givenUp = Collections.unmodifiableSortedSet(new TreeSet<>(givenUp));
     busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
   }
@@ -59,6 +59,11 @@ public record Situation(
   boolean isReached(Task task) {
     Instance instance = instances.get(task.instanceId());
     return instance != null && instance.isAgentConnected();
+  }
+
+  /** Whether the instance of {@code task} will be given up unless its agent returns. */
+  public boolean mayBeLost(Task task) {
+    return !task.progress().isStopped() && !isReached(task) && isHome(task);
   }
 
   /** Whether {@code task} may stay on its instance. */

@@ -69,6 +69,11 @@ public final class Traffic {
     return tasks.stream().map(this::served).toList();
   }
 
+  /** Whether no target waits for the end of its draining time. */
+  public boolean isNoneDraining() {
+    return targets.values().stream().allMatch(Target::isRegistered);
+  }
+
   private Task served(Task task) {
     Target target = targets.get(task.id());
     if (target != null) {

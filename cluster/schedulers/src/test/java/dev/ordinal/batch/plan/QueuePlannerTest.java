@@ -9,6 +9,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -70,7 +71,7 @@ class QueuePlannerTest {
   private List<Turn> plan(Queue queue, BiPredicate<String, String> near) {
     return QueuePlanner.plan(
         queue,
-        new Room(instances, new Amount(10, 10), near),
+        new Room(Fleet.of(instances), new Amount(10, 10), near),
         jobs.stream()
             .map(job -> Candidate.of(job, GRADE, held.getOrDefault(job.name(), new TreeMap<>())))
             .toList(),

@@ -38,10 +38,17 @@ public record SchedulerGroup(List<String> addresses, NodePool cluster, OrderId r
    */
   public List<SchedulerReport> work(List<Member> members)
       throws InterruptedException, ExecutionException {
+    return work(members, () -> {});
+  }
+
+  /** The same; {@code ready} runs when the mirror is loaded, before any task is planned. */
+  public List<SchedulerReport> work(List<Member> members, Runnable ready)
+      throws InterruptedException, ExecutionException {
     try (OrdinalClient client = OrdinalClient.builder(addresses).name("mirror").build();
         SharedCluster shared = SharedCluster.open(client, cluster, registeredAt);
         ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+      ready.run();
       List<Future<SchedulerReport>> running =
           members.stream().map(member -> threads.submit(() -> schedule(member, shared))).toList();
       List<SchedulerReport> reports = new ArrayList<>();

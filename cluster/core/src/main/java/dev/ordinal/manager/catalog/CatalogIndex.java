@@ -1,0 +1,174 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Change;
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.scheduler.chain.Fleet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@linkplain ClusterIndex indexes} of all clusters in step with a mirror. A transaction
+ * costs as much as it changes, whatever the size of the cluster.
+ */
+final class CatalogIndex implements Consumer<MirrorEvent> {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogIndex.class);
+
+  private final Documents documents;
+  private final RecentRankings rankings = new RecentRankings();
+  private volatile Known known;
+
+  /**
+   * @param empty the mirror's view before the first event
+   */
+  CatalogIndex(Documents documents, Mirror.View empty) {
+    this.documents = documents;
+    this.known = new Known(empty, TreePMap.empty(), Touched.all(0));
+  }
+
+  /** A view, its indexes, and what the event that led to it changed. */
+  private record Known(
+      Mirror.View view, TreePMap<String, ClusterIndex> clusters, Touched touched) {}
+
+  /** The state up to the last event. */
+  Catalog catalog() {
+    return catalog(known.view());
+  }
+
+  /**
+   * A state that includes {@code heard}, whose events were all handled here. Its order ID may be
+   * higher than that of the last event if nothing changed in between.
+   */
+  Catalog catalog(Mirror.View heard) {
+    Known now = known;
+    boolean isNewer = now.view().order().isBefore(heard.order());
+    return new Indexed(isNewer ? heard : now.view(), documents, now.clusters());
+  }
+
+  /**
+   * The state at {@code order}, or the latest one if that is not later. It is derived from {@code
+   * near} if that is closer than the latest one.
+   */
+  Catalog catalogAt(OrdinalClient client, OrderId order, Catalog near) {
+    Known now = known;
+    Indexed from = new Indexed(now.view(), documents, now.clusters());
+    if (!order.isBefore(now.view().order())) {
+      return from;
+    }
+    if (near instanceof Indexed other
+        && other.view().history().equals(now.view().history())
+        && Math.abs(other.order() - order.value()) < from.order() - order.value()) {
+      from = other;
+    }
+    PastView past = PastView.read(client, from.view(), order);
+    IndexUpdate update = update(from.clusters, from.view()::get, past);
+    past.changedKeys().forEach(key -> update.changed(key, past.get(key).orElse(null)));
+    return new Indexed(past, documents, update.finish());
+  }
+
+  /** What the last event changed. */
+  Touched touched() {
+    return known.touched();
+  }
+
+  @Override
+  public void accept(MirrorEvent event) {
+    known =
+        switch (event) {
+          case MirrorEvent.Loaded(Mirror.View view) -> loaded(view);
+          case MirrorEvent.Changed(Mirror.View view, var _, List<Change> changes) ->
+              changedOrLoaded(view, changes);
+        };
+  }
+
+  private Known loaded(Mirror.View view) {
+    IndexUpdate update = update(TreePMap.empty(), _ -> Optional.empty(), view);
+    for (Keys kind : List.of(Keys.INSTANCES, Keys.TASKS)) {
+      view.scan(kind.under()).forEach(row -> update.changed(row.key(), row));
+    }
+    return new Known(view, update.finish(), Touched.all(view.order().value()));
+  }
+
+  /** Later changes build on this one, so it must never be skipped. */
+  private Known changedOrLoaded(Mirror.View view, List<Change> changes) {
+    try {
+      return changed(view, changes);
+    } catch (RuntimeException failure) {
+      LOG.atWarn().setCause(failure).log("a change could not be indexed; indexing all rows again");
+      return loaded(view);
+    }
+  }
+
+  private Known changed(Mirror.View view, List<Change> changes) {
+    IndexUpdate update = update(known.clusters(), known.view()::get, view);
+    for (Change change : changes) {
+      Content content = change.content();
+      update.changed(
+          change.key(), content == null ? null : new Row(change.key(), content, view.order()));
+    }
+    return new Known(view, update.finish(), update.touched());
+  }
+
+  private IndexUpdate update(
+      TreePMap<String, ClusterIndex> clusters,
+      Function<Key, Optional<Row>> before,
+      Mirror.View after) {
+    return new IndexUpdate(clusters, before, new Catalog(after, documents), rankings);
+  }
+
+  /** A catalog that answers from the indexes. */
+  private static final class Indexed extends Catalog {
+    private final TreePMap<String, ClusterIndex> clusters;
+
+    Indexed(Mirror.View view, Documents documents, TreePMap<String, ClusterIndex> clusters) {
+      super(view, documents);
+      this.clusters = clusters;
+    }
+
+    private ClusterIndex index(String cluster) {
+      return clusters.getOrDefault(cluster, ClusterIndex.EMPTY);
+    }
+
+    @Override
+    public Optional<InstanceState> instanceState(String cluster, String instance) {
+      return Optional.ofNullable(index(cluster).instances().get(instance))
+          .map(ClusterIndex.Entry::state);
+    }
+
+    @Override
+    public Optional<ContainerInstance> instance(String cluster, String instance) {
+      return instanceState(cluster, instance)
+          .map(InstanceState::instance)
+          .or(() -> super.instance(cluster, instance));
+    }
+
+    @Override
+    public Stream<InstanceState> instanceStatesFrom(String cluster, String first) {
+      return index(cluster).instances().tailMap(first, true).values().stream()
+          .map(ClusterIndex.Entry::state);
+    }
+
+    @Override
+    public Fleet fleet(String cluster) {
+      return index(cluster).fleet();
+    }
+
+    @Override
+    NavigableMap<String, TaskGroup> taskGroups(String cluster) {
+      return index(cluster).groups();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Group;
+import dev.ordinal.client.Guard;
+import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Operation;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.TransactionView;
+import dev.ordinal.client.Value;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects reads and writes as one group of a transaction that has several. */
+final class GroupView implements TransactionView {
+  private final ReadView source;
+  private final Group.Builder group = Group.builder();
+  private final Set<Key> keys = new HashSet<>();
+  private int operations;
+  private long valueBytes;
+
+  GroupView(ReadView source) {
+    this.source = source;
+  }
+
+  Group group() {
+    return group.build();
+  }
+
+  int operations() {
+    return operations;
+  }
+
+  long valueBytes() {
+    return valueBytes;
+  }
+
+  @Override
+  public HistoryId history() {
+    return source.history();
+  }
+
+  @Override
+  public OrderId order() {
+    return source.order();
+  }
+
+  @Override
+  public Optional<Row> get(Key key) {
+    if (keys.add(key)) {
+      group.read(key);
+    }
+    return source.get(key);
+  }
+
+  @Override
+  public Stream<Row> scan(KeyRange range) {
+    group.read(range);
+    return source.scan(range);
+  }
+
+  @Override
+  public void put(Key key, Value value) {
+    valueBytes += value.size();
+    operation(Operation.put(key, value));
+  }
+
+  @Override
+  public void delete(Key key) {
+    operation(Operation.delete(key));
+  }
+
+  @Override
+  public void deleteRange(KeyRange range) {
+    operation(Operation.deleteRange(range));
+  }
+
+  @Override
+  public void add(Key key, long delta) {
+    operation(Operation.add(key, delta));
+  }
+
+  @Override
+  public void operation(Operation operation) {
+    operations++;
+    group.operation(operation);
+  }
+
+  @Override
+  public void require(Guard guard) {
+    group.require(guard);
+  }
+
+  @Override
+  public void label(String name, String value) {
+    throw new UnsupportedOperationException("a label belongs to the whole transaction");
+  }
+}

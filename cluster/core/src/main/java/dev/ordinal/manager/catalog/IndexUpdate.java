@@ -1,0 +1,207 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Printable;
+import dev.ordinal.client.Row;
+import dev.ordinal.manager.catalog.Touched.Assignment;
+import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.scheduler.chain.Free;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies the changed rows between two views to the indexes, and notes what they concern. */
+final class IndexUpdate {
+  private static final Logger LOG = LoggerFactory.getLogger(IndexUpdate.class);
+
+  /** The parts of {@code ecs/KIND/CLUSTER/NAME}. */
+  private static final int NAMED = 4;
+
+  private final Function<Key, Optional<Row>> before;
+  private final Catalog after;
+  private final RecentRankings rankings;
+  private TreePMap<String, ClusterIndex> clusters;
+
+  private final Map<Name, InstanceRows> patched = new HashMap<>();
+  private final Set<Name> toRead = new HashSet<>();
+
+  private final Set<Name> tasks = new LinkedHashSet<>();
+  private final Set<Name> groups = new LinkedHashSet<>();
+  private final Set<Name> instances = new LinkedHashSet<>();
+  private final Set<Name> freed = new LinkedHashSet<>();
+  private final Set<Name> services = new LinkedHashSet<>();
+  private final List<Assignment> assignments = new ArrayList<>();
+  private final List<Key> others = new ArrayList<>();
+
+  /**
+   * @param clusters the indexes of the earlier view
+   * @param before finds the rows of that view
+   * @param after has no index
+   */
+  IndexUpdate(
+      TreePMap<String, ClusterIndex> clusters,
+      Function<Key, Optional<Row>> before,
+      Catalog after,
+      RecentRankings rankings) {
+    this.clusters = clusters;
+    this.before = before;
+    this.after = after;
+    this.rankings = rankings;
+  }
+
+  /** Applies one change; {@code row} is null if the key was deleted. */
+  void changed(Key key, @Nullable Row row) {
+    List<String> parts = Keys.parts(key);
+    Keys kind = Keys.kind(parts.get(1)).orElse(null);
+    if (kind == Keys.SCHEDULERS || kind == Keys.COUNTS || kind == Keys.ALONE) {
+      return;
+    } else if (parts.size() < NAMED) {
+      others.add(key);
+      return;
+    }
+    Name name = new Name(parts.get(2), parts.get(3));
+    if ((kind == Keys.PLACED || kind == Keys.FREE) && entry(name).isEmpty()) {
+      toRead.add(name); // It is new, or was left out because of a malformed row.
+    }
+    switch (kind) {
+      case TASKS -> task(name, key, row);
+      case PLACED -> placed(name, parts.getLast(), key, row);
+      case FREE -> rows(name).ifPresent(it -> patched.put(name, it.withFree(parts.getLast(), row)));
+      case PORTS, GPUS -> toRead.add(name);
+      case INSTANCES, AGENTS -> {
+        toRead.add(name);
+        instances.add(name);
+      }
+      case SERVICES, TARGETS -> services.add(name);
+      case null, default -> other(kind, name, key);
+    }
+  }
+
+  private void other(@Nullable Keys kind, Name name, Key key) {
+    others.add(key);
+    if (kind == Keys.HELD) {
+      freed.add(name);
+    } else if (kind == Keys.PROTECTED) {
+      after
+          .view()
+          .get(Keys.TASKS.key(name.cluster(), name.name()))
+          .flatMap(after.documents()::head)
+          .ifPresent(task -> groups.add(new Name(name.cluster(), task.group())));
+    } else if (ServiceRecords.has(key)) {
+      services.add(name);
+    }
+  }
+
+  private void task(Name name, Key key, @Nullable Row row) {
+    tasks.add(name);
+    ClusterIndex index = index(name.cluster());
+    String id = name.name();
+    TaskHead now = row == null ? null : after.documents().head(row).orElse(null);
+    boolean wasLive = now != null && index.group(now.group()).live().contains(id);
+    TaskHead old = wasLive ? null : before.apply(key).flatMap(after.documents()::head).orElse(null);
+    if (old != null) {
+      groups.add(new Name(name.cluster(), old.group()));
+      index = index.withGroup(old.group(), index.group(old.group()).without(id));
+    }
+    if (now != null) {
+      groups.add(new Name(name.cluster(), now.group()));
+      if (!wasLive || now.isStopped()) {
+        index = index.withGroup(now.group(), index.group(now.group()).with(id, now));
+      }
+    }
+    clusters = clusters.plus(name.cluster(), index);
+  }
+
+  private void placed(Name instance, String task, Key key, @Nullable Row row) {
+    Optional<InstanceRows> old = rows(instance);
+    Optional<InstanceRows> now = Optional.empty();
+    try {
+      now = old.map(rows -> rows.withTask(key, row, after.documents()));
+    } catch (RuntimeException malformed) {
+      toRead.add(instance);
+    }
+    now.ifPresent(rows -> patched.put(instance, rows));
+    Optional<Boolean> wasToRun = old.flatMap(rows -> rows.task(key)).map(Placed::isToRun);
+    Optional<Boolean> isToRun = now.flatMap(rows -> rows.task(key)).map(Placed::isToRun);
+    if (old.isEmpty() || !wasToRun.equals(isToRun)) {
+      assignments.add(new Assignment(instance.cluster(), instance.name(), task));
+      if (wasToRun.isPresent()) {
+        freed.add(instance);
+      }
+    }
+  }
+
+  private Optional<InstanceRows> rows(Name instance) {
+    return Optional.ofNullable(patched.get(instance))
+        .or(() -> entry(instance).map(ClusterIndex.Entry::rows));
+  }
+
+  private Optional<ClusterIndex.Entry> entry(Name instance) {
+    return Optional.ofNullable(index(instance.cluster()).instances().get(instance.name()));
+  }
+
+  private ClusterIndex index(String cluster) {
+    ClusterIndex known = clusters.get(cluster);
+    return known == null ? ClusterIndex.empty(rankings.of(cluster)) : known;
+  }
+
+  /** Returns the indexes of the later view. Call it once, after all changes. */
+  TreePMap<String, ClusterIndex> finish() {
+    patched.keySet().removeAll(toRead);
+    patched.forEach((name, rows) -> replaceOrDrop(name, () -> rows));
+    toRead.forEach(name -> replaceOrDrop(name, () -> read(name)));
+    return clusters;
+  }
+
+  private @Nullable InstanceRows read(Name name) {
+    Optional<Row> row = after.view().get(Keys.INSTANCES.key(name.cluster(), name.name()));
+    return row.map(it -> InstanceRows.read(after, name.cluster(), it)).orElse(null);
+  }
+
+  /** A malformed row must not keep the rest of its transaction from being indexed. */
+  private void replaceOrDrop(Name name, Supplier<@Nullable InstanceRows> rows) {
+    try {
+      replace(name, rows.get());
+    } catch (RuntimeException malformed) {
+      replace(name, null);
+      LOG.atWarn()
+          .addKeyValue("cluster", Printable.of(name.cluster()))
+          .addKeyValue("instance", Printable.of(name.name()))
+          .setCause(malformed)
+          .log("an instance has a malformed row; it is left out until that is corrected");
+    }
+  }
+
+  private void replace(Name name, @Nullable InstanceRows rows) {
+    Optional<Free> old = entry(name).map(entry -> entry.state().free());
+    clusters = clusters.plus(name.cluster(), index(name.cluster()).withInstance(name.name(), rows));
+    Optional<Free> now = entry(name).map(entry -> entry.state().free());
+    if (old.isPresent() && now.isPresent() && hasMore(now.get(), old.get())) {
+      freed.add(name);
+    }
+  }
+
+  private static boolean hasMore(Free now, Free old) {
+    return now.cpu() > old.cpu()
+        || now.memory() > old.memory()
+        || now.gpus() > old.gpus()
+        || !now.takenPorts().containsAll(old.takenPorts());
+  }
+
+  /** What has changed, once the update is {@linkplain #finish finished}. */
+  Touched touched() {
+    return new Touched(
+        after.order(), false, tasks, groups, instances, freed, services, assignments, others);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.ordinal.manager.catalog;
+
+import com.google.common.collect.Lists;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import java.util.List;
+import java.util.Optional;
+
+/** Deletes the rows that are no longer needed. */
+record Sweep(ClusterStore store, OrdinalClient client) {
+  /** In one transaction. */
+  private static final int FORGOTTEN_MAX = 1_000;
+
+  /** See {@link ClusterStore#forget}. */
+  int forget(Moment moment) {
+    int all = 0;
+    for (Cluster cluster : store.latest().clusters()) {
+      all += forgetServices(cluster.clusterName(), moment);
+    }
+    all += forgetEnded(store.current(), moment);
+    Catalog unused = store.current();
+    delete(unused, DeletedDefinitions.unused(unused, moment));
+    Catalog left = store.current();
+    delete(left, new Leftovers(left).orphans());
+    return all;
+  }
+
+  /** Keeps what was written since {@code seen}. What is refused waits for the next time. */
+  private void delete(Catalog seen, List<Key> keys) {
+    for (List<Key> some : Lists.partition(keys, FORGOTTEN_MAX)) {
+      Transaction.Builder deletions = Transaction.reading(seen.view());
+      some.forEach(deletions::delete);
+      boolean _ = store.isDone(client.commit(deletions.build()));
+    }
+  }
+
+  /** One by one, and as they were read: a service can be created again at any time. */
+  private int forgetServices(String cluster, Moment moment) {
+    List<Service> gone =
+        store.latest().services(cluster).filter(each -> each.isGoneSince(moment)).toList();
+    gone.forEach(service ->
+        store.changeIf(
+            now -> now.service(cluster, service.serviceName()).equals(Optional.of(service)),
+            draft -> draft.deleteService(cluster, service.serviceName())));
+    return gone.size();
+  }
+
+  private int forgetEnded(Catalog seen, Moment moment) {
+    List<Key> old = new Leftovers(seen).endedBefore(moment);
+    delete(seen, old);
+    return old.size();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.ordinal.scheduler.chain;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps rankings from one plan to the next, so that a plan ranks only the instances that have
+ * changed. It affects the cost of a plan, never its result, and may drop any entry.
+ */
+public interface RankingCache {
+  /** Keeps nothing. */
+  RankingCache NONE =
+      new RankingCache() {
+        @Override
+        public @Nullable Ranking get(Ranking.Criteria criteria) {
+          return null;
+        }
+
+        @Override
+        public void put(Ranking.Criteria criteria, Ranking ranking) {}
+      };
+
+  /** A ranking that was put with equal criteria; null if there is none. */
+  @Nullable Ranking get(Ranking.Criteria criteria);
+
+  void put(Ranking.Criteria criteria, Ranking ranking);
+}

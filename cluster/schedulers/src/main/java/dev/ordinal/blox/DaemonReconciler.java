@@ -1,0 +1,172 @@
+package dev.ordinal.blox;
+
+import com.google.common.collect.Lists;
+import dev.ordinal.blox.model.DaemonDeployment;
+import dev.ordinal.blox.model.Environment;
+import dev.ordinal.blox.plan.DaemonPlan;
+import dev.ordinal.blox.plan.DaemonPlanner;
+import dev.ordinal.kit.Reconciler;
+import dev.ordinal.kit.Shares;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.services.TaskFacts;
+import dev.ordinal.services.plan.Health;
+import dev.ordinal.services.plan.Situation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Starts and stops the daemons of each environment whose record, tasks or instances have changed.
+ * Any number can run at the same time: if another copy was faster, a decision is refused.
+ */
+public final class DaemonReconciler implements Reconciler {
+  /** In one transaction. */
+  private static final int TASKS_MAX = 100;
+
+  /** The limit of starts for one environment in one pass, so that others get their turn. */
+  private static final int STARTS_MAX = 500;
+
+  private final TaskLauncher launcher;
+  private final ClusterStore store;
+  private final Duration healthyAfter;
+
+  /** Uses the store and the clock of {@code launcher}. */
+  public DaemonReconciler(TaskLauncher launcher, Duration healthyAfter) {
+    this.launcher = launcher;
+    this.store = launcher.store();
+    this.healthyAfter = healthyAfter;
+  }
+
+  @Override
+  public List<Name> all(Catalog seen) {
+    return seen.all(Environment.SHELF).stream().map(DaemonReconciler::item).toList();
+  }
+
+  @Override
+  public List<Name> affected(Catalog seen, Touched change) {
+    Stream<String> owners =
+        change.groups().stream()
+            .map(Name::name)
+            .filter(group -> Environment.isDaemon(group) && !group.contains("/"))
+            .map(group -> group.substring(Situation.ENVIRONMENT_GROUP.length()));
+    return Stream.concat(change.on(Environment.SHELF).stream(), owners)
+        .flatMap(name -> seen.on(Environment.SHELF, name).stream())
+        .map(DaemonReconciler::item)
+        .toList();
+  }
+
+  private static Name item(Environment environment) {
+    return new Name(environment.clusterName(), environment.name());
+  }
+
+  @Override
+  public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+    return seen.on(Environment.SHELF, item.name())
+        .filter(environment -> environment.present().isPresent() && item(environment).equals(item))
+        .map(environment -> reconcile(seen, environment, shares))
+        .orElse(Revisit.NEVER);
+  }
+
+  private Revisit reconcile(Catalog seen, Environment environment, Shares shares) {
+    String cluster = environment.clusterName();
+    TaskFacts facts = new TaskFacts(seen, new Moment(launcher.clock().millis()));
+    Map<String, TaskDefinition> definitions = new HashMap<>();
+    DaemonPlan plan =
+        DaemonPlanner.plan(
+            environment,
+            arn -> definitions.computeIfAbsent(arn, _ -> seen.definition(arn).orElseThrow()),
+            seen.forPlacement(cluster),
+            seen.tasks(cluster, environment.group()),
+            new Health(facts.now(), healthyAfter, facts::checkTime));
+    List<Launch> launches = launches(seen, environment, plan, shares);
+    boolean areStarted =
+        Lists.partition(launches, TASKS_MAX).stream()
+            .allMatch(
+                batch -> isAsSeen(store.latest(), environment) && store.launch(seen, batch, false));
+    settle(seen, environment, plan);
+    if (!areStarted || launches.size() == STARTS_MAX || plan.stops().size() > TASKS_MAX) {
+      return Revisit.NEXT;
+    }
+    // The daemon of a draining instance waits for the tasks of others.
+    boolean isSettled =
+        plan.starts().isEmpty()
+            && plan.stops().isEmpty()
+            && !plan.isUnderway()
+            && plan.failed().isEmpty()
+            && seen.fleet(cluster).hosting(environment.group()).stream()
+                .allMatch(Instance::takesTasks);
+    return isSettled ? Revisit.WITH_INSTANCES : Revisit.SOON;
+  }
+
+  private static boolean isAsSeen(Catalog now, Environment seen) {
+    return now.on(Environment.SHELF, seen.name()).equals(Optional.of(seen));
+  }
+
+  private List<Launch> launches(
+      Catalog seen, Environment environment, DaemonPlan plan, Shares shares) {
+    List<Launch> launches = new ArrayList<>();
+    for (DaemonDeployment deployment : environment.deployments()) {
+      TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
+      TaskTemplate daemon =
+          TaskTemplate.of(
+              environment.clusterName(),
+              definition,
+              DaemonPlanner.rules(environment, definition),
+              deployment.id());
+      plan.starts()
+          .getOrDefault(deployment.id(), new TreeMap<>())
+          .forEach((instance, origin) -> {
+            if (launches.size() < STARTS_MAX && shares.has(environment.name() + "/" + instance)) {
+              launches.add(launcher.launch(daemon, TaskTemplate.id(origin, 0), List.of(instance)));
+            }
+          });
+    }
+    return launches;
+  }
+
+  /** Stores the result unless the environment has changed, as another deployment may count now. */
+  private void settle(Catalog catalog, Environment seen, DaemonPlan plan) {
+    List<String> failed =
+        plan.failed().stream()
+            .map(instance -> catalog.instanceArn(launcher.realm(), seen.clusterName(), instance))
+            .toList();
+    Environment found = seen.found(plan.isUnderway(), failed);
+    if (plan.stops().isEmpty() && found.equals(seen)) {
+      return;
+    }
+    boolean _ =
+        store.changeIf(
+            now -> isAsSeen(now, seen),
+            draft -> {
+              plan.stops().stream().limit(TASKS_MAX).forEach(task -> stop(draft, task));
+              if (!found.equals(seen)) {
+                draft.put(Environment.SHELF, seen.name(), found);
+              }
+            });
+  }
+
+  private static void stop(Draft draft, Task task) {
+    if (task.progress().healthStatus() == HealthStatus.UNHEALTHY) {
+      draft.stop(task.clusterName(), task.id(), Health.FAILED_CONTAINER_CHECKS);
+    } else {
+      draft.stop(task);
+    }
+  }
+}

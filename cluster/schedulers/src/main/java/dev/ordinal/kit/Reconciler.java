@@ -1,0 +1,41 @@
+package dev.ordinal.kit;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Touched.Name;
+import java.util.List;
+
+/**
+ * A scheduler whose work consists of independent items, such as services. A {@link ReconcileLoop}
+ * calls it, from one thread, for the items that a change affects.
+ */
+public interface Reconciler {
+  /** All items. They are reconciled at the start, and now and then as a safety net. */
+  List<Name> all(Catalog seen);
+
+  /**
+   * The items that a transaction affects, including deleted ones.
+   *
+   * @param seen includes the transaction, and may be later
+   */
+  List<Name> affected(Catalog seen, Touched change);
+
+  /**
+   * Takes the next step for an item, which may no longer exist.
+   *
+   * @param shares what this copy of the scheduler should start
+   */
+  Revisit reconcile(Catalog seen, Name item, Shares shares);
+
+  /** When to reconcile an item again, besides after a change that affects it. */
+  enum Revisit {
+    /** It is as requested. */
+    NEVER,
+    /** When an instance of its cluster joins, leaves or changes. */
+    WITH_INSTANCES,
+    /** Also when room becomes free there, and after 1 to 10 s, as time may end a wait. */
+    SOON,
+    /** After the next change of anything: work is left, or a commit was refused. */
+    NEXT
+  }
+}

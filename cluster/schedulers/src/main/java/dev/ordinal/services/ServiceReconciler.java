@@ -1,0 +1,230 @@
+package dev.ordinal.services;
+
+import dev.ordinal.kit.Reconciler;
+import dev.ordinal.kit.Shares;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.services.plan.DeploymentMonitor;
+import dev.ordinal.services.plan.DeploymentMonitor.Decision;
+import dev.ordinal.services.plan.Health;
+import dev.ordinal.services.plan.ServicePlan;
+import dev.ordinal.services.plan.ServicePlanner;
+import dev.ordinal.services.plan.Situation;
+import dev.ordinal.services.plan.Starts;
+import dev.ordinal.services.plan.TargetPlan;
+import dev.ordinal.services.plan.Traffic;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Takes the next step for each service whose records, tasks or instances have changed. */
+public final class ServiceReconciler implements Reconciler, AutoCloseable {
+  /** The item that deletes the details of services that are gone. */
+  private static final Name ORPHANS = new Name("", "");
+
+  /** How the group of a service's tasks begins. */
+  private static final String GROUP = "service:";
+
+  private final ClusterStore store;
+  private final InstantSource clock;
+  private final ServiceTasks tasks;
+  private final ServiceScheduler.Pace pace;
+  private final LostInstances lost = new LostInstances();
+  private final PortCheck ports = new PortCheck();
+
+  /** Uses the store and the clock of {@code launcher}. */
+  public ServiceReconciler(TaskLauncher launcher, ServiceScheduler.Pace pace) {
+    this.store = launcher.store();
+    this.clock = launcher.clock();
+    this.tasks = new ServiceTasks(launcher, clock);
+    this.pace = pace;
+  }
+
+  @Override
+  public List<Name> all(Catalog seen) {
+    Stream<Name> services =
+        seen.clusters().stream()
+            .flatMap(cluster -> seen.services(cluster.clusterName()))
+            .map(service -> new Name(service.clusterName(), service.serviceName()));
+    return Stream.concat(services, Stream.of(ORPHANS)).toList();
+  }
+
+  @Override
+  public List<Name> affected(Catalog seen, Touched change) {
+    List<Name> services = new ArrayList<>(change.services());
+    if (services.stream().anyMatch(each -> seen.service(each.cluster(), each.name()).isEmpty())) {
+      services.add(ORPHANS);
+    }
+    change.groups().forEach(group -> addOwner(group.cluster(), group.name(), services));
+    for (Name instance : change.instances()) {
+      seen.instanceState(instance.cluster(), instance.name()).stream()
+          .flatMap(state -> state.tasks().stream())
+          .forEach(task -> addOwner(instance.cluster(), task.group(), services));
+    }
+    return services;
+  }
+
+  /** RunTask accepts any group, also one that no service can have. */
+  private static void addOwner(String cluster, String group, List<Name> services) {
+    if (group.startsWith(GROUP) && !group.contains("/")) {
+      services.add(new Name(cluster, group.substring(GROUP.length())));
+    }
+  }
+
+  @Override
+  public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+    if (item.equals(ORPHANS)) {
+      ServiceRecords.deleteOrphans(store, seen);
+      return Revisit.NEVER;
+    }
+    String cluster = item.cluster();
+    Optional<Service> service = seen.service(cluster, item.name());
+    if (service.isEmpty()) {
+      return Revisit.NEVER;
+    }
+    TaskFacts facts = new TaskFacts(seen, new Moment(clock.millis()));
+    Health health = new Health(facts.now(), pace.healthyAfter(), facts::checkTime);
+    Supplier<List<InstanceState>> instances = () -> seen.instanceStates(cluster);
+    SortedSet<String> busy =
+        service.get().isDaemon()
+            ? facts.busy(instances.get(), seen.services(cluster).toList())
+            : new TreeSet<>();
+    Situation situation =
+        lost.situation(cluster, instances, seen.fleet(cluster), health)
+            .with(busy, facts::isProtected);
+    List<Task> own = seen.tasks(cluster, service.get().group());
+    return new Pass(facts, service.get(), own, situation).run(shares);
+  }
+
+  /** One look at one service. */
+  private final class Pass {
+    private final TaskFacts facts;
+    private final Catalog seen;
+    private final ManagedService managed;
+    private final List<Task> own;
+    private final Situation situation;
+    private final ServiceEvents events;
+    private final ServiceSteps steps;
+    private final Traffic traffic;
+
+    private Pass(TaskFacts facts, Service service, List<Task> own, Situation situation) {
+      this.facts = facts;
+      this.seen = facts.seen();
+      this.managed = ServiceRecords.joined(seen, service);
+      this.own = own;
+      this.situation = situation;
+      this.events = new ServiceEvents(store, clock, managed);
+      this.steps = new ServiceSteps(events);
+      this.traffic = new Traffic(managed, seen.targets(service), pace.draining(), facts::isOnHost);
+    }
+
+    /** A change of the deployment ends the pass, so that no task starts after it has failed. */
+    private Revisit run(Shares shares) {
+      Service service = managed.service();
+      List<Task> served = traffic.asServed(own);
+      if (!service.isActive()) {
+        ServicePlan plan = ServicePlanner.end(served, situation);
+        Revisit next = carryOut(plan, shares);
+        steps.settle(own, plan);
+        return next;
+      } else if (!ServiceRecords.isStored(seen, managed)) {
+        events.decide(managed, List.of());
+        return Revisit.NEXT;
+      }
+      ServiceDemand demand = ServiceDemand.ofAll(service, seen::definition);
+      DeploymentMonitor monitor =
+          new DeploymentMonitor(
+              situation.health(), facts::version, arn -> seen.definition(arn).isPresent());
+      Optional<Decision> failures = monitor.review(managed, served, desiredCount(demand));
+      if (failures.isPresent()) {
+        decide(failures.get());
+        return Revisit.NEXT;
+      }
+      ServicePlan plan =
+          ServicePlanner.plan(
+              managed,
+              demand,
+              served,
+              task -> Needs.of(task, definition(task.taskDefinitionArn())),
+              situation);
+      Revisit next = carryOut(plan, shares);
+      if (plan.state() == ServicePlan.State.CROWDED) {
+        steps.crowded(demand, situation);
+      }
+      monitor.complete(managed, plan).ifPresentOrElse(this::decide, () -> steps.settle(own, plan));
+      return next;
+    }
+
+    private long desiredCount(ServiceDemand demand) {
+      return managed.service().isDaemon()
+          ? demand.daemonPlaces(situation.instances().values()).size()
+          : managed.service().desiredCount();
+    }
+
+    private void decide(Decision decision) {
+      events.decide(decision.service(), decision.events());
+    }
+
+    private Revisit carryOut(ServicePlan plan, Shares shares) {
+      TargetPlan targets = traffic.plan(own, plan.stops(), situation);
+      int others = 0;
+      boolean isWorkLeft =
+          plan.stops().size() == ServicePlan.STOPS_MAX && !targets.stops().isEmpty();
+      for (Starts starts : plan.starts()) {
+        ServiceTasks.Result result = tasks.start(seen, managed, starts, others, shares);
+        steps.started(result);
+        isWorkLeft |= result.tasks().size() == ServiceTasks.STARTS_MAX;
+        others += starts.count();
+      }
+      List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());
+      stops.addAll(traffic.failed(new TargetChanges(events, ports).apply(targets)));
+      steps.stop(stops, facts::isProtected);
+      if (isWorkLeft) {
+        return Revisit.NEXT;
+      } else if (!isSettled(plan, targets)) {
+        return Revisit.SOON;
+      }
+      return managed.service().isDaemon() ? Revisit.WITH_INSTANCES : Revisit.NEVER;
+    }
+
+    /** Whether neither time nor the tasks of others can call for another step. */
+    private boolean isSettled(ServicePlan plan, TargetPlan targets) {
+      return (plan.state() == ServicePlan.State.STEADY || plan.state() == ServicePlan.State.OVER)
+          && targets.stops().isEmpty()
+          && targets.ready().isEmpty()
+          && targets.gone().isEmpty()
+          && traffic.isNoneDraining()
+          && situation.busy().isEmpty()
+          // A daemon's protected task may be kept where it is no longer wanted.
+          && !(managed.service().isDaemon() && own.stream().anyMatch(facts::isProtected))
+          && own.stream().noneMatch(situation::mayBeLost);
+    }
+
+    /** A revision is not deleted while a service or a task uses it. */
+    private TaskDefinition definition(String arn) {
+      return seen.definition(arn).orElseThrow();
+    }
+  }
+
+  @Override
+  public void close() {
+    ports.close();
+  }
+}
