@@ -203,6 +203,14 @@ final class Chromium implements AutoCloseable {
             """));
   }
 
+  /** The processes of the browsers that this JVM has started. */
+  Stream<ProcessHandle> processes() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().command().orElse("").endsWith("/" + DRIVER.getFileName()))
+        .flatMap(ProcessHandle::descendants);
+  }
+
   boolean scrollsSideways() {
     return Boolean.TRUE.equals(run("return document.documentElement.scrollWidth > innerWidth"));
   }

@@ -1,30 +1,32 @@
 package dev.ordinal.browser;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.agent.SimulatedFleet;
-import dev.ordinal.agent.runtime.ContainerLifetime;
+import com.google.common.math.Quantiles;
+import com.google.common.math.Stats;
+import dev.ordinal.client.Subscription;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
-import java.net.URI;
-import java.net.http.HttpClient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Measures the console on a large cluster: pages and interactions in the browser, and the rate of
@@ -37,122 +39,154 @@ import tools.jackson.databind.JsonNode;
     matches = "\\d+",
     disabledReason = "it takes minutes: give -Dordinal.instances=10000")
 class ConsoleSpeedTest {
-  private static final int TASKS_AN_INSTANCE = 10;
-  private static final int JOINING_AT_ONCE = 500;
-  private static final int CALLERS = 16;
+  private static final Path REPORT = Path.of("target/console-speed.txt");
+
+  /** Fixed, because the replicas in a kept folder know each other by their ports. */
+  private static final int STORE_PORT = 17_411;
+
+  private static final int LOADS = 3;
+  private static final int EARLIER_REPLACEMENTS = 200;
+  private static final long REPLACEMENT_MILLIS = 200;
+  private static final Duration SETTLING = Duration.ofMillis(500);
 
   private final int instances = Integer.getInteger("ordinal.instances", 0);
-  private final Duration round = Duration.ofSeconds(Integer.getInteger("ordinal.seconds", 20));
-  private final List<String> report = new ArrayList<>();
+  private final int rounds = Integer.getInteger("ordinal.rounds", 8);
+  private final Duration window = Duration.ofSeconds(Integer.getInteger("ordinal.seconds", 5));
 
   @Test
   void measures(@TempDir Path folder) throws Exception {
     Chromium.assumeInstalled();
-    Launcher launcher = OrdinalProcess.launcher(folder, "-Xmx2g -XX:+UseG1GC");
+    Files.writeString(REPORT, "");
+    Launcher launcher = launcher(folder);
+    Path data = Path.of(System.getProperty("ordinal.data", folder.resolve("data").toString()));
     try (LocalCluster store =
-            LocalCluster.start(
-                launcher, LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3), true);
-        OrdinalProcess manager =
-            new OrdinalProcess(
-                launcher,
-                folder.resolve("manager"),
-                "manager",
-                addresses(store),
-                "--listen=127.0.0.1:0",
-                "--instances-max=" + instances);
-        HttpClient http = HttpClient.newHttpClient()) {
-      URI endpoint = URI.create(manager.urlAfter("ready at"));
-      try (SimulatedFleet fleet =
-              new SimulatedFleet("default", List.of(endpoint), ContainerLifetime.ENDLESS);
-          CommitLoad load = new CommitLoad(store.addresses(), new Ecs(http, endpoint))) {
-        fill(new Ecs(http, endpoint), fleet);
-        compare(load, launcher, folder, store);
-      }
-    } finally {
-      Files.write(Path.of("target/console-speed.txt"), report);
+            LocalCluster.start(launcher, LocalCluster.Layout.from(data, STORE_PORT, 3), false);
+        LargeCluster cluster = new LargeCluster(store.addresses(), instances);
+        ScheduledExecutorService churn = Executors.newSingleThreadScheduledExecutor()) {
+      cluster.fill();
+      IntStream.range(0, EARLIER_REPLACEMENTS).forEach(_ -> cluster.replaceATask());
+      Future<?> replacing =
+          churn.scheduleWithFixedDelay(
+              cluster::replaceATask, 0, REPLACEMENT_MILLIS, TimeUnit.MILLISECONDS);
+      measure(launcher, folder, store.addresses(), cluster.halfway());
+      assertThat(replacing).as("the replacing of tasks").isNotDone();
     }
   }
 
-  private void compare(CommitLoad load, Launcher launcher, Path folder, LocalCluster store)
+  private static Launcher launcher(Path folder) throws IOException {
+    String script = System.getProperty("ordinal.launcher");
+    return script == null
+        ? OrdinalProcess.launcher(folder, "-Xmx2g -XX:+UseG1GC")
+        : new Launcher(List.of(script), List.of());
+  }
+
+  private void measure(Launcher launcher, Path folder, List<String> store, long halfway)
       throws Exception {
-    double _ = load.rate(round); // warms up
-    double before = load.rate(round);
-    double open;
+    long start = System.nanoTime();
     try (OrdinalProcess console =
             new OrdinalProcess(
                 launcher,
                 folder.resolve("console"),
                 "console",
-                addresses(store),
+                "--addresses=" + String.join(",", store),
                 "--listen=127.0.0.1:0");
-        Chromium browser = new Chromium(console.urlAfter("ready at"))) {
-      measurePages(browser);
-      browser.open("/cluster", "Instances");
-      double _ = load.rate(round); // warms up
-      open = load.rate(round);
+        Chromium browser = new Chromium(console.urlAfter("ready at"));
+        CommitLoad load = new CommitLoad(store)) {
+      browser.open("/", "CPU reserved");
+      note("s until a new console has the cluster", (System.nanoTime() - start) / 1e9);
+      measurePages(browser, halfway);
+      assertThat(browser.errors()).isEmpty();
+      measureCommits(load, console, browser);
     }
-    double after = load.rate(round);
-    note("commits a second without a console, before", before);
-    note("commits a second with the Cluster page open", open);
-    note("commits a second without a console, after", after);
-    note("cost in percent", 100 - 200 * open / (before + after));
   }
 
-  private static String addresses(LocalCluster store) {
-    return "--addresses=" + String.join(",", store.addresses());
-  }
-
-  private void fill(Ecs ecs, SimulatedFleet fleet) throws Exception {
-    var _ = ecs.call("CreateCluster", Map.of());
-    ecs.define("app", 64, 48, "serve");
-    while (fleet.size() < instances) {
-      for (int i = Math.min(JOINING_AT_ONCE, instances - fleet.size()); i > 0; i--) {
-        fleet.add("type-" + fleet.size() % 4, "zone-" + fleet.size() % 3);
-      }
-      ecs.awaitInstances(fleet.size());
-    }
-    try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
-      List<Future<JsonNode>> calls =
-          IntStream.range(0, instances)
-              .mapToObj(i -> callers.submit(() -> start(ecs, fleet, i)))
-              .toList();
-      for (Future<JsonNode> call : calls) {
-        assertThat(call.get().path("failures")).isEmpty();
-      }
-    }
-    ecs.awaitCount("runningTasksCount", instances * TASKS_AN_INSTANCE);
-  }
-
-  /** Names the instances, because placement would look at all of them for each call. */
-  private JsonNode start(Ecs ecs, SimulatedFleet fleet, int call) throws InterruptedException {
-    List<String> places =
-        IntStream.range(0, TASKS_AN_INSTANCE)
-            .mapToObj(i -> fleet.instance((call * TASKS_AN_INSTANCE + i) % instances))
-            .toList();
-    return ecs.call(
-        "StartTask",
-        Map.of(
-            "taskDefinition", "app", "containerInstances", places, "group", "group-" + call % 200));
-  }
-
-  private void measurePages(Chromium browser) {
-    browser.open("/", "CPU reserved");
+  private void measurePages(Chromium browser, long halfway) throws IOException {
     browser.beforeEachPage(Chromium.resource("stopwatch.js"));
-    for (String page : List.of("/", "/cluster", "/tasks")) {
-      browser.leave();
-      browser.open(page);
-      note(
-          "ms to load " + page,
-          ((Number) Objects.requireNonNull(browser.run("return stopwatch.loaded"))).doubleValue());
+    browser.leave();
+    browser.open("/");
+    // One round of all interactions lets the console's JVM compile them.
+    Object _ = browser.run("return stopwatch.interactions(arguments[0])", halfway);
+    for (String page : List.of("/", "/cluster", "/services", "/tasks")) {
+      List<Double> times = new ArrayList<>();
+      for (int i = 0; i < LOADS; i++) {
+        browser.leave();
+        browser.open(page);
+        times.add(((Number) requireNonNull(browser.run("return stopwatch.loaded"))).doubleValue());
+      }
+      note("ms to load " + page, times);
+      browser.photograph(Path.of("target/pictures/large-%s.png".formatted(page.substring(1))));
     }
-    Map<?, ?> medians =
-        (Map<?, ?>) Objects.requireNonNull(browser.run("return stopwatch.interactions()"));
-    new TreeMap<>(medians)
-        .forEach((name, millis) -> note("ms to " + name, ((Number) millis).doubleValue()));
-    assertThat(browser.errors()).isEmpty();
+    for (Object each :
+        (List<?>)
+            requireNonNull(browser.run("return stopwatch.interactions(arguments[0])", halfway))) {
+      Map<?, ?> result = (Map<?, ?>) each;
+      List<?> times = (List<?>) requireNonNull(result.get("times"));
+      note("ms to " + result.get("name"), times.stream().map(Number.class::cast).toList());
+    }
   }
 
-  private void note(String name, double value) {
-    report.add("%-48s %9.1f".formatted(name, value));
+  /** The windows alternate, so that a drift of the machine affects both kinds alike. */
+  private void measureCommits(CommitLoad load, OrdinalProcess console, Chromium browser)
+      throws Exception {
+    browser.open("/cluster", "Instances");
+    double _ = load.rate(window.multipliedBy(3)); // warms up
+    List<Double> open = new ArrayList<>();
+    List<Double> paused = new ArrayList<>();
+    List<ProcessHandle> viewer =
+        Stream.concat(Stream.of(console.handle()), browser.processes()).toList();
+    Duration busy = Duration.ZERO;
+    for (int i = 0; i < 2 * rounds; i++) {
+      // Open, paused, paused, open, and so on.
+      if ((i + 1) % 4 < 2) {
+        // The store also serves the subscription of a paused console, so this one stands for it.
+        try (Subscription _ = load.followClusters()) {
+          double _ = load.rate(SETTLING);
+          Duration before = processorTime(viewer);
+          open.add(load.rate(window));
+          busy = busy.plus(processorTime(viewer).minus(before));
+        }
+      } else {
+        signal("-STOP", viewer);
+        try {
+          paused.add(load.rate(window));
+        } finally {
+          signal("-CONT", viewer);
+        }
+      }
+    }
+    note("commits a second, Cluster page open", open);
+    note("commits a second, console and browser paused", paused);
+    note("cost in percent, by the means", 100 - 100 * Stats.meanOf(open) / Stats.meanOf(paused));
+    note(
+        "percent of a core, console and browser",
+        100.0 * busy.toMillis() / (rounds * window.toMillis()));
+  }
+
+  private static Duration processorTime(List<ProcessHandle> processes) {
+    return processes.stream()
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static void signal(String signal, List<ProcessHandle> processes) throws Exception {
+    List<String> command = new ArrayList<>(List.of("kill", signal));
+    processes.stream()
+        .filter(ProcessHandle::isAlive)
+        .forEach(process -> command.add(Long.toString(process.pid())));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+  }
+
+  private static void note(String name, List<? extends Number> values) throws IOException {
+    String each =
+        values.stream().map(value -> "" + value.intValue()).collect(Collectors.joining(" "));
+    write("%-48s %9.1f   (%s)%n".formatted(name, Quantiles.median().compute(values), each));
+  }
+
+  private static void note(String name, double value) throws IOException {
+    write("%-48s %9.1f%n".formatted(name, value));
+  }
+
+  private static void write(String line) throws IOException {
+    Files.writeString(REPORT, line, StandardOpenOption.APPEND);
   }
 }

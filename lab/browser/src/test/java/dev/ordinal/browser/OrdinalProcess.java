@@ -68,6 +68,10 @@ final class OrdinalProcess implements AutoCloseable {
     return found.group(1);
   }
 
+  ProcessHandle handle() {
+    return process.toHandle();
+  }
+
   /** The processes that it has started. */
   Stream<ProcessHandle> descendants() {
     return process.descendants();

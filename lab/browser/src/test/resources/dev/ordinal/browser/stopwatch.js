@@ -1,6 +1,7 @@
 // Times pages and interactions inside the browser, until the frame that shows their result.
 {
   const REPEATS = 7;
+  const PAUSE_MILLIS = 200;
   const FRAMES_MAX = 5000;
   const find = (selector) => document.querySelector(selector);
   const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
@@ -23,36 +24,51 @@
     find('canvas').dispatchEvent(new MouseEvent('click', { clientX: left + 4 + 40 * turn, clientY: top + 4 }));
   }
 
-  const slideBack = (turn) => set(find('[type=range]'), Math.min(find('[type=range]').value, stopwatch.lastChange) - 20 - turn, 'input');
+  function follow(link) {
+    link.click();
+    return new Promise((done) => addEventListener('hashchange', done, { once: true }));
+  }
 
+  const slider = () => find('[type=range]');
+  const slideBy = (transactions) => set(slider(), Number(slider().value) + transactions, 'input');
+  const choose = (place, value) => set(find(`.choice:nth-of-type(${place}) select`), value, 'change');
+
+  /** Tasks are replaced in three transactions each, and the first ones were started 250 at a time. */
   const INTERACTIONS = [
     ['/tasks', 'turn a page of tasks', () => find('.pager button:last-child').click()],
-    ['/tasks', 'search tasks', (turn) => set(find('[type=search]'), `group-1${turn}`, 'input')],
+    ['/tasks', 'search tasks', (turn) => set(find('[type=search]'), `app-1${turn}`, 'input')],
+    ['/tasks', 'move Tasks back by 60 transactions', () => slideBy(-60)],
+    ['/services', 'open a service, or go back', (turn) => follow(find(turn % 2 ? '.parent' : `tbody tr:nth-child(${turn + 1}) a`))],
+    ['/services', 'move Services back by 60 transactions', () => slideBy(-60)],
     ['/cluster', 'open an instance', clickCell],
-    ['/cluster', 'regroup the map', (turn) => set(find('.choice select'), turn % 2 ? 'zone' : 'type', 'change')],
-    ['/cluster', 'check where a definition fits', (turn) => set(find('.choice:nth-of-type(3) select'), turn % 2 ? '' : 'app', 'change')],
-    ['/cluster', 'move the time slider', slideBack],
+    ['/cluster', 'regroup the map', (turn) => choose(1, turn % 2 ? 'zone' : 'type')],
+    ['/cluster', 'search instances', (turn) => set(find('[type=search]'), `i-0${turn}`, 'input')],
+    ['/cluster?fit=app', 'regroup the map with a fit', (turn) => choose(1, turn % 2 ? 'zone' : 'type')],
+    ['/cluster', 'move Cluster back by 60 transactions', () => slideBy(-60)],
     ['/data', 'open a prefix', (turn) => set(find('[type=search]'), turn % 2 ? 'ecs/' : 'ecs/tasks/default/', 'input')],
+    ['/cluster', 'jump to when half of the tasks ran', () => set(slider(), stopwatch.halfway, 'input'), 1],
+    ['', 'step by 250 tasks there', (turn) => slideBy(turn < 3 ? -1 : 1)],
   ];
 
-  async function interactions() {
-    const { lines } = await (await fetch('/api/journal?key=ecs/')).json();
-    stopwatch.lastChange = lines[0]?.order ?? Infinity;
-    const medians = {};
-    for (const [page, name, act] of INTERACTIONS) {
-      location.hash = `${page}?turn=${Object.keys(medians).length}`;
+  async function interactions(halfway) {
+    stopwatch.halfway = halfway;
+    const results = [];
+    for (const [page, name, act, repeats = REPEATS] of INTERACTIONS) {
+      if (page) location.hash = page.includes('?') ? page : `${page}?turn=${results.length}`;
       await painted();
       await settled();
       const times = [];
-      for (let turn = 0; turn < REPEATS; turn++) {
+      for (let turn = 0; turn < repeats; turn++) {
+        await new Promise((done) => setTimeout(done, PAUSE_MILLIS));
         const start = performance.now();
-        act(turn);
+        await act(turn);
         await settled();
         times.push(performance.now() - start);
       }
-      medians[name] = times.toSorted((one, other) => one - other)[REPEATS >> 1];
+      results.push({ name, times });
     }
-    return medians;
+    await new Promise((done) => setTimeout(done, PAUSE_MILLIS));
+    return results;
   }
 
   window.stopwatch = { interactions, loaded: location.hash && settled().then(() => performance.now()) };

@@ -106,9 +106,10 @@ class ConsolePagesTest {
     long started = now();
     ecs.call("SubmitTaskStateChange", "{'task': '%s', 'status': 'STOPPED'}".formatted(arn));
 
-    assertThat(visitor.view("fleet?cluster=default&at=" + now()).at("/tiles/0/tasks").asInt())
+    assertThat(visitor.view("fleet?cluster=default&at=" + now()).at("/map/totals/tasks").asInt())
         .isZero();
-    assertThat(visitor.view("fleet?cluster=default&at=" + started).at("/tiles/0/cpu/used").asInt())
+    assertThat(
+            visitor.view("fleet?cluster=default&at=" + started).at("/map/totals/cpu/used").asInt())
         .isEqualTo(1000);
     assertThat(
             visitor
@@ -128,8 +129,71 @@ class ConsolePagesTest {
 
   @Test
   void theMapSaysWhyADefinitionDoesNotFit() {
-    assertThat(visitor.view("fleet?cluster=default&fit=huge").at("/fit/obstacles").toString())
-        .contains("Too little free memory");
+    assertThat(visitor.view("fleet?cluster=default&fit=huge").at("/map/groups/0/cards").toString())
+        .contains("Too little free memory: the task needs");
+    JsonNode fleet = visitor.view("fleet?cluster=default&fit=web");
+    String id = fleet.at("/map/groups/0/cards/0/tile/id").asString();
+    assertThat(fleet.at("/fit/fitting").asInt()).isEqualTo(1);
+    assertThat(
+            visitor.view("instance?cluster=default&fit=huge&id=" + id.substring(0, 8)).toString())
+        .contains(id, "Too little free memory");
+  }
+
+  @Test
+  void aMomentIsTheSameWhicheverMomentsWereShownBefore() {
+    List<Long> moments = new ArrayList<>();
+    List<List<String>> expected = new ArrayList<>();
+    List<String> stopped = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      String arn = ecs.run("{'taskDefinition': 'web', 'group': 'slid'}");
+      String id = arn.substring(arn.lastIndexOf('/') + 1);
+      moments.add(now());
+      expected.add(Stream.concat(Stream.of(id + " PENDING"), stopped.stream()).toList());
+      ecs.call("SubmitTaskStateChange", "{'task': '%s', 'status': 'STOPPED'}".formatted(arn));
+      stopped.addFirst(id + " FAILED");
+      moments.add(now());
+      expected.add(List.copyOf(stopped));
+    }
+    stopped.forEach(each ->
+        commit(
+            Transaction.blind()
+                .delete(Key.of("ecs/tasks/default/" + each.replace(" FAILED", "")))));
+
+    for (int step : List.of(5, 0, 1, 2, 4, 3, 7, 6)) {
+      String moment = "?cluster=default&at=" + moments.get(step);
+      assertThat(slidTasks(moment)).containsExactlyInAnyOrderElementsOf(expected.get(step));
+      assertThat(visitor.view("fleet" + moment).at("/map/totals/tasks").asInt())
+          .isEqualTo(1 - step % 2);
+    }
+    await().until(() -> slidTasks("?cluster=default").isEmpty());
+  }
+
+  private static List<String> slidTasks(String query) {
+    return visitor
+        .view("tasks" + query + "&group=slid")
+        .at("/tasks/items")
+        .valueStream()
+        .map(task -> task.path("id").asString() + " " + task.path("state").asString())
+        .toList();
+  }
+
+  @Test
+  void aLongNameFromALinkIsCutInTheAnswer() {
+    assertThat(visitor.get("/api/service?cluster=default&name=" + "x".repeat(200)).body())
+        .contains("There is no service 'xxx")
+        .doesNotContain("x".repeat(50));
+  }
+
+  @Test
+  void aLabelHidesASecretInItsValue() {
+    long order =
+        commit(
+            Transaction.blind()
+                .put(Key.of("labelled"), Value.of(""))
+                .label("source", "postgres://app:%s@db/x".formatted(SECRET)));
+    assertThat(visitor.view("transaction?order=" + order).toString())
+        .contains("source")
+        .doesNotContain(SECRET);
   }
 
   @Test
@@ -263,6 +327,9 @@ class ConsolePagesTest {
   void aCounterShowsItsBoundsAndClaims() {
     Key seats = Key.of("seats");
     commit(Transaction.blind().createCounter(seats, new Counter(10, 0, Long.MAX_VALUE)));
+    // More leases than a page holds, and none of them has a claim.
+    List<Lease> others =
+        Stream.generate(() -> client.lease(Duration.ofHours(1))).limit(60).toList();
     try (Lease lease = client.lease(Duration.ofHours(1))) {
       commit(
           Transaction.blind()
@@ -276,6 +343,9 @@ class ConsolePagesTest {
           .isEqualTo("9223372036854775807");
       assertThat(visitor.view("leases?counter=seats").path("items").toString())
           .contains("" + lease.id(), "\"amount\":\"-3\"");
+      assertThat(visitor.view("leases?counter=seats").path("total").asInt()).isEqualTo(1);
+    } finally {
+      others.forEach(Lease::close);
     }
     assertThat(client.leases().describe(1)).isEmpty();
   }
@@ -297,7 +367,7 @@ class ConsolePagesTest {
         .untilAsserted(() ->
             assertThat(visitor.view("schedulers").toString())
                 .contains("{\"winner\":\"fast\",\"loser\":\"slow\",\"count\":1}", cpu.text()));
-    assertThat(visitor.view("fleet").at("/tiles/0/cpu/used").asInt()).isEqualTo(600);
+    assertThat(visitor.view("fleet").at("/map/totals/cpu/used").asInt()).isEqualTo(600);
   }
 
   @ParameterizedTest
@@ -306,6 +376,7 @@ class ConsolePagesTest {
         "fleet?cluster=default&at=x",
         "fleet?cluster=default&at=999999999",
         "tasks?cluster=a/b",
+        "fleet?cluster=default&by=colour",
         "key",
         "tasks?cluster=default&offset=-1",
         "data?at=999999999",

@@ -15,7 +15,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
@@ -106,7 +105,7 @@ public final class ConsoleRoutes {
           WebFiles.find(path)
               .orElseThrow(
                   () -> new Denied(Denied.Reason.NOT_FOUND, "The console has no file " + path));
-      return Optional.of(Replies.file(file, call.headers().get(HttpHeaderNames.IF_NONE_MATCH)));
+      return Optional.of(Replies.file(file, WebFiles.isLasting(path)));
     } catch (RuntimeException failure) {
       return Optional.of(Replies.failure(failure));
     }

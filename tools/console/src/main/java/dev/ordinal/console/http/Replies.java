@@ -14,7 +14,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,20 +43,12 @@ final class Replies {
     return guarded(HttpListener.answer(HttpResponseStatus.OK, "application/json", json(view)));
   }
 
-  /**
-   * A file, or only the word that the browser's copy is current.
-   *
-   * @param knownTag the entity tag of that copy
-   */
-  static FullHttpResponse file(WebFiles.WebFile file, @Nullable String knownTag) {
+  static FullHttpResponse file(WebFiles.WebFile file, boolean isLasting) {
     FullHttpResponse response =
-        file.tag().equals(knownTag)
-            ? HttpListener.answer(HttpResponseStatus.NOT_MODIFIED, file.type(), "")
-            : HttpListener.answer(HttpResponseStatus.OK, file.type(), file.text());
-    guarded(response)
-        .headers()
-        .set(HttpHeaderNames.CACHE_CONTROL, "no-cache")
-        .set(HttpHeaderNames.ETAG, file.tag());
+        guarded(HttpListener.answer(HttpResponseStatus.OK, file.type(), file.text()));
+    if (isLasting) {
+      response.headers().set(HttpHeaderNames.CACHE_CONTROL, "max-age=31536000, immutable");
+    }
     return response;
   }
 

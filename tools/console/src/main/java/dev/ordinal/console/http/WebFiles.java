@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The files of the pages: the console's own, and those of its libraries from their WebJars. */
 final class WebFiles {
   private static final String OWN = "/dev/ordinal/console/web";
-  private static final Pattern OWN_PATH = Pattern.compile("(/[a-z-]+){1,2}\\.(html|js|css|svg)");
+  private static final Pattern OWN_PATH = Pattern.compile("(/[a-z-]+){1,2}\\.(js|css|svg)");
   private static final Pattern IMPORT_MAP =
       Pattern.compile("<script type=\"importmap\">(.*?)</script>", Pattern.DOTALL);
 
@@ -39,17 +39,23 @@ final class WebFiles {
   /** Only files that exist get an entry. */
   private static final Map<String, WebFile> READ = new ConcurrentHashMap<>();
 
+  private static final IndexPage INDEX =
+      IndexPage.of(path -> Objects.requireNonNull(load(path), path).text());
+
   private WebFiles() {}
 
-  /**
-   * One file.
-   *
-   * @param tag its entity tag
-   */
-  record WebFile(String type, String text, String tag) {}
+  record WebFile(String type, String text) {}
+
+  /** Whether this address never has another content. */
+  static boolean isLasting(String requested) {
+    return requested.startsWith(INDEX.folder());
+  }
 
   static Optional<WebFile> find(String requested) {
-    String path = requested.equals("/") ? "/index.html" : requested;
+    if (requested.equals("/")) {
+      return Optional.of(new WebFile("text/html; charset=utf-8", INDEX.text()));
+    }
+    String path = isLasting(requested) ? requested.substring(INDEX.folder().length()) : requested;
     if (!OWN_PATH.matcher(path).matches()) {
       return Optional.empty();
     }
@@ -64,7 +70,7 @@ final class WebFiles {
       }
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       String type = Objects.requireNonNull(TYPES.get(path.substring(path.lastIndexOf('.') + 1)));
-      return new WebFile(type, text, '"' + sha256(text) + '"');
+      return new WebFile(type, text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -72,7 +78,7 @@ final class WebFiles {
 
   /** The source by which a content security policy allows the page's only inline script. */
   static String importMapSource() {
-    Matcher map = IMPORT_MAP.matcher(find("/").orElseThrow().text());
+    Matcher map = IMPORT_MAP.matcher(INDEX.text());
     if (!map.find()) {
       throw new IllegalStateException("index.html has no import map");
     }

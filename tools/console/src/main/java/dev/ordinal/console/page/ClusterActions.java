@@ -63,7 +63,7 @@ public record ClusterActions(Sources sources) {
     String _ =
         new EcsApi(context)
             .answer(action.operation(), body, new ApiRequest(UUID.randomUUID().toString(), "", 0));
-    mirror.showOwnChanges();
+    mirror.showPresent();
   }
 
   private static String label(Viewer viewer) {

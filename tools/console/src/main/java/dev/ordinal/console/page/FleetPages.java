@@ -6,10 +6,16 @@ import dev.ordinal.console.source.DemoMirror;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Comparison;
+import dev.ordinal.console.view.DefinitionFit;
+import dev.ordinal.console.view.DemoNodes;
+import dev.ordinal.console.view.FleetMap;
 import dev.ordinal.console.view.InstanceViews;
+import dev.ordinal.console.view.ShortIds;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,21 +26,24 @@ record FleetPages(Sources sources) {
    *
    * @param definitions the families that {@code fit} can be asked for
    */
-  record Fleet(List<Tile> tiles, List<String> definitions, InstanceViews.@Nullable Fit fit) {}
+  record Fleet(FleetMap map, List<String> definitions, DefinitionFit.@Nullable Summary fit) {}
 
   Fleet fleet(PageRequest request) {
+    FleetMap.Choice choice =
+        new FleetMap.Choice(
+            request.constant("by", FleetMap.Grouping.class).orElse(null),
+            request.constant("resource", FleetMap.Filling.class).orElse(FleetMap.Filling.FULLEST),
+            request.text("text"));
     if (isDemo(request)) {
-      return new Fleet(tiles(request, request.at()), List.of(), null);
+      return new Fleet(FleetMap.of(tiles(request, request.at()), choice, null), List.of(), null);
     }
     String cluster = request.readableCluster();
     Scene scene = sources.clusters().at(request.at());
-    Catalog catalog = scene.catalog();
-    String definition = request.text("fit");
-    boolean isAsked = !definition.isEmpty() && catalog.definition(definition).isPresent();
+    Optional<DefinitionFit> fit = DefinitionFit.of(scene.catalog(), cluster, request.text("fit"));
     return new Fleet(
-        scene.tiles(cluster),
-        InstanceViews.families(catalog),
-        isAsked ? InstanceViews.fit(catalog, cluster, definition) : null);
+        FleetMap.of(scene.tiles(cluster), choice, fit.orElse(null)),
+        InstanceViews.families(scene.catalog()),
+        fit.map(DefinitionFit::summary).orElse(null));
   }
 
   Comparison difference(PageRequest request) {
@@ -44,15 +53,21 @@ record FleetPages(Sources sources) {
   Object instance(PageRequest request) {
     String id = request.required("id");
     if (isDemo(request)) {
-      return demo(request)
-          .at(request.at())
-          .detail(id, request.offset())
+      DemoNodes nodes = demo(request).at(request.at());
+      return nodes
+          .detail(ShortIds.expand(nodes.tiles(), id).orElse(id), request.offset())
           .orElseThrow(() -> Denied.missing("node", id));
     }
     String cluster = request.readableCluster();
-    Catalog catalog = sources.clusters().at(request.at()).catalog();
-    return InstanceViews.detail(catalog, cluster, id, request.offset())
-        .orElseThrow(() -> Denied.missing("instance", id));
+    Scene scene = sources.clusters().at(request.at());
+    Catalog catalog = scene.catalog();
+    InstanceState state =
+        catalog
+            .instanceState(cluster, ShortIds.expand(scene.tiles(cluster), id).orElse(id))
+            .filter(found -> found.instance().isRegistered())
+            .orElseThrow(() -> Denied.missing("instance", id));
+    DefinitionFit fit = DefinitionFit.of(catalog, cluster, request.text("fit")).orElse(null);
+    return InstanceViews.detail(catalog, state, request.offset(), fit);
   }
 
   private List<Tile> tiles(PageRequest request, OptionalLong order) {

@@ -2,17 +2,20 @@ package dev.ordinal.console.page;
 
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseDirectory;
 import dev.ordinal.client.LeaseInfo;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.Paged;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /** The leases, with their keys and claims. The store lists them only for administrators. */
 record LeasePage(OrdinalClient client) {
   private static final int KEYS_MAX = 5;
+  private static final int SEARCHED_MAX = 10_000;
+  private static final int READS_AT_ONCE = 16;
 
   /**
    * A lease with the first of its keys and claims. IDs are text, as JavaScript would round them.
@@ -34,15 +37,35 @@ record LeasePage(OrdinalClient client) {
       throw request.viewer().lacks(AccessRule.Right.ADMIN, Optional.empty());
     }
     Optional<Key> counter = request.key("counter");
-    LeaseDirectory leases = client.leases();
-    Paged<Long> ids = Paged.of(leases.ids(), request.offset());
-    List<Line> lines =
-        ids.items().stream()
-            .flatMap(id -> leases.describe(id).stream())
-            .map(lease -> line(lease, counter))
-            .filter(line -> counter.isEmpty() || line.claimCount() > 0)
-            .toList();
-    return new Paged<>(ids.total(), ids.offset(), ids.size(), lines);
+    List<Long> ids = client.leases().ids();
+    if (counter.isPresent()) {
+      return Paged.of(claiming(ids, counter), request.offset());
+    }
+    Paged<Long> page = Paged.of(ids, request.offset());
+    return new Paged<>(page.total(), page.offset(), page.size(), lines(page.items(), counter));
+  }
+
+  /** The store has no index from a counter to its claims, so this reads every lease. */
+  private List<Line> claiming(List<Long> ids, Optional<Key> counter) {
+    if (ids.size() > SEARCHED_MAX) {
+      throw new Denied(
+          Denied.Reason.INVALID,
+          "The store has %d leases, and the console searches at most %d for claims. The page Leases"
+                  .formatted(ids.size(), SEARCHED_MAX)
+              + " lists them all.");
+    }
+    return lines(ids, counter).stream().filter(line -> line.claimCount() > 0).toList();
+  }
+
+  /** Leaves out the leases that have ended meanwhile. */
+  private List<Line> lines(List<Long> ids, Optional<Key> counter) {
+    return ids.stream()
+        .gather(
+            Gatherers.mapConcurrent(
+                READS_AT_ONCE,
+                id -> client.leases().describe(id).map(lease -> line(lease, counter))))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private static Line line(LeaseInfo lease, Optional<Key> counter) {

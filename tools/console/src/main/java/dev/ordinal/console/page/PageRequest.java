@@ -6,9 +6,12 @@ import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.StoreContents;
 import dev.ordinal.console.view.KeyNames;
+import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** The parameters of a request, and who makes it. Wrong ones are {@link Denied}. */
 public record PageRequest(Viewer viewer, Map<String, String> parameters) {
@@ -38,6 +41,19 @@ public record PageRequest(Viewer viewer, Map<String, String> parameters) {
 
   long requiredNumber(String name) {
     return number(name).orElseThrow(() -> missing(name));
+  }
+
+  /** One of the constants of {@code type}, written in lower case. */
+  <E extends Enum<E>> Optional<E> constant(String name, Class<E> type) {
+    Map<String, E> constants = new TreeMap<>();
+    EnumSet.allOf(type).forEach(each -> constants.put(each.name().toLowerCase(Locale.ROOT), each));
+    String text = text(name);
+    if (!text.isEmpty() && !constants.containsKey(text)) {
+      throw new Denied(
+          Denied.Reason.INVALID,
+          "'%s' must be one of %s, not '%s'.".formatted(name, constants.keySet(), text));
+    }
+    return Optional.ofNullable(constants.get(text));
   }
 
   /** A key or a prefix, as {@link KeyNames} writes it. */

@@ -13,14 +13,13 @@ import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.source.StoreContents;
 import dev.ordinal.console.view.Contention;
+import dev.ordinal.console.view.FleetTotals;
 import dev.ordinal.console.view.ReplicaLine;
 import dev.ordinal.console.view.StoreSample;
-import dev.ordinal.console.view.Tile;
 import dev.ordinal.console.view.Trouble;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The state of the store as a whole: its pulse, the overview, moments, and its schedulers. */
@@ -60,8 +59,7 @@ record StorePages(Sources sources) {
       @Nullable Long backupAgeMillis,
       List<ClusterLine> clusters) {}
 
-  record ClusterLine(
-      String name, int instances, int services, long tasks, Tile.Use cpu, Tile.Use memory) {}
+  record ClusterLine(String name, int services, FleetTotals totals) {}
 
   Pulse pulse(PageRequest request) {
     Viewer viewer = request.viewer();
@@ -103,8 +101,9 @@ record StorePages(Sources sources) {
     List<ClusterLine> clusters = new ArrayList<>();
     for (Scene scene : sources.clustersIfLoaded().map(ClusterMirror::latest).stream().toList()) {
       for (String name : clusters(request.viewer())) {
-        troubles.addAll(Trouble.ofCluster(name, scene.tiles(name), scene.services(name)));
-        clusters.add(line(name, scene.tiles(name), scene.services(name).size()));
+        FleetTotals totals = FleetTotals.of(scene.tiles(name));
+        troubles.addAll(Trouble.ofCluster(name, totals, scene.services(name)));
+        clusters.add(new ClusterLine(name, scene.services(name).size(), totals));
       }
     }
     return new Overview(
@@ -118,22 +117,6 @@ record StorePages(Sources sources) {
             .map(backup -> sample.millis() - backup.time().toEpochMilli())
             .orElse(null),
         clusters);
-  }
-
-  private static ClusterLine line(String name, List<Tile> tiles, int services) {
-    return new ClusterLine(
-        name,
-        tiles.size(),
-        services,
-        tiles.stream().mapToLong(Tile::tasks).sum(),
-        sum(tiles, Tile::cpu),
-        sum(tiles, Tile::memory));
-  }
-
-  private static Tile.Use sum(List<Tile> tiles, Function<Tile, Tile.Use> resource) {
-    return new Tile.Use(
-        tiles.stream().map(resource).mapToLong(Tile.Use::used).sum(),
-        tiles.stream().map(resource).mapToLong(Tile.Use::total).sum());
   }
 
   /** The moment at the order ID {@code at}, or else at {@code time}. */

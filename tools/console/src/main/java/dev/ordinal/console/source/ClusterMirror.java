@@ -7,16 +7,21 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.manager.catalog.ClusterStore;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
-/** One mirror of the clusters, their latest prepared scene, and a few past ones. */
+/** One mirror of the clusters, their latest scene, and a few past ones. */
 public final class ClusterMirror implements AutoCloseable {
   private static final int PAST_MAX = 6;
   private static final int READERS_MAX = 4;
+
+  /** The lists that pages are derived from are at most this old, so a page has little to do. */
+  private static final Duration PREPARED_EVERY = Duration.ofSeconds(10);
 
   private final ClusterStore store;
   private final Cache<Long, Scene> past =
@@ -31,6 +36,7 @@ public final class ClusterMirror implements AutoCloseable {
 
   private final AtomicBoolean changed = new AtomicBoolean();
   private final AtomicReference<Scene> latest;
+  private volatile long preparedNanos = System.nanoTime();
 
   /** Loads the clusters, or throws {@link EcsException}. */
   ClusterMirror(OrdinalClient client) {
@@ -38,6 +44,7 @@ public final class ClusterMirror implements AutoCloseable {
     try {
       store.listen(() -> changed.set(true));
       this.latest = new AtomicReference<>(new Scene(store.currentAtStart()));
+      latest().prepare();
     } catch (RuntimeException failure) {
       store.close();
       throw failure;
@@ -65,24 +72,34 @@ public final class ClusterMirror implements AutoCloseable {
       throw new Denied(Denied.Reason.UNAVAILABLE, "The console is busy reading other moments.");
     }
     try {
-      return past.get(order.getAsLong(), at -> new Scene(store.at(at)));
+      return past.get(order.getAsLong(), this::read);
     } finally {
       readingPast.release();
     }
   }
 
-  /** Prepares the next scene, if anything has changed. */
+  private Scene read(long order) {
+    Scene near =
+        Stream.concat(Stream.of(latest()), past.asMap().values().stream())
+            .min(Comparator.comparingLong(scene -> Math.abs(scene.catalog().order() - order)))
+            .orElseThrow();
+    return near.movedTo(store.at(order, near.catalog()));
+  }
+
+  /** Moves on to the present, if anything has changed. */
   void refresh() {
     if (changed.getAndSet(false)) {
-      Scene next = new Scene(store.latest());
-      next.prepare();
-      publish(next);
+      showPresent();
+    }
+    if (System.nanoTime() - preparedNanos > PREPARED_EVERY.toNanos()) {
+      latest().prepare();
+      preparedNanos = System.nanoTime();
     }
   }
 
-  /** Makes a change through {@link #store} visible at once. */
-  public void showOwnChanges() {
-    publish(new Scene(store.latest()));
+  /** Makes the mirror's state visible at once, with all changes through {@link #store}. */
+  public void showPresent() {
+    publish(latest().movedTo(store.latest()));
   }
 
   private void publish(Scene next) {

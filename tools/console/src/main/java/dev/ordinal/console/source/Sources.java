@@ -34,7 +34,7 @@ public final class Sources implements AutoCloseable {
   /** The mirrors are dropped this long after the last request. */
   private static final Duration KEPT = Duration.ofMinutes(10);
 
-  /** The pause after preparing scenes, as a multiple of the time that it took. */
+  /** The pause after reading the demo's nodes, as a multiple of the time that it took. */
   private static final int REST_FACTOR = 40;
 
   private static final Duration REST_MIN = Duration.ofMillis(500);
@@ -60,18 +60,13 @@ public final class Sources implements AutoCloseable {
     this.client = OrdinalClient.builder(store).name("console").build();
     this.monitor = new StoreMonitor(store);
     this.authors = new Authors(client);
-    this.clusters = new OnDemand<>(this::loadClusters, ClusterMirror::close);
+    this.clusters = new OnDemand<>(() -> new ClusterMirror(client), ClusterMirror::close);
     this.demo = new OnDemand<>(() -> new DemoMirror(client), DemoMirror::close);
     this.keepsMirrors = keepsMirrors;
     repeat(this::sample, _ -> TICK);
     repeat(this::survey, _ -> TICK);
-    repeat(this::refresh, Sources::rest);
-  }
-
-  private ClusterMirror loadClusters() {
-    ClusterMirror mirror = new ClusterMirror(client);
-    mirror.latest().prepare();
-    return mirror;
+    repeat(this::refreshClusters, _ -> REST_MIN);
+    repeat(this::refreshDemo, Sources::rest);
   }
 
   /** Notes that a viewer is present. The first one waits until the contents are known. */
@@ -80,7 +75,7 @@ public final class Sources implements AutoCloseable {
     wantedNanos = System.nanoTime();
     if (!wasWatched && monitor.last().isAnswered()) {
       attempt(this::survey);
-      var _ = threads.submit(() -> attempt(this::refresh));
+      var _ = threads.submit(() -> attempt(this::refreshDemo));
     }
   }
 
@@ -161,9 +156,12 @@ public final class Sources implements AutoCloseable {
     }
   }
 
-  private void refresh() {
+  private void refreshClusters() {
+    clusters.ifLoaded().ifPresent(ClusterMirror::refresh);
+  }
+
+  private void refreshDemo() {
     if (isWantedWithin(WATCHED)) {
-      clusters.ifLoaded().ifPresent(ClusterMirror::refresh);
       demo.ifLoaded().ifPresent(DemoMirror::refresh);
     }
   }

@@ -52,7 +52,7 @@ public record StoreContents(List<String> clusters, boolean demo, Timeline.@Nulla
   }
 
   private static boolean isDemo(Snapshot now) {
-    return now.scan(KeyRange.prefix(StoreLayout.NODES))
+    return now.scan(KeyRange.prefix(StoreLayout.NODES), 1)
         .findFirst()
         .filter(DemoNodes::isNode)
         .isPresent();

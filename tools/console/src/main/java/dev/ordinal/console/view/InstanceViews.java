@@ -2,16 +2,13 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The instances of a cluster that a cluster manager keeps. */
 public final class InstanceViews {
@@ -22,36 +19,32 @@ public final class InstanceViews {
 
   private InstanceViews() {}
 
-  /** An instance with its attributes and the tasks that have not stopped. */
+  /**
+   * An instance with its attributes and the tasks that have not stopped.
+   *
+   * @param obstacle why the chosen definition does not fit there
+   */
   public record Detail(
-      Tile tile, boolean draining, Map<String, String> attributes, Paged<TaskLine> tasks) {}
+      Tile tile,
+      boolean draining,
+      Map<String, String> attributes,
+      Paged<TaskLine> tasks,
+      @Nullable String obstacle) {}
 
   /**
-   * Where a task definition fits.
+   * Describes a registered instance.
    *
-   * @param obstacles by instance ID, where it does not fit
-   * @param counts the number of instances for each kind of obstacle
+   * @param fit null: no definition is chosen
    */
-  public record Fit(int fitting, Map<String, String> obstacles, Map<String, Integer> counts) {}
-
-  public static List<Tile> tiles(Catalog catalog, String cluster) {
-    return catalog.instanceStates(cluster).stream()
-        .filter(state -> state.instance().isRegistered())
-        .map(InstanceViews::tile)
-        .toList();
-  }
-
-  public static Optional<Detail> detail(Catalog catalog, String cluster, String id, long offset) {
-    return catalog
-        .instanceState(cluster, id)
-        .filter(state -> state.instance().isRegistered())
-        .map(state ->
-            new Detail(
-                tile(state),
-                state.instance().status() == ContainerInstance.Status.DRAINING,
-                state.forPlacement().attributes(),
-                Paged.of(catalog.tasksOn(cluster, id), offset)
-                    .map(task -> TaskLine.of(task.value(), catalog))));
+  public static Detail detail(
+      Catalog catalog, InstanceState state, long offset, @Nullable DefinitionFit fit) {
+    return new Detail(
+        tile(state),
+        state.instance().status() == ContainerInstance.Status.DRAINING,
+        state.forPlacement().attributes(),
+        Paged.of(catalog.tasksOn(state.cluster(), state.id()), offset)
+            .map(task -> TaskLine.of(task.value(), catalog)),
+        fit == null ? null : fit.explain(state.id()).orElse(null));
   }
 
   /** The families of task definitions, to choose from. */
@@ -63,42 +56,11 @@ public final class InstanceViews {
         .toList();
   }
 
-  public static Fit fit(Catalog catalog, String cluster, String definition) {
-    PlacementExplanation found = PlacementExplanation.of(catalog, cluster, definition, List.of());
-    Map<String, String> obstacles = new HashMap<>();
-    Map<String, Integer> counts = new TreeMap<>();
-    int fitting = 0;
-    for (Map.Entry<String, String> each : found.reasons().entrySet()) {
-      if (each.getValue().equals(PlacementExplanation.FITS)) {
-        fitting++;
-      } else if (catalog.registered(cluster, each.getKey()).isPresent()) {
-        String words = inWords(each.getValue());
-        String detail = found.details().get(each.getKey());
-        obstacles.put(each.getKey(), detail == null ? words : words + ": " + detail);
-        counts.merge(words, 1, Integer::sum);
-      }
-    }
-    return new Fit(fitting, obstacles, counts);
-  }
-
-  private static String inWords(String reason) {
-    return switch (reason) {
-      case "RESOURCE:CPU" -> "Too little free CPU";
-      case "RESOURCE:MEMORY" -> "Too little free memory";
-      case "RESOURCE:GPU" -> "Too few free GPUs";
-      case "RESOURCE:PORTS" -> "A port is in use";
-      case "ATTRIBUTE" -> "An attribute is missing";
-      case "AGENT" -> "The agent is disconnected";
-      case "INACTIVE" -> "The instance is draining";
-      default -> reason;
-    };
-  }
-
   static String name(Catalog catalog, String cluster, String id) {
     return catalog.instance(cluster, id).map(ContainerInstance::ec2InstanceId).orElse(id);
   }
 
-  private static Tile tile(InstanceState state) {
+  public static Tile tile(InstanceState state) {
     ContainerInstance instance = state.instance();
     long cpu = instance.registered(Resource.CPU);
     long memory = instance.registered(Resource.MEMORY);

@@ -2,8 +2,8 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -21,7 +21,10 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
   private static final int ENTRIES_MAX = 100;
 
   /** After this many rows of one folder, a new scan behind it is cheaper than reading on. */
-  private static final int SKIPPED_MAX = 200;
+  private static final int SKIPPED_MAX = 64;
+
+  /** A listing skips most rows of large folders, so it fetches few at a time. */
+  private static final int PAGE_ROWS = 128;
 
   /**
    * A key or a folder.
@@ -41,7 +44,7 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
    * @param prefix empty: all keys
    * @param first the {@link #next} of the page before
    */
-  public static KeyListing of(ReadView view, Optional<Key> prefix, Optional<Key> first) {
+  public static KeyListing of(Snapshot view, Optional<Key> prefix, Optional<Key> first) {
     KeyRange all = prefix.map(KeyRange::prefix).orElseGet(KeyRange::all);
     int depth = prefix.map(key -> key.toBytes().length).orElse(0);
     Iterator<Row> rows = scan(view, all, first.filter(all::contains).orElseGet(all::start));
@@ -64,10 +67,10 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
     return new KeyListing(entries, null);
   }
 
-  private static Iterator<Row> scan(ReadView view, KeyRange all, @Nullable Key start) {
+  private static Iterator<Row> scan(Snapshot view, KeyRange all, @Nullable Key start) {
     return start == null || !all.contains(start)
         ? Collections.emptyIterator()
-        : view.scan(new KeyRange(start, all.end())).iterator();
+        : view.scan(new KeyRange(start, all.end()), PAGE_ROWS).iterator();
   }
 
   private static @Nullable Key folderOf(Key key, int depth) {

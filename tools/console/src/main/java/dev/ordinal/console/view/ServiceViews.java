@@ -92,7 +92,7 @@ public final class ServiceViews {
   public static Detail detail(Catalog catalog, String cluster, Line line, TaskIndex index) {
     ManagedService managed = ServiceRecords.find(catalog, cluster, line.name()).orElseThrow();
     Service service = managed.service();
-    List<Task> tasks = index.of(service.group());
+    List<Task> tasks = index.ofGroup(service.group());
     return new Detail(
         line,
         service.group(),

@@ -30,8 +30,16 @@ public record Tile(
 
   /** How much of a resource is in use. */
   public record Use(long used, long total) {
+    double share() {
+      return total == 0 ? 0 : (double) used / total;
+    }
+
+    Use plus(Use other) {
+      return new Use(used + other.used, total + other.total);
+    }
+
     String percent() {
-      return total == 0 ? "0 %" : Math.round(100.0 * used / total) + " %";
+      return Math.round(100 * share()) + " %";
     }
   }
 

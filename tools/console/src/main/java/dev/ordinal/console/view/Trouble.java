@@ -100,15 +100,14 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
   }
 
   public static List<Trouble> ofCluster(
-      String cluster, List<Tile> tiles, List<ServiceViews.Line> services) {
+      String cluster, FleetTotals fleet, List<ServiceViews.Line> services) {
     List<Trouble> found = new ArrayList<>();
-    long away = tiles.stream().filter(tile -> tile.state() == Tile.State.DISCONNECTED).count();
-    if (away > 0) {
+    if (fleet.disconnected() > 0) {
       found.add(
           new Trouble(
               Severity.WARNING,
               "%d of %d instances of %s have no connected agent"
-                  .formatted(away, tiles.size(), cluster),
+                  .formatted(fleet.disconnected(), fleet.instances(), cluster),
               "They get no tasks. Check that `ordinal agent` runs there and reaches a manager.",
               "/cluster?cluster=" + cluster));
     }

@@ -2,6 +2,7 @@ package dev.ordinal.console.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.BackupStatus;
 import dev.ordinal.client.CommitTimes;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
@@ -10,11 +11,15 @@ import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.StoreSpace;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.Moment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +76,43 @@ class ViewsTest {
         .containsExactly(
             "The store has no leader, so nothing commits",
             "The store is full, and refuses new data");
+  }
+
+  @Test
+  void aBackupIsTroubleAfterTwoDays() {
+    ReplicaLine leader = leader(5);
+    ReplicaHealth health = Objects.requireNonNull(leader.health());
+    ReplicaHealth backedUp =
+        new ReplicaHealth(
+            "0.3",
+            health.space(),
+            Optional.of(new BackupStatus(OrderId.of(1), Instant.EPOCH)),
+            health.commitTimes());
+    List<ReplicaLine> replicas =
+        List.of(new ReplicaLine(1, leader.address(), leader.status(), backedUp, null));
+
+    assertThat(Trouble.ofStore(new StoreSample(Duration.ofHours(47).toMillis(), replicas)))
+        .isEmpty();
+    assertThat(Trouble.ofStore(new StoreSample(Duration.ofHours(49).toMillis(), replicas)))
+        .extracting(Trouble::title)
+        .containsExactly("The last backup is 2 days old");
+  }
+
+  @Test
+  void eachTroubleOfAClusterIsNamed() {
+    List<ServiceViews.Line> services =
+        Stream.of(ServiceViews.State.values())
+            .map(state -> new ServiceViews.Line("s", "s:1", false, state, 2, 1, 0, new Moment(0)))
+            .toList();
+    Tile.Use none = new Tile.Use(0, 0);
+
+    assertThat(Trouble.ofCluster("c", new FleetTotals(3, 0, 1, 0, none, none, none), services))
+        .extracting(Trouble::title)
+        .containsExactly(
+            "1 of 3 instances of c have no connected agent",
+            "Service s lacks tasks: 1 of 2 running",
+            "The tasks of service s keep failing: 1 of 2 running",
+            "The deployment of service s has failed: 1 of 2 running");
   }
 
   @Test

@@ -45,6 +45,10 @@ export const words = (constant) => constant[0] + constant.slice(1).toLowerCase()
 /** Enough of a generated ID to tell it from others. */
 export const shortId = (id) => (/^[\da-f-]{32,}$/.test(id) ? id.slice(0, 8) : id);
 
+/** Whether two IDs, of which one may be shortened, name the same thing. */
+export const isSameId = (one, other = '') =>
+  one === other || (one.length > other.length ? shortId(one) === other : shortId(other) === one);
+
 /** A text with its generated IDs shortened. */
 export const shortIds = (text) => text.replaceAll(/\b([\da-f]{8})(-[\da-f]{4}){3}-[\da-f]{12}\b/g, '$1');
 

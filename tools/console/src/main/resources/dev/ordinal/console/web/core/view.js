@@ -3,12 +3,14 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { address, request } from './api.js';
 import { useSession } from './session.js';
 
-/** After a read, a view rests this many times as long, so a costly one is read less often. */
-const REST_FACTOR = 20;
+/** A view rests this many times as long as it took to read and draw, so a large one is read less often. */
+const REST_FACTOR = 50;
+
+/** A view that costs the store much rests without this limit. */
 const REST_MILLIS_MAX = 5000;
 
-/** A view that reads much of the journal rests longer, and without a limit. */
-const COSTLY_REST_FACTOR = 50;
+/** A frame that comes later than this was held back, as in a hidden tab. */
+const DRAWING_MILLIS_MAX = 100;
 
 /** Has one request in flight at most. While a slider moves, only its latest position is read. */
 class Reader {
@@ -43,7 +45,7 @@ class Reader {
       this.#isStale = true;
       return;
     }
-    const rest = isCostly ? COSTLY_REST_FACTOR * this.#took : Math.min(REST_MILLIS_MAX, REST_FACTOR * this.#took);
+    const rest = Math.min(isCostly ? Infinity : REST_MILLIS_MAX, REST_FACTOR * this.#took);
     this.#timer ??= setTimeout(() => this.read(this.#wanted), this.#endedAt + rest - performance.now());
   }
 
@@ -62,6 +64,9 @@ class Reader {
     }
     this.#endedAt = performance.now();
     this.#took = this.#endedAt - start;
+    requestAnimationFrame(() => setTimeout(() => {
+      this.#took = Math.min(performance.now() - start, this.#took + DRAWING_MILLIS_MAX);
+    }));
     this.#isReading = false;
     if (this.#wanted !== url) this.read(this.#wanted);
     else if (this.#isStale) this.refresh();
@@ -71,15 +76,16 @@ class Reader {
 /**
  * Returns `{ data, problem, isLoading }`. The last data stays while the next is read.
  * `refresh` says when to read again: when the mirror of the 'clusters' has changed, after any
- * 'commit', the same but 'seldom', on each 'beat', or 'never'. A past moment is read once.
+ * 'commit', on each 'beat', or 'never'. A past moment is read once. `isCostly` is for a view that
+ * makes the store read much.
  */
-export function useView(name, params = {}, refresh = 'clusters') {
+export function useView(name, params = {}, refresh = 'clusters', { isCostly = false } = {}) {
   const { pulse, beat } = useSession();
   const [shown, show] = useState({});
   const reader = useMemo(() => new Reader(show), []);
   const url = address(name, params);
   const commit = `${pulse?.order} ${pulse?.version}`;
-  const triggers = { clusters: pulse?.version, commit, seldom: commit, beat, never: 0 };
+  const triggers = { clusters: pulse?.version, commit, beat, never: 0 };
   const trigger = shown.isPassing ? beat : triggers[params.at ? 'never' : refresh];
   const first = useMemo(() => ({ trigger }), [url]);
   useLayoutEffect(() => {
@@ -87,7 +93,7 @@ export function useView(name, params = {}, refresh = 'clusters') {
     return () => reader.read(null);
   }, [url]);
   useEffect(() => {
-    if (trigger !== first.trigger) reader.refresh(refresh === 'seldom');
+    if (trigger !== first.trigger) reader.refresh(isCostly);
     first.trigger = trigger;
   }, [trigger]);
   return { data: shown.data, problem: shown.problem, isLoading: shown.url !== url };

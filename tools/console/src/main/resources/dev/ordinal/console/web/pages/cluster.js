@@ -1,6 +1,5 @@
 // The instances of a cluster, as a map of how full they are.
-import { useCallback, useMemo } from 'preact/hooks';
-import { USES, counted, number, percent, share, shortId, words } from '../core/format.js';
+import { USES, counted, isSameId, number, percent, share, shortId, words } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -11,44 +10,28 @@ import { Heading, badge, bar, card, choice, figure, meter, search, toneOf } from
 import { Empty, loaded, notice } from '../ui/states.js';
 import { TimeBar } from '../ui/time-bar.js';
 
-const { a, div, h3, small, span, strong } = tags;
+const { a, div, h3, span, strong } = tags;
 
-/** Up to this many instances get a card each; more get a cell each. */
-const CARDS_MAX = 36;
 const RESOURCES = { cpu: 'CPU', memory: 'Memory', gpu: 'GPU' };
 
-const fullnessOf = (tile, resource) =>
-  (resource ? share(tile[resource]) : Math.max(share(tile.cpu), share(tile.memory), share(tile.gpu)));
+/** The resources that an instance or a whole cluster has, as [resource, name]. */
+const resourcesOf = (holder) => Object.entries(RESOURCES).filter(([resource]) => holder[resource].total > 0);
 
-function total(tiles, resource) {
-  const sum = { used: 0, total: 0 };
-  for (const tile of tiles) {
-    sum.used += tile[resource].used;
-    sum.total += tile[resource].total;
-  }
-  return sum;
-}
-
-function figures(tiles) {
-  const unusual = ['DRAINING', 'DISCONNECTED']
-    .map((state) => [state, tiles.filter((tile) => tile.state === state).length])
-    .filter(([, count]) => count > 0)
-    .map(([state, count]) => `${number(count)} ${state.toLowerCase()}`);
-  const uses = Object.keys(RESOURCES).map((resource) => [resource, total(tiles, resource)]).filter(([, use]) => use.total > 0);
+function figures(totals) {
+  const unusual = ['draining', 'disconnected'].filter((state) => totals[state] > 0).map((state) => `${number(totals[state])} ${state}`);
   return div({ class: 'grid four' },
-    figure('Instances', number(tiles.length), unusual.join(', ') || 'All active'),
-    figure('Tasks', number(tiles.reduce((sum, tile) => sum + tile.tasks, 0)), 'Running or pending'),
-    uses.map(([resource, use]) =>
-      figure(`${RESOURCES[resource]} reserved`, [percent(share(use)), small(USES[resource](use))], null,
-        bar([['busy', use.used]], use.total))));
+    figure('Instances', number(totals.instances), unusual.join(', ') || 'All active'),
+    figure('Tasks', number(totals.tasks), 'Running or pending'),
+    resourcesOf(totals).map(([resource, name]) =>
+      figure(`${name} reserved`, percent(share(totals[resource])), USES[resource](totals[resource]),
+        bar([['busy', totals[resource].used]], totals[resource].total))));
 }
 
-const instanceCard = (tile, obstacle, isSelected) =>
-  a({ key: tile.id, class: 'instance', href: linkHere({ instance: tile.id }), 'aria-current': isSelected ? 'true' : null },
+const instanceCard = ({ tile, obstacle }, selected) =>
+  a({ key: tile.id, class: 'instance', href: linkHere({ instance: tile.id }), 'aria-current': isSameId(tile.id, selected) ? 'true' : null },
     div({ class: 'subject' }, strong({ class: 'mono clip' }, shortId(tile.name)), tile.state !== 'ACTIVE' && badge(tile.state)),
     span({ class: 'note' }, [tile.type, counted(tile.tasks, 'task')].filter(Boolean).join(' · ')),
-    Object.entries(RESOURCES).filter(([resource]) => tile[resource].total > 0)
-      .map(([resource, name]) => meter(name, share(tile[resource]))),
+    resourcesOf(tile).map(([resource, name]) => meter(name, share(tile[resource]))),
     obstacle && span({ class: 'obstacle' }, obstacle));
 
 function fitNotice(definition, { fitting, counts }, all) {
@@ -62,68 +45,66 @@ const legend = (hasFit) =>
     ['DRAINING', 'DISCONNECTED'].map((state) => span(span({ class: `swatch ${toneOf(state)}` }), words(state))),
     hasFit && span(span({ class: 'swatch plain' }), 'Does not fit'));
 
-function Groups({ tiles, fit, by, params: { resource, text, instance } }) {
-  const groups = useMemo(() => {
-    const found = text ? tiles.filter((tile) => tile.name.includes(text) || tile.id.includes(text)) : tiles;
-    return [...Map.groupBy(found, (tile) => tile[by] || `No ${by}`)].toSorted(([one], [other]) => one.localeCompare(other));
-  }, [tiles, by, text]);
-  const look = useCallback((tile) => ({
-    fullness: fullnessOf(tile, resource),
-    tone: tile.state === 'ACTIVE' ? undefined : toneOf(tile.state),
-    fits: fit && !fit.obstacles[tile.id],
-  }), [resource, fit]);
-  const describe = (tile) => [
-    strong(shortId(tile.name)),
-    ` ${percent(fullnessOf(tile, resource))} full, ${counted(tile.tasks, 'task')}. `,
-    fit?.obstacles[tile.id] ?? (tile.state !== 'ACTIVE' && words(tile.state)),
-  ];
-  const count = groups.reduce((sum, [, members]) => sum + members.length, 0);
-  if (count === 0) return h(Empty, { title: 'No instance matches' }, 'Clear the search.');
-  const onOpen = (tile) => change({ instance: tile.id });
+/** The map has only how full each cell is, so the rest is read when the viewer points at one. */
+function Tip({ page: { cluster, params: { at, fit } }, id, fullness }) {
+  const { data, isLoading } = useView('instance', { cluster, at, id, fit }, 'never');
+  const { tile, obstacle } = (!isLoading && data) || {};
   return [
-    div({ class: count > CARDS_MAX ? 'stack' : 'groups' }, groups.map(([name, members]) =>
-      div({ key: name, class: 'group', style: { '--members': Math.min(members.length, 4) } },
-        h3(name, span({ class: 'note' }, counted(members.length, 'instance'))),
-        count > CARDS_MAX
-          ? h(CellMap, { name, tiles: members, look, describe, pitch: pitchFor(count), selected: instance, onOpen })
-          : div({ class: 'instances' }, members.map((tile) => instanceCard(tile, fit?.obstacles[tile.id], tile.id === instance)))))),
-    count > CARDS_MAX && legend(fit),
+    tile && strong(`${shortId(tile.name)} `),
+    `${percent(fullness)} full`,
+    tile && [`, ${counted(tile.tasks, 'task')}. `, obstacle ?? (tile.state !== 'ACTIVE' && words(tile.state))],
   ];
 }
 
-function Fleet({ fleet: { tiles, definitions, fit }, page }) {
+function groupList({ map: { by, matching, groups }, fit }, page) {
+  if (matching === 0) return h(Empty, { title: 'No instance matches' }, 'Clear the search.');
+  const selected = page.params.instance;
+  const describe = (id, fullness) => h(Tip, { page, id, fullness });
+  const onOpen = (instance) => change({ instance });
+  return [
+    div({ class: groups[0].cells ? 'stack' : 'groups' }, groups.map(({ name, count, cards, cells }) => {
+      const title = name || `No ${by.toLowerCase()}`;
+      return div({ key: name, class: 'group', style: { '--members': Math.min(count, 4) } },
+        h3(title, span({ class: 'note' }, counted(count, 'instance'))),
+        cells
+          ? h(CellMap, { name: title, cells, describe, pitch: pitchFor(matching), selected, onOpen })
+          : div({ class: 'instances' }, cards.map((each) => instanceCard(each, selected))));
+    })),
+    groups[0].cells && legend(fit),
+  ];
+}
+
+function Fleet({ fleet, page }) {
+  const { map: { totals, by, groups }, definitions, fit } = fleet;
   const { params } = page;
-  const summary = useMemo(() => figures(tiles), [tiles]);
-  const by = params.by ?? (tiles[0].zone ? 'zone' : 'type');
-  const resources = Object.entries(RESOURCES).filter(([resource]) => tiles.some((tile) => tile[resource].total > 0));
   const tools = [
-    choice('Group by', [['zone', 'Zone'], ['type', 'Type']], by, (next) => change({ by: next })),
-    tiles.length > CARDS_MAX
-      && choice('Fill by', [['', 'Fullest'], ...resources], params.resource ?? '', (resource) => change({ resource })),
+    choice('Group by', [['zone', 'Zone'], ['type', 'Type']], params.by ?? by.toLowerCase(), (next) => change({ by: next })),
+    groups[0]?.cells
+      && choice('Fill by', [['', 'Fullest'], ...resourcesOf(totals)], params.resource ?? '', (resource) => change({ resource })),
     definitions.length > 0 && choice('Fit of', [['', 'Nothing'], ...definitions.map((name) => [name, name])],
       params.fit ?? '', (next) => change({ fit: next })),
-    ];
+  ];
   return [
-    summary,
+    figures(totals),
     div({ class: params.instance ? 'split' : null },
       card({ tools }, div({ class: 'stack' },
-        fit && fitNotice(params.fit, fit, tiles.length),
-        h(Groups, { tiles, fit, by, params }))),
-      params.instance && h(InstancePanel, { key: params.instance, page, fit })),
+        fit && params.fit && fitNotice(params.fit, fit, totals.instances),
+        groupList(fleet, page))),
+      params.instance && h(InstancePanel, { key: params.instance, page, hasFit: Boolean(fit && params.fit) })),
   ];
 }
 
 export function ClusterPage(page) {
   const { cluster, params, pulse } = page;
-  const { at, since, fit } = params;
-  const view = useView('fleet', { cluster, at, fit });
+  const { at, since, by, resource, text, fit } = params;
+  const view = useView('fleet', { cluster, at, by, resource, text, fit });
   const linkOf = ({ id, name }) => a({ class: 'mono', href: linkHere({ instance: id }) }, shortId(name));
   return [
     h(Heading, { title: 'Cluster', about: `The instances of the ${cluster ? `cluster “${cluster}”` : 'demo'}, and how full they are.` },
       search('text', 'Search instances', params)),
     h(TimeBar, { params, pulse, compares: true }),
     since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since }, thing: 'instance', linkOf }),
-    loaded(view, (fleet) => (fleet.tiles.length > 0
+    loaded(view, (fleet) => (fleet.map.totals.instances > 0
       ? h(Fleet, { fleet, page })
       : card({}, h(Empty, { title: at ? 'No instances at this moment' : 'No instances' },
         at ? 'Move the slider to a later one.' : 'Run `./ordinal agent` on a machine to add it.')))),

@@ -32,11 +32,11 @@ function fitNotice(definition, obstacle) {
   return obstacle ? notice('warn', `${definition} does not fit here`, obstacle) : notice('good', `${definition} fits here`);
 }
 
-export function InstancePanel({ page, fit }) {
+export function InstancePanel({ page, hasFit }) {
   const { cluster, params: { at, instance: id, fit: definition } } = page;
   const panel = useRef();
   const [offset, setOffset] = useState(0);
-  const view = useView('instance', { cluster, at, id, offset });
+  const view = useView('instance', { cluster, at, id, offset, fit: definition });
   useEffect(() => panel.current.focus(), []);
   const close = () => change({ instance: null });
   const onKeyDown = (event) => event.key === 'Escape' && !event.target.closest('dialog') && close();
@@ -44,9 +44,9 @@ export function InstancePanel({ page, fit }) {
     div({ class: 'subject spread' },
       h2({ class: 'mono' }, shortId(view.data?.tile.name ?? id)),
       button({ class: 'quiet square', 'aria-label': 'Close', onClick: close }, icon('close'))),
-    loaded(view, ({ tile, draining, attributes, tasks, placements }) => [
+    loaded(view, ({ tile, draining, attributes, tasks, placements, obstacle }) => [
       action(page, { ...tile, draining }),
-      fit && fitNotice(definition, fit.obstacles[id]),
+      hasFit && fitNotice(definition, obstacle),
       [['CPU', 'cpu'], ['Memory', 'memory'], ['GPU', 'gpu']].filter(([, resource]) => tile[resource].total > 0)
         .map(([name, resource]) => meter(name, share(tile[resource]), USES[resource](tile[resource]))),
       facts([['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),

@@ -37,7 +37,7 @@ function results({ lines, searched, older }, isSearch) {
 
 export function JournalPage({ params, pulse }) {
   const { key, label, through } = params;
-  const view = useView('journal', { key, label, through }, through ? 'never' : 'seldom');
+  const view = useView('journal', { key, label, through }, through ? 'never' : 'commit', { isCostly: true });
   const pause = () => change({ through: String(view.data?.lines[0]?.order ?? pulse.order) });
   const tools = [
     button({ class: 'live', 'aria-pressed': String(!through), onClick: through ? () => change({ through: null }) : pause }, 'Live'),

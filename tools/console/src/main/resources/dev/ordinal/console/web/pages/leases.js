@@ -28,12 +28,12 @@ const COLUMNS = [
 
 /** The leases that hold a part of a counter. */
 export function Claims({ counter, offset }) {
-  const view = useView('leases', { counter, offset }, 'beat');
+  const view = useView('leases', { counter, offset }, 'beat', { isCostly: true });
   const columns = [LEASE, ['Amount', (lease) => exact(lease.claims[0].amount), 'number'], ENDS];
   return card({ title: 'Claims', about: 'Each is taken back when its lease ends.', flush: true }, loaded(view, (leases) => [
     leases.items.length > 0
       ? table('Claims', columns, leases.items, (lease) => lease.id)
-      : h(Empty, { title: 'No claims' }, leases.total > leases.size ? 'None of these leases has one. Try the next.' : 'No lease holds a part of it.'),
+      : h(Empty, { title: 'No claims' }, 'No lease holds a part of it.'),
     pager(leases),
   ]));
 }

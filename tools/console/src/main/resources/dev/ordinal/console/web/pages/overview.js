@@ -23,11 +23,11 @@ const REPLICAS = [
 
 const CLUSTERS = [
   ['Cluster', ({ name }) => a({ href: link('/cluster', { cluster: name }) }, name)],
-  ['Instances', (cluster) => number(cluster.instances), 'number'],
+  ['Instances', ({ totals }) => number(totals.instances), 'number'],
   ['Services', (cluster) => number(cluster.services), 'number'],
-  ['Tasks', (cluster) => number(cluster.tasks), 'number'],
-  ['CPU reserved', ({ cpu }) => meter(USES.cpu(cpu), share(cpu)), 'wide gauge'],
-  ['Memory reserved', ({ memory }) => meter(USES.memory(memory), share(memory)), 'wide gauge'],
+  ['Tasks', ({ totals }) => number(totals.tasks), 'number'],
+  ['CPU reserved', ({ totals: { cpu } }) => meter(USES.cpu(cpu), share(cpu)), 'wide gauge'],
+  ['Memory reserved', ({ totals: { memory } }) => meter(USES.memory(memory), share(memory)), 'wide gauge'],
 ];
 
 function troubleList({ troubles, replicas }) {

@@ -27,7 +27,7 @@ export const changeList = ({ total, entries }, linkOf) => [
 
 /** The card that the time bar's Compare opens. `thing` names what is compared, such as "key". */
 export function Difference({ view, params, thing, linkOf }) {
-  const difference = useView(view, params, thing === 'key' ? 'seldom' : 'clusters');
+  const difference = useView(view, params, thing === 'key' ? 'commit' : 'clusters', { isCostly: thing === 'key' });
   const total = difference.data?.total;
   // Beyond the listed ones, a key counts if it was written, even if it holds the same again.
   const atMost = thing === 'key' && total > difference.data?.entries.length ? 'Up to ' : '';

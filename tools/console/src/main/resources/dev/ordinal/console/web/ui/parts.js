@@ -42,10 +42,13 @@ export const figure = (name, value, note, ...more) =>
   div({ class: 'card figure' }, span({ class: 'name' }, name), span({ class: 'value' }, value),
     note && span({ class: 'note' }, note), ...more);
 
-/** A bar of `[tone, amount]` parts. It is decoration: the figures stand beside it. */
+/**
+ * A bar of `[tone, amount]` parts. It is decoration: the figures stand beside it. Its widths are
+ * rounded, so that a change too small to see starts no animation.
+ */
 export const bar = (parts, total) =>
   div({ class: 'bar', 'aria-hidden': 'true' }, parts.map(([tone, amount]) =>
-    span({ class: tone, style: { width: `${total > 0 ? (100 * amount) / total : 0}%` } })));
+    span({ class: tone, style: { width: `${total > 0 ? Math.ceil((200 * amount) / total) / 2 : 0}%` } })));
 
 export const meter = (name, part, note = percent(part)) =>
   div({ class: 'meter' }, span(name), span({ class: 'note' }, note), bar([['busy', part]], 1));

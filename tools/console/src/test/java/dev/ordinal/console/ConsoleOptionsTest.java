@@ -1,0 +1,28 @@
+package dev.ordinal.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** The options that {@code up} and {@code cloud up} share. */
+class ConsoleOptionsTest {
+  private static ConsoleOptions parse(String... words) {
+    ConsoleOptions options = CommandLine.populateCommand(new ConsoleOptions(), words);
+    options.check();
+    return options;
+  }
+
+  @Test
+  void noConsoleStartsNone() {
+    assertThat(parse("--no-console").start(List.of("127.0.0.1:1"))).isEmpty();
+  }
+
+  @Test
+  void aPortForNoConsoleIsRefused() {
+    assertThatThrownBy(() -> parse("--no-console", "--console-port=0"))
+        .hasMessageContaining("no effect with --no-console");
+  }
+}
