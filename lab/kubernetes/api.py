@@ -14,6 +14,8 @@ WORK, PORT = pathlib.Path(os.environ["KUBE_WORK"]), int(os.environ["KUBE_PORT"])
 TLS = ssl.create_default_context(cafile=WORK / "certificate.pem")
 TOKEN = (WORK / "tokens.csv").read_text().split(",")[0]
 CORE = "/api/v1/namespaces/test"
+# A write that is in flight when the store's leader dies fails, on etcd too. Only runs that kill it repeat requests.
+RETRIES = 5 if os.environ.get("KUBE_RETRY") else 0
 local = threading.local()
 
 
@@ -56,6 +58,24 @@ def send(connection, method, path, body, query):
 
 def call(method, path, body=None, **query):
     """Returns the status, and the answer as JSON or text."""
+    status, answer = call_once(method, path, body, query)
+    for _ in range(RETRIES):
+        if status < 500 or not path.startswith("/api"):
+            break
+        print(f"       repeating {method} {path} after {status}", flush=True)
+        time.sleep(0.5)
+        status, answer = call_once(method, path, body, query)
+        # The first attempt may have taken effect although it failed.
+        if (method, status) == ("POST", 409):
+            return 201, get(path + "/" + body["metadata"]["name"])
+        if (method, status) == ("PUT", 409):
+            return 200, get(path)
+        if (method, status) == ("DELETE", 404):
+            return 200, answer
+    return status, answer
+
+
+def call_once(method, path, body, query):
     if not hasattr(local, "connection") or time.monotonic() - local.used > 30:
         local.connection = connect()
     local.used = time.monotonic()

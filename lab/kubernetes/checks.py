@@ -12,6 +12,7 @@ from api import (
 
 APPS = "/apis/apps/v1/namespaces/test"
 WIDGETS = "/apis/example.com/v1/namespaces/test/widgets"
+EVENTS = "/api/v1/namespaces/default/events"
 CHECKS = []
 seen = {}
 
@@ -218,6 +219,8 @@ def everything():
 def before_restart():
     seen["everything"] = everything()
     same(everything(), seen["everything"], "objects")
+    # Its lease is to span the restart.
+    do("POST", EVENTS, resource("late", involvedObject={"kind": "Pod", "namespace": "default", "name": "p"}))
 
 
 @check("restart", "every object is still there, with its resourceVersion")
@@ -237,11 +240,12 @@ def garbage():
     until("they are gone", lambda: not get(APPS + "/replicasets")["items"] and not get(CORE + "/pods")["items"], 150)
 
 
-@check("restart", "a deleted namespace goes, with all that is in it")
+@check("restart", "a deleted namespace goes with all that is in it, and an event from before the restart with its lease")
 def namespace_ends():
     do("DELETE", CORE)
     until("it is gone", lambda: refusal("GET", CORE) == (404, "NotFound"), 150)
     same(get("/api/v1/secrets")["items"] + get("/apis/example.com/v1/widgets")["items"], [], "what is left")
+    until("the event is gone", lambda: refusal("GET", EVENTS + "/late") == (404, "NotFound"))
 
 
 def run_checks(phase, pid):

@@ -1,55 +1,26 @@
 # Starts and stops the programs of a Kubernetes control plane on loopback. The other two scripts source this file.
-set -euo pipefail
-
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-PORT=${PORT:-33001} # best odd, or below 32768: Linux gives the even ones above to outgoing connections first
-declare -A running=() # process IDs by name
+source "$here/../etcd/processes.sh"
+source "$here/../etcd/stores.sh"
 
-refuse() {
-  echo "$*" >&2
-  exit 2
-}
+profile=large memory=2g
+kill_leader=0 killed_at=0
 
-# start NAME COMMAND...
-start() {
-  local name=$1
-  shift
-  "$@" >>"$work/$name.log" 2>&1 </dev/null &
-  running[$name]=$!
-}
-
-# Kills, since nothing here is worth saving, and an apiserver that is asked to end waits for its watches.
-stop() {
-  if [[ " $(jobs -pr | xargs) " == *" ${running[$1]} "* ]]; then
-    kill -KILL "${running[$1]}"
-  fi
-  wait "${running[$1]}" || true
-  unset "running[$1]"
-} 2>/dev/null
-
-stop_all() {
-  local name
-  for name in "${!running[@]}"; do stop "$name"; done
-}
-
-finish() {
-  local code=$?
-  stop_all
-  if ((code == 0)) && [[ -z ${KEEP:-} ]]; then rm -rf "$work"; fi
-}
-
-# In the background, so that a signal ends the run at once.
+# In the background, so that a signal ends the run at once. Meanwhile it kills the store's leader every $kill_leader seconds.
 kube() {
   python3 -B "$here/kube.py" "$@" &
   running[kube]=$!
   local code=0
+  while ((kill_leader > 0)) && kill -0 "${running[kube]}" 2>/dev/null; do
+    sleep 0.2
+    if ((SECONDS >= killed_at + kill_leader)); then
+      killed_at=$SECONDS
+      kill_leader
+    fi
+  done
   wait "${running[kube]}" || code=$?
   unset 'running[kube]'
   return "$code"
-}
-
-require_free() {
-  python3 -c "import socket; socket.create_server(('127.0.0.1', $1))" 2>/dev/null || refuse "port $1 is taken; set PORT"
 }
 
 # Makes the folder of this run, with a certificate and a token for everybody.
@@ -59,12 +30,8 @@ prepare() {
     [[ -x ${K8S_BIN:-}/$program ]] || refuse "K8S_BIN must name a folder with $program"
   done
   require_free "$PORT"
-  work=$(mktemp -d "${TMPDIR:-/tmp}/kubernetes.XXXXXX")
+  begin_run kubernetes
   export KUBE_WORK=$work KUBE_PORT=$PORT
-  trap finish EXIT
-  trap 'exit 130' INT
-  trap 'exit 143' TERM
-  echo "logs: $work" >&2
   openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=127.0.0.1 -addext subjectAltName=IP:127.0.0.1 \
     -keyout "$work/key.pem" -out "$work/certificate.pem" 2>"$work/openssl.log"
   token=$(openssl rand -hex 16)
@@ -83,6 +50,7 @@ END
 # The reconciler of endpoints refuses a loopback address. No kubelet would take the taint off a new node.
 start_apiserver() {
   start apiserver "$K8S_BIN/kube-apiserver" --etcd-servers="$1" --etcd-prefix="/registry-${work##*.}" \
+    --etcd-cafile="${ETCD_CACERT:-}" --etcd-certfile="${ETCD_CERT:-}" --etcd-keyfile="${ETCD_KEY:-}" \
     --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port="$PORT" --endpoint-reconciler-type=none \
     --cert-dir="$work" --tls-cert-file="$work/certificate.pem" --tls-private-key-file="$work/key.pem" \
     --token-auth-file="$work/tokens.csv" --authorization-mode=RBAC \

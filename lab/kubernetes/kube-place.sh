@@ -1,41 +1,35 @@
 #!/usr/bin/env bash
-# Measures how fast Kubernetes binds the pods of the openb trace to its nodes, on an etcd of three members.
+# Measures how fast Kubernetes binds the pods of the openb trace to its nodes, on a store of three members.
 #
-#   K8S_BIN=DIR ETCD_BIN=DIR [PORT=33001] [KEEP=1] kube-place.sh NODES.csv PODS.csv [--nodes N] [--pods N] [--schedulers N]
+#   K8S_BIN=DIR [ETCD_BIN=DIR] [PORT=33001] [KEEP=1] kube-place.sh NODES.csv PODS.csv [--store etcd|ordinal|ENDPOINTS]
+#     [--nodes N] [--pods N] [--schedulers N]
 #
+# The store is etcd by default. One that runs already is named by its endpoints, and its processor time is not measured.
 # All nodes and pods exist before a scheduler starts. Time and processor seconds count from the first bind to the
 # last. --pods takes the first N; --nodes takes N at even distances, because the list begins with nodes without GPUs.
 # The GPUs of a node are one pool of thousandths: Kubernetes does not fit shares onto single devices.
 # Several schedulers get the pods in turn and do not know each other's plans; "nodes_overbooked" counts the result.
 #
-# Listens on 127.0.0.1, every second port from PORT to PORT+12. etcd's data lies under TMPDIR.
+# Listens on 127.0.0.1, every second port from PORT to PORT+18. The store's data lies under TMPDIR.
 # The last line is the result, in JSON. "watch_resumed" says how often the watch that times the binds fell behind.
 source "$(dirname "${BASH_SOURCE[0]}")/control-plane.sh"
 
-usage="usage: K8S_BIN=DIR ETCD_BIN=DIR kube-place.sh NODES.csv PODS.csv [--nodes N] [--pods N] [--schedulers N]"
-[[ -r ${1:-} && -r ${2:-} && -x ${ETCD_BIN:-}/etcd ]] || refuse "$usage"
-node_list=$1 pod_list=$2 nodes=0 pods=0 schedulers=1
+usage="usage: K8S_BIN=DIR [ETCD_BIN=DIR] kube-place.sh NODES.csv PODS.csv [--store STORE] [--nodes N] [--pods N] [--schedulers N]"
+[[ -r ${1:-} && -r ${2:-} ]] || refuse "$usage"
+node_list=$1 pod_list=$2 nodes=0 pods=0 schedulers=1 store=etcd
 shift 2
 while (($#)); do
-  [[ $1 =~ ^--(nodes|pods|schedulers)$ && ${2:-} =~ ^[1-9][0-9]*$ ]] || refuse "$usage"
+  [[ "$1 ${2:-}" =~ ^--((nodes|pods|schedulers)\ [1-9][0-9]*|store\ (etcd|ordinal|https?://.+))$ ]] || refuse "$usage"
   declare "${1#--}=$2"
   shift 2
 done
 
-members='' endpoints=''
-for i in 1 2 3; do
-  require_free $((PORT + 2 * i))
-  require_free $((PORT + 6 + 2 * i))
-  members+="${members:+,}etcd-$i=http://127.0.0.1:$((PORT + 6 + 2 * i))"
-  endpoints+="${endpoints:+,}http://127.0.0.1:$((PORT + 2 * i))"
-done
 prepare
-for i in 1 2 3; do
-  client=http://127.0.0.1:$((PORT + 2 * i)) peer=http://127.0.0.1:$((PORT + 6 + 2 * i))
-  start "etcd-$i" "$ETCD_BIN/etcd" --name="etcd-$i" --data-dir="$work/etcd-$i" --initial-cluster="$members" \
-    --listen-client-urls="$client" --advertise-client-urls="$client" \
-    --listen-peer-urls="$peer" --initial-advertise-peer-urls="$peer"
-done
+case $store in
+etcd) start_etcd ;;
+ordinal) start_ordinal ;;
+*) endpoints=$store ;;
+esac
 
 start_apiserver "$endpoints"
 kube ready "${running[apiserver]}"

@@ -160,6 +160,6 @@ def measure():
         "seconds": round(seconds, 2), "pods_per_second": round(len(bound) / seconds, 1),
         "seconds_to_99_percent": round(binds[(len(binds) - 1) * 99 // 100] - binds[0], 2),
         "processor_seconds": {name: round(use.at(binds[-1], name) - use.at(binds[0], name), 2)
-                              for name in ("scheduler", "apiserver", "etcd", "controllers", "measure")},
+                              for name in ("scheduler", "apiserver", "store", "controllers", "measure")},
         **bookings(bound, room, wants),
         "seconds_to_create": creating, "watch_resumed": watch.opened - 1}))

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class DriversTest {
   private static final Key ONE = Key.of("bench/1");
   private static final Key TWO = Key.of("bench/2");
+  private static final Key THREE = Key.of("bench/3");
 
   @Test
   void etcdDoesWhatIsAskedFor() throws InterruptedException {
@@ -46,7 +47,7 @@ class DriversTest {
   }
 
   private static void check(TestedSystem system) throws InterruptedException {
-    try (RunningSystem running = system.start(new SystemSetup(3, null));
+    try (RunningSystem running = system.start(new SystemSetup(3, null, null, 2, 1));
         Driver driver = running.connect(BenchRow.TXN);
         Driver other = running.connect(BenchRow.SUBSCRIBERS)) {
       assertThat(running.pids())
@@ -69,6 +70,17 @@ class DriversTest {
       assertThatThrownBy(
               () -> driver.transact(List.of(read), Map.of(TWO, Value.of("too late"))).join())
           .isInstanceOf(CompletionException.class);
+
+      driver.updatePlainly(ONE, Value.of("f")).join();
+      assertThat(seen.poll(2, TimeUnit.MINUTES)).isEqualTo(Value.of("f"));
+
+      driver.insert(THREE, Value.of("g")).join();
+      assertThat(driver.read(THREE).join().key()).isEqualTo(THREE);
+      if (system.workloads().contains(BenchRow.PAGES)) {
+        assertThat(driver.scan(ONE, THREE).join()).isEqualTo(2);
+      }
+      driver.delete(THREE).join();
+      assertThatThrownBy(() -> driver.read(THREE).join()).isInstanceOf(CompletionException.class);
     }
   }
 }

@@ -36,6 +36,7 @@ public final class Commands {
     PROGRAMS.put("administrator", "dev.ordinal.server.AdministratorCommand");
     PROGRAMS.put("unsafe-recover", "dev.ordinal.server.UnsafeRecoverCommand");
     PROGRAMS.put("backup", "dev.ordinal.backup.BackupMain");
+    PROGRAMS.put("etcd", "dev.ordinal.backup.EtcdMain");
     PROGRAMS.put("console", "dev.ordinal.console.ConsoleMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
     PROGRAMS.put("manager", "dev.ordinal.manager.ManagerMain");

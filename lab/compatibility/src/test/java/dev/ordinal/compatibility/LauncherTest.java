@@ -2,6 +2,9 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.server.config.JvmMemory;
+import dev.ordinal.server.config.MemorySize;
+import dev.ordinal.server.config.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,20 +80,52 @@ class LauncherTest {
     Files.writeString(folder.resolve("profile.conf"), "dir=x\nprofile=large");
     for (String options :
         List.of(
-            "--dir 'a b'",
+            "--dir 'a b' --memory 1g",
             "'--dir=a b' --profile small",
             "--dir x --profile=LARGE",
-            "--config dir.conf",
+            "--config dir.conf --profile small",
             "--config=profile.conf")) {
-      assertThat(shell("bash ordinal server " + options)).contains("-Xmx1g", "MemorySize=128m");
+      assertThat(shell("bash ordinal server " + options)).contains("-Xmx1280m", "Size=128m");
     }
-    assertThat(shell("bash ordinal server --config dir.conf --dir x")).contains("-Xmx320m");
+    assertThat(shell("bash ordinal unsafe-recover --dir 'a b'")).doesNotContain("-Xmx320m");
+    assertThat(shell("bash ordinal server --config dir.conf --dir x --profile small"))
+        .contains("-Xmx320m");
+  }
+
+  /** The server refuses a JVM that is too small, so both must read a size in the same way. */
+  @ParameterizedTest
+  @ValueSource(strings = {"512m", "777Mi", "1.5 GiB", "2G", "3.333gb", "08g", "0.25t"})
+  void theJvmHoldsTheMemoryThatTheServerPlansFor(String size) throws Exception {
+    Files.writeString(folder.resolve("node.conf"), "Memory = " + size);
+    String flags = shell("bash ordinal server --config node.conf --profile small");
+    long mib = MemorySize.mibOf(size);
+    JvmMemory jvm =
+        new JvmMemory(
+            number(flags, "-Xmx") << 20,
+            number(flags, "-XX:MaxDirectMemorySize=") << 20,
+            Long.MAX_VALUE);
+
+    assertThat(number(flags, "-Dordinal.memory.mib=")).isEqualTo(mib);
+    assertThat(jvm.plan(Profile.SMALL, null, mib).totalMib()).isEqualTo(mib);
+  }
+
+  @Test
+  void theDefaultMemoryIsAShareOfTheMachineOrContainer() throws Exception {
+    long machineMib = JvmMemory.ofThisProcess().machineBytes() >> 20;
+
+    assertThat(number(shell("bash ordinal server"), "-Dordinal.memory.mib="))
+        .isBetween(Math.max(512, machineMib / 4 - 1), Math.max(512, machineMib / 2 + 1));
+    assertThat(shell("bash ordinal format")).contains("-Xmx320m");
+  }
+
+  private static long number(String flags, String flag) {
+    return Long.parseLong(flags.substring(flags.indexOf(flag) + flag.length()).split("\\D", 2)[0]);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "ORDINAL_JAVA_OPTS"})
   void theOptionsOfAnOperatorAreNotOverridden(String variable) throws Exception {
-    String with = variable + "='%s' bash ordinal %s";
+    String with = variable + "='%s' bash ordinal %s --memory 512m";
     assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("192m", "320m");
     assertThat(shell(with.formatted("-XX:MaxRAMPercentage=75", "get"))).doesNotContain("-Xmx1g");
     assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("192m", "320m");

@@ -12,9 +12,11 @@ import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Step;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -113,6 +115,11 @@ class MixedVersionsTest {
       cluster.restart(2, Store.launcher());
       assertThatAllAgreeUnder(1, cluster, client);
       awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
+      ConditionalTransaction conditional = ConditionalTransaction.of(Step.delete(Key.of("k")));
+      Value largest = Value.of(new byte[Value.BYTES_MAX]);
+      Transaction large = Transaction.blind().put(Key.of("large"), largest).build();
+      assertThat(List.of(client.evaluate(conditional).outcome(), client.commit(large)))
+          .allSatisfy(outcome -> assertThat(outcome).asString().contains("needs version 0.3"));
       // A member that is away holds the level too, and may return with its version.
       cluster.replica(3).stop();
       client.commit(Transaction.blind().put(Key.of("k"), Value.of("away")).build()).orThrow();
@@ -123,6 +130,8 @@ class MixedVersionsTest {
 
       cluster.restart(3, Store.launcher());
       awaitLevel("0.3", cluster.addresses(), client);
+      assertThat(client.evaluate(conditional).changed()).isTrue();
+      client.commit(large).orThrow();
       assertThatAllAgreeUnder(3, cluster, client);
 
       ReplicaProcess late = cluster.join(client.membership().list().cluster());

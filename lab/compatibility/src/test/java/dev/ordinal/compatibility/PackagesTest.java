@@ -81,7 +81,7 @@ class PackagesTest {
     Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
     String command = "JAVA_TOOL_OPTIONS=-Xmx128m ./ordinal server --dir data --node 1";
     assertThat(Program.run(2, Program.of(folder, "bash", "-c", command)))
-        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1024m");
+        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1280m");
   }
 
   @Test
@@ -146,11 +146,14 @@ class PackagesTest {
     String lab = Program.built("ordinal-lab-", ".tar.gz").toString();
     Program.run(0, Program.of(folder, "tar", "-xzf", lab, "--strip-components=1"));
 
-    JsonNode alone = compare("--systems ordinal");
+    // The rows with millions of keys run the same code as those with 100,000.
+    List<String> rows =
+        Arrays.stream(BenchRow.values()).map(BenchRow::id).filter(id -> !id.endsWith("m")).toList();
+    JsonNode alone = compare("--systems ordinal --connections 1 --rows " + String.join(",", rows));
     assertThat(alone.path("results").values())
         .allMatch(result -> result.at("/rate/median").asDouble() > 0)
         .extracting(result -> result.path("row").asString())
-        .containsExactlyElementsOf(Arrays.stream(BenchRow.values()).map(BenchRow::id).toList());
+        .containsExactlyElementsOf(rows);
     assertThat(alone.at("/endings/ordinal/findings/restartSeconds").isNumber()).isTrue();
 
     JsonNode both = compare("--systems ordinal,zookeeper --rows put");
@@ -160,8 +163,8 @@ class PackagesTest {
 
   private JsonNode compare(String options) throws IOException, InterruptedException {
     String command =
-        "./ordinal bench compare --replicas 1 --keys 1000 --warm-up 0 --windows 2 --seconds 1"
-            + " --json %s >report.json".formatted(options);
+        "./ordinal bench compare --replicas 1 --keys 1000 --warm-up 0 --windows 1 --seconds 1"
+            + " --row-warm-up 0 --trial-seconds 1 --json %s >report.json".formatted(options);
     Program.run(0, Program.of(folder, "bash", "-c", command));
     return JsonMapper.shared().readTree(folder.resolve("report.json"));
   }

@@ -31,6 +31,7 @@ record Transcript(String text) {
               "(?<=\\d )(?:leader|follower)(?= \\d)", // a busy machine causes elections
               "(?<=RUNNING )\\d{4,5}(?=\n)", // the port of a task
               "(?<=console http://127\\.0\\.0\\.1:)\\d+", // any free port if its own is busy
+              "(?<=\netcd )[^\n]+", // its ports follow those of the store
               "(?<=task )\\p{XDigit}{8}\\b", // its short ID
               "\\b\\d+ (?:s|min)(?= ago)",
               "\\d{4}-\\d\\d-\\d\\dT[\\d:.+Z-]+"));

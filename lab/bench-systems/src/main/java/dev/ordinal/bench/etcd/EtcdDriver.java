@@ -2,24 +2,27 @@ package dev.ordinal.bench.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.bench.etcd.api.Compare;
-import dev.ordinal.bench.etcd.api.Event;
-import dev.ordinal.bench.etcd.api.KVGrpc;
-import dev.ordinal.bench.etcd.api.PutRequest;
-import dev.ordinal.bench.etcd.api.PutResponse;
-import dev.ordinal.bench.etcd.api.RangeRequest;
-import dev.ordinal.bench.etcd.api.RangeResponse;
-import dev.ordinal.bench.etcd.api.RequestOp;
-import dev.ordinal.bench.etcd.api.TxnRequest;
-import dev.ordinal.bench.etcd.api.TxnResponse;
-import dev.ordinal.bench.etcd.api.WatchCreateRequest;
-import dev.ordinal.bench.etcd.api.WatchGrpc;
-import dev.ordinal.bench.etcd.api.WatchRequest;
-import dev.ordinal.bench.etcd.api.WatchResponse;
+import dev.ordinal.bench.system.Attempts;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
+import dev.ordinal.proto.etcd.Compare;
+import dev.ordinal.proto.etcd.DeleteRangeRequest;
+import dev.ordinal.proto.etcd.DeleteRangeResponse;
+import dev.ordinal.proto.etcd.Event;
+import dev.ordinal.proto.etcd.KVGrpc;
+import dev.ordinal.proto.etcd.PutRequest;
+import dev.ordinal.proto.etcd.PutResponse;
+import dev.ordinal.proto.etcd.RangeRequest;
+import dev.ordinal.proto.etcd.RangeResponse;
+import dev.ordinal.proto.etcd.RequestOp;
+import dev.ordinal.proto.etcd.TxnRequest;
+import dev.ordinal.proto.etcd.TxnResponse;
+import dev.ordinal.proto.etcd.WatchCreateRequest;
+import dev.ordinal.proto.etcd.WatchGrpc;
+import dev.ordinal.proto.etcd.WatchRequest;
+import dev.ordinal.proto.etcd.WatchResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -51,6 +54,20 @@ final class EtcdDriver implements Driver {
   }
 
   @Override
+  public CompletableFuture<?> delete(Key key) {
+    EtcdAnswer<DeleteRangeResponse> answer = new EtcdAnswer<>();
+    store.deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build(), answer);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Integer> scan(Key start, Key end) {
+    EtcdAnswer<RangeResponse> answer = new EtcdAnswer<>();
+    store.range(rangeRequest(start).toBuilder().setRangeEnd(bytes(end)).build(), answer);
+    return answer.thenApply(RangeResponse::getKvsCount);
+  }
+
+  @Override
   public CompletableFuture<Known> read(Key key) {
     EtcdAnswer<RangeResponse> answer = new EtcdAnswer<>();
     store.range(rangeRequest(key), answer);
@@ -78,12 +95,24 @@ final class EtcdDriver implements Driver {
     return read(key).thenCompose(row -> replace(row, value));
   }
 
+  @Override
+  public CompletableFuture<?> updatePlainly(Key key, Value value) {
+    return Attempts.untilOneSucceeds(() ->
+        read(key)
+            .thenCompose(row -> commit(putIfUnchanged(row, value).build()))
+            .thenApply(TxnResponse::getSucceeded));
+  }
+
+  private static TxnRequest.Builder putIfUnchanged(Known row, Value value) {
+    return TxnRequest.newBuilder()
+        .addCompare(unchanged(row))
+        .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(row.key(), value)));
+  }
+
   /** A refusal brings the row as it is now, so that the next attempt needs no read. */
   private CompletableFuture<TxnResponse> replace(Known row, Value value) {
     TxnRequest request =
-        TxnRequest.newBuilder()
-            .addCompare(unchanged(row))
-            .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(row.key(), value)))
+        putIfUnchanged(row, value)
             .addFailure(RequestOp.newBuilder().setRequestRange(rangeRequest(row.key())))
             .build();
     return commit(request)

@@ -1,29 +1,25 @@
 package dev.ordinal.bench.etcd;
 
-import dev.ordinal.bench.etcd.api.MaintenanceGrpc;
-import dev.ordinal.bench.etcd.api.StatusRequest;
-import dev.ordinal.bench.etcd.api.StatusResponse;
+import dev.ordinal.bench.load.Filling;
 import dev.ordinal.bench.process.ReplicaProcesses;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
-import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** etcd with its defaults, but that it may store more, and forgets old versions as Ordinal does. */
+/**
+ * etcd with its defaults, but that it may store more, takes larger transactions, and forgets old
+ * versions as Ordinal does.
+ */
 public final class EtcdSystem implements TestedSystem {
   private static final long STORED_BYTES_MAX = 8L << 30;
   private static final int VERSIONS_KEPT = 4 << 20;
-  private static final int STATUS_SECONDS_MAX = 2;
 
   @Override
   public String name() {
@@ -39,13 +35,13 @@ public final class EtcdSystem implements TestedSystem {
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
     EtcdProgram program = EtcdProgram.find(setup.etcd());
     ReplicaProcesses processes = new ReplicaProcesses(name(), setup.replicas());
-    Running running = new Running(program, processes);
+    EtcdEndpoints endpoints = new EtcdEndpoints(processes.ports().clientPorts());
     try {
       for (int node = 1; node <= setup.replicas(); node++) {
         processes.start(command(program, processes, node), Map.of());
       }
-      processes.awaitReady(() -> running.leader() > 0);
-      return running;
+      processes.awaitReady(() -> endpoints.leader() > 0);
+      return new Running(program, processes, endpoints);
     } catch (RuntimeException | InterruptedException | Error failed) {
       processes.close();
       throw failed;
@@ -70,6 +66,7 @@ public final class EtcdSystem implements TestedSystem {
         "--initial-advertise-peer-urls=" + peer,
         "--initial-cluster=" + members,
         "--quota-backend-bytes=" + STORED_BYTES_MAX,
+        "--max-txn-ops=" + Filling.ROWS_MAX,
         "--auto-compaction-mode=revision",
         "--auto-compaction-retention=" + VERSIONS_KEPT);
   }
@@ -79,7 +76,8 @@ public final class EtcdSystem implements TestedSystem {
   }
 
   /** Replicas that answer. */
-  private record Running(EtcdProgram program, ReplicaProcesses processes) implements RunningSystem {
+  private record Running(EtcdProgram program, ReplicaProcesses processes, EtcdEndpoints endpoints)
+      implements RunningSystem {
     @Override
     public String version() {
       return program.version();
@@ -87,44 +85,12 @@ public final class EtcdSystem implements TestedSystem {
 
     @Override
     public List<Long> pids() {
-      return processes.pids(Math.max(1, leader()));
-    }
-
-    /** The number of the replica that leads, from 1 up; 0 if none is known to. */
-    int leader() {
-      for (int node = 1; node <= nodes(); node++) {
-        ManagedChannel channel = channel(node);
-        try {
-          StatusResponse status =
-              MaintenanceGrpc.newBlockingStub(channel)
-                  .withDeadlineAfter(STATUS_SECONDS_MAX, TimeUnit.SECONDS)
-                  .status(StatusRequest.getDefaultInstance());
-          if (status.getLeader() == status.getHeader().getMemberId()) {
-            return node;
-          }
-        } catch (StatusRuntimeException notYet) {
-          return 0;
-        } finally {
-          channel.shutdownNow();
-        }
-      }
-      return 0;
-    }
-
-    private int nodes() {
-      return processes.ports().clientPorts().size();
+      return processes.pids(Math.max(1, endpoints.leader()));
     }
 
     @Override
     public Driver connect(BenchRow workload) {
-      return new EtcdDriver(channel(processes.node(workload, this::leader)));
-    }
-
-    private ManagedChannel channel(int node) {
-      return NettyChannelBuilder.forAddress("127.0.0.1", processes.clientPort(node))
-          .usePlaintext()
-          .directExecutor()
-          .build();
+      return endpoints.connect(workload);
     }
 
     @Override

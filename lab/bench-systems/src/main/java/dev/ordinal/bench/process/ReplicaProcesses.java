@@ -2,7 +2,6 @@ package dev.ordinal.bench.process;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.local.EndedOnce;
 import dev.ordinal.local.LocalCluster;
@@ -15,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** The replicas of one system, and the temporary folder in which their data is. */
@@ -29,7 +26,6 @@ public final class ReplicaProcesses implements AutoCloseable {
   private final Path folder;
   private final LocalCluster.Layout ports;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
-  private final AtomicInteger subscribers = new AtomicInteger();
   private final EndedOnce end = EndedOnce.by(this::end);
 
   /** Nothing runs yet: {@code replicas} are to be started. */
@@ -93,16 +89,6 @@ public final class ReplicaProcesses implements AutoCloseable {
       }
       TimeUnit.MILLISECONDS.sleep(50);
     }
-  }
-
-  /**
-   * Whom a new client of {@code workload} turns to: the leader, so that nothing takes a detour, but
-   * that subscribers are spread over all replicas.
-   */
-  public int node(BenchRow workload, IntSupplier leader) {
-    return workload == BenchRow.SUBSCRIBERS
-        ? 1 + subscribers.getAndIncrement() % processes.size()
-        : Math.max(1, leader.getAsInt());
   }
 
   /** At which port of loopback {@code node} answers clients. */

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.zookeeper;
 
+import dev.ordinal.bench.system.Attempts;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.client.Key;
@@ -83,6 +84,27 @@ final class ZooKeeperDriver implements Driver {
     return written;
   }
 
+  @Override
+  public CompletableFuture<?> insert(Key key, Value value) {
+    CompletableFuture<String> created = new CompletableFuture<>();
+    session.create(
+        path(key),
+        value.toBytes(),
+        ZooDefs.Ids.OPEN_ACL_UNSAFE,
+        CreateMode.PERSISTENT,
+        (code, _, _, name) -> complete(created, code, () -> name),
+        null);
+    return created;
+  }
+
+  @Override
+  public CompletableFuture<?> delete(Key key) {
+    CompletableFuture<Key> deleted = new CompletableFuture<>();
+    session.delete(
+        path(key), ANY_VERSION, (code, _, _) -> complete(deleted, code, () -> key), null);
+    return deleted;
+  }
+
   /** A read alone may miss what another server has acknowledged; one behind a sync may not. */
   @Override
   public CompletableFuture<Known> read(Key key) {
@@ -132,35 +154,37 @@ final class ZooKeeperDriver implements Driver {
     return committed;
   }
 
+  /** ZooKeeper has no other way than the plain one. */
   @Override
   public CompletableFuture<?> update(Key key, Value value) {
-    CompletableFuture<Stat> updated = new CompletableFuture<>();
-    tryUpdate(key, value, updated);
-    return updated;
+    return updatePlainly(key, value);
   }
 
-  private void tryUpdate(Key key, Value value, CompletableFuture<Stat> updated) {
-    CompletableFuture<Known> row = new CompletableFuture<>();
-    get(key, row);
-    var _ =
-        row.whenComplete((read, failure) -> {
-          if (failure != null) {
-            updated.completeExceptionally(failure);
-            return;
+  /** The read needs no sync: if it is stale, the write is refused. */
+  @Override
+  public CompletableFuture<?> updatePlainly(Key key, Value value) {
+    return Attempts.untilOneSucceeds(() -> {
+      CompletableFuture<Known> row = new CompletableFuture<>();
+      get(key, row);
+      return row.thenCompose(read -> putIfUnchanged(read, value));
+    });
+  }
+
+  private CompletableFuture<Boolean> putIfUnchanged(Known row, Value value) {
+    CompletableFuture<Boolean> written = new CompletableFuture<>();
+    session.setData(
+        path(row.key()),
+        value.toBytes(),
+        (int) row.version(),
+        (code, _, _, _) -> {
+          if (code == Code.BADVERSION.intValue()) {
+            written.complete(false);
+          } else {
+            complete(written, code, () -> true);
           }
-          session.setData(
-              path(key),
-              value.toBytes(),
-              (int) read.version(),
-              (code, _, _, stat) -> {
-                if (code == Code.BADVERSION.intValue()) {
-                  tryUpdate(key, value, updated);
-                } else {
-                  complete(updated, code, () -> stat);
-                }
-              },
-              null);
-        });
+        },
+        null);
+    return written;
   }
 
   /** ZooKeeper tells which row was changed; whoever wants the value has to read it. */

@@ -2,6 +2,7 @@ package dev.ordinal.bench.zookeeper;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import dev.ordinal.bench.process.NodeTarget;
 import dev.ordinal.bench.process.ReplicaProcesses;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
@@ -10,6 +11,7 @@ import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
 import dev.ordinal.local.LocalCluster;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -24,13 +26,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zookeeper.Version;
+import org.apache.zookeeper.server.persistence.Util;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.slf4j.LoggerFactory;
 
-/** ZooKeeper with its defaults, from the class path of this program. */
+/**
+ * ZooKeeper with its defaults and a heap that suits its data, from the class path of this program.
+ */
 public final class ZooKeeperSystem implements TestedSystem {
   /** What ZooKeeper's own script gives a server. */
-  private static final String HEAP = "-Xmx1000m";
+  private static final long HEAP_MIB_MIN = 1_000;
+
+  /** A generous estimate of the heap that a node takes beside its value. */
+  private static final int NODE_BYTES = 512;
+
+  /** The heap is so many times the data, so that garbage collection does not limit the rate. */
+  private static final int HEAP_FACTOR = 3;
+
+  private static final int SNAPSHOTS_KEPT = 2;
 
   private static final int STATUS_MILLIS_MAX = 2_000;
 
@@ -41,7 +54,10 @@ public final class ZooKeeperSystem implements TestedSystem {
 
   @Override
   public Set<BenchRow> workloads() {
-    return BenchRow.common();
+    Set<BenchRow> rows = BenchRow.common();
+    rows.remove(BenchRow.PAGES); // it has no ranges
+    rows.remove(BenchRow.DELIVERIES); // its watchers may miss a value
+    return rows;
   }
 
   @Override
@@ -51,10 +67,10 @@ public final class ZooKeeperSystem implements TestedSystem {
       logback.getLogger("org.apache.zookeeper").setLevel(Level.ERROR);
     }
     ReplicaProcesses processes = new ReplicaProcesses(name(), setup.replicas());
-    Running running = new Running(processes);
+    Running running = new Running(processes, new NodeTarget(setup.replicas()));
     try {
       for (int node = 1; node <= setup.replicas(); node++) {
-        processes.start(command(processes, node), Map.of("ORDINAL_LOG_LEVEL", "WARN"));
+        processes.start(command(processes, node, setup), Map.of("ORDINAL_LOG_LEVEL", "WARN"));
       }
       processes.awaitReady(() -> running.leader() > 0);
       try (ZooKeeperDriver driver = new ZooKeeperDriver(running.address(running.leader()))) {
@@ -67,7 +83,7 @@ public final class ZooKeeperSystem implements TestedSystem {
     }
   }
 
-  private static List<String> command(ReplicaProcesses processes, int node) {
+  private static List<String> command(ReplicaProcesses processes, int node, SystemSetup setup) {
     Path folder = processes.folder(node);
     Path configuration = folder.resolve("zoo.cfg");
     try {
@@ -78,11 +94,16 @@ public final class ZooKeeperSystem implements TestedSystem {
     }
     return List.of(
         ProcessHandle.current().info().command().orElse("java"),
-        HEAP,
+        "-Xmx%dm".formatted(heapMib(setup)),
         "-cp",
         System.getProperty("java.class.path"),
         QuorumPeerMain.class.getName(),
         configuration.toString());
+  }
+
+  private static long heapMib(SystemSetup setup) {
+    long data = (long) setup.keys() * (setup.valueBytes() + NODE_BYTES);
+    return Math.max(HEAP_MIB_MIN, (HEAP_FACTOR * data) >> 20);
   }
 
   static List<String> configuration(LocalCluster.Layout ports, int node, Path folder) {
@@ -106,7 +127,7 @@ public final class ZooKeeperSystem implements TestedSystem {
   }
 
   /** Replicas that answer. */
-  private record Running(ReplicaProcesses processes) implements RunningSystem {
+  private record Running(ReplicaProcesses processes, NodeTarget choice) implements RunningSystem {
     @Override
     public String version() {
       return Version.getVersion();
@@ -155,7 +176,19 @@ public final class ZooKeeperSystem implements TestedSystem {
 
     @Override
     public Driver connect(BenchRow workload) {
-      return new ZooKeeperDriver(address(processes.node(workload, this::leader)));
+      return new ZooKeeperDriver(address(choice.next(workload, this::leader)));
+    }
+
+    /** ZooKeeper writes all its data every few seconds, and purges at most once an hour. */
+    @Override
+    public void deleteObsoleteFiles() {
+      for (int node = 1; node <= nodes(); node++) {
+        File[] files = processes.folder(node).resolve("version-2").toFile().listFiles();
+        Util.sortDataDir(files, "snapshot", false).stream()
+            .filter(file -> Util.isSnapshotFileName(file.getName()))
+            .skip(SNAPSHOTS_KEPT)
+            .forEach(File::delete);
+      }
     }
 
     @Override

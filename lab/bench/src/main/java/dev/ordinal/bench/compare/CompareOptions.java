@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What is compared, and for how long. */
 final class CompareOptions {
-  private static final int KEYS_MAX = 100_000;
+  private static final int KEYS_MAX = 1_000_000;
   private static final List<Integer> REPLICAS = List.of(1, 3, 5);
   private static final long SEED = 1;
 
@@ -30,14 +30,16 @@ final class CompareOptions {
       split = ",",
       paramLabel = "ROW",
       completionCandidates = RowIds.class,
-      description = "Rows of the table: ${COMPLETION-CANDIDATES} (default: all).")
+      description = "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but put-10m).")
   private List<String> rows = List.of();
 
   @Option(
       names = "--systems",
       split = ",",
       paramLabel = "SYSTEM",
-      description = "Systems to measure: ordinal, etcd, zookeeper (default: all).")
+      description =
+          "Systems to measure: ordinal, etcd, zookeeper (the default), and ordinal-etcd, which is"
+              + " Ordinal with the client of etcd.")
   private List<String> systems = List.of();
 
   @Within(min = 1, max = 100)
@@ -64,14 +66,46 @@ final class CompareOptions {
       description = "Seconds of load at the start and before each row (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
+  @Within(min = 0, max = 3_600)
+  @Option(
+      names = "--row-warm-up",
+      paramLabel = "S",
+      description = "Seconds of load before each row (default: as --warm-up).")
+  private @Nullable Integer rowWarmUpSeconds;
+
+  @Within(min = 1, max = 64)
+  @Option(
+      names = "--connections",
+      split = ",",
+      paramLabel = "N",
+      defaultValue = "1,6,16",
+      description =
+          "Numbers of connections to try in the rows that have one client. Each system"
+              + " is measured with its best (default: ${DEFAULT-VALUE}).")
+  private List<Integer> connections = List.of();
+
+  @Within(min = 1, max = 3_600)
+  @Option(
+      names = "--trial-seconds",
+      paramLabel = "S",
+      defaultValue = "2",
+      description = "Length of the trial of each of --connections (default: ${DEFAULT-VALUE}).")
+  private int trialSeconds;
+
+  @Option(
+      names = "--memory",
+      paramLabel = "SIZE",
+      description = "Memory of each replica of Ordinal, as for the verb server, such as 2GiB.")
+  private @Nullable String memory;
+
   @Within(min = 1_000, max = 10_000_000)
   @Option(
       names = "--keys",
       paramLabel = "N",
       defaultValue = "10000",
       description =
-          "Keys in each store (default: ${DEFAULT-VALUE}): 1,000 to 100,000, or to"
-              + " 10,000,000 with --systems ordinal.")
+          "Keys in each store, in rows without a number of their own (default: ${DEFAULT-VALUE}):"
+              + " 1,000 to 1,000,000, or to 10,000,000 with --systems ordinal.")
   private int keys;
 
   @Within(min = 8, max = 65_536)
@@ -146,14 +180,14 @@ final class CompareOptions {
 
   /** The rows that were named, and that none of the chosen systems can do, in words. */
   List<String> impossibleRows(Map<String, Set<BenchRow>> rowsBySystem) {
-    Set<BenchRow> impossible = rows.isEmpty() ? new LinkedHashSet<>() : rows();
+    Set<BenchRow> impossible = rows.isEmpty() ? new LinkedHashSet<>() : new LinkedHashSet<>(rows());
     rowsBySystem.forEach((system, possible) -> {
       if (wants(system)) {
         impossible.removeAll(possible);
       }
     });
     return impossible.stream()
-        .map(row -> "only ordinal can do the row %s: add ordinal to --systems".formatted(row))
+        .map(row -> "no chosen system can do the row %s: add ordinal to --systems".formatted(row))
         .toList();
   }
 
@@ -161,11 +195,14 @@ final class CompareOptions {
     return Set.copyOf(systems).equals(Set.of(OrdinalSystem.NAME));
   }
 
-  /** In the order of the table. */
-  Set<BenchRow> rows() {
+  /** In the order of the table: by their keys, which only grow. Placements add countless keys. */
+  List<BenchRow> rows() {
     return Arrays.stream(BenchRow.values())
-        .filter(row -> rows.isEmpty() || rows.contains(row.id()))
-        .collect(Collectors.toCollection(LinkedHashSet::new));
+        .filter(row -> rows.isEmpty() ? row != BenchRow.PUT_10M : rows.contains(row.id()))
+        .sorted(
+            Comparator.comparing((BenchRow row) -> row == BenchRow.PLACEMENTS)
+                .thenComparingInt(row -> row.keys(keys)))
+        .toList();
   }
 
   /** Whether {@code system} was chosen, and can do one of the chosen rows. */
@@ -174,15 +211,55 @@ final class CompareOptions {
   }
 
   private boolean wants(String system) {
-    return systems.isEmpty() || systems.contains(system);
+    return systems.isEmpty()
+        ? !system.equals(OrdinalSystem.NAME_AS_ETCD)
+        : systems.contains(system);
   }
 
-  SystemSetup setup() {
-    return new SystemSetup(replicas, etcd);
+  /** For a system that can do the rows {@code possible}. */
+  SystemSetup setup(Set<BenchRow> possible) {
+    int most =
+        rows().stream().filter(possible::contains).mapToInt(row -> row.keys(keys)).max().orElse(0);
+    return new SystemSetup(replicas, etcd, memory, most, valueBytes);
   }
 
-  RandomRows randomRows() {
-    return new RandomRows(keys, valueBytes, SEED);
+  /** What a store holds during {@code row}. */
+  RandomRows randomRows(BenchRow row) {
+    return new RandomRows(row.keys(keys), valueBytes, SEED + row.id().hashCode());
+  }
+
+  RandomRows largeRows() {
+    return RandomRows.large(SEED);
+  }
+
+  /** The numbers of connections to choose from; empty if {@code row} has no choice. */
+  List<Integer> trials(BenchRow row) {
+    List<Integer> candidates = candidates(row);
+    return candidates.size() > 1 ? candidates : List.of();
+  }
+
+  /** The connections of {@code row} until trials have chosen: the middle candidate. */
+  int connections(BenchRow row) {
+    List<Integer> candidates = candidates(row);
+    return candidates.get(candidates.size() / 2);
+  }
+
+  private List<Integer> candidates(BenchRow row) {
+    return row.spreadsOverConnections()
+        ? connections.stream()
+            .map(each -> Math.min(each, row.inFlight()))
+            .distinct()
+            .sorted()
+            .toList()
+        : List.of(row.clients());
+  }
+
+  int trialSeconds() {
+    return trialSeconds;
+  }
+
+  int rowWarmUpSeconds() {
+    return rowWarmUpSeconds == null ? warmUpSeconds : rowWarmUpSeconds;
   }
 
   int windows() {
@@ -210,6 +287,8 @@ final class CompareOptions {
         priorCommits,
         warmUpSeconds,
         windows,
-        seconds);
+        seconds,
+        rowWarmUpSeconds(),
+        memory);
   }
 }

@@ -34,7 +34,9 @@ record ComparisonReport(
       int priorCommits,
       int warmUpSeconds,
       int windows,
-      int seconds) {}
+      int seconds,
+      int rowWarmUpSeconds,
+      @Nullable String memory) {}
 
   /** What a system showed after all rows. */
   record Ending(long residentBytesMax, RunningSystem.@Nullable Findings findings) {}

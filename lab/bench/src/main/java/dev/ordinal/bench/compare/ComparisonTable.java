@@ -1,10 +1,10 @@
 package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.system.BenchRow;
-import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.RunningSystem;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +25,7 @@ final class ComparisonTable {
         layout.formatted(
             "ROW",
             "SYSTEM",
+            "CONNECTIONS",
             "OPERATIONS/S",
             "P50 MS",
             "P99 MS",
@@ -32,6 +33,7 @@ final class ComparisonTable {
             "CLIENT CPU",
             "BYTES/OP",
             "RSS MIB",
+            "LARGEST",
             report.ratios().isEmpty() ? "" : "RATIO TO THE BETTER"));
     @Nullable BenchRow last = null;
     for (RowResult result : report.results()) {
@@ -52,6 +54,7 @@ final class ComparisonTable {
     return "replicas: %d; processors: %d; %,d keys, values of %,d bytes; "
             .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
         + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
+        + (on.memory() == null ? "" : "memory of Ordinal: %s; ".formatted(on.memory()))
         + "warm-up: %d s; windows: %d, %d s each"
             .formatted(on.warmUpSeconds(), on.windows(), on.seconds());
   }
@@ -77,7 +80,7 @@ final class ComparisonTable {
         report.results().stream()
             .mapToInt(result -> servers(result.costs()).length())
             .reduce(SERVERS.length(), Math::max);
-    return "%-11s  %-9s  %13s  %12s  %12s  %-" + width + "s  %10s  %8s  %7s  %s";
+    return "%-13s  %-12s  %11s  %13s  %12s  %12s  %-" + width + "s  %10s  %8s  %7s  %7s  %s";
   }
 
   private static String servers(RowResult.Costs costs) {
@@ -88,6 +91,7 @@ final class ComparisonTable {
 
   private static String line(String layout, RowResult result, boolean first, String ratio) {
     List<Object> cells = new ArrayList<>(List.of(first ? result.row() : "", result.system()));
+    cells.add(result.load().connections());
     List<String> figures = figures(result);
     cells.addAll(result.rate().max() > 0 ? figures : Collections.nCopies(figures.size(), "–"));
     cells.add(result.failures().isEmpty() ? ratio : "FAILED, see below");
@@ -96,7 +100,8 @@ final class ComparisonTable {
 
   private static List<String> figures(RowResult result) {
     RowResult.Costs costs = result.costs();
-    double resident = costs.residentBytes().stream().mapToDouble(Double::doubleValue).sum();
+    DoubleSummaryStatistics resident =
+        costs.residentBytes().stream().mapToDouble(bytes -> bytes / (1 << 20)).summaryStatistics();
     return List.of(
         spread(result.rate()),
         spread(result.p50()),
@@ -104,15 +109,13 @@ final class ComparisonTable {
         servers(costs),
         figure(costs.clientCpuMicros()),
         "%,.0f".formatted(costs.writtenBytes()),
-        "%,.0f".formatted(resident / (1 << 20)));
+        "%,.0f".formatted(resident.getSum()),
+        "%,.0f".formatted(resident.getMax()));
   }
 
   private static String ratio(ComparisonReport report, RowResult result) {
-    if (!result.system().equals(OrdinalSystem.NAME)) {
-      return "";
-    }
     return report.ratios().stream()
-        .filter(ratio -> ratio.row() == result.row())
+        .filter(ratio -> ratio.row() == result.row() && ratio.system().equals(result.system()))
         .map(ratio ->
             "%.2f × the %s of %s".formatted(ratio.ratio(), ratio.figure(), ratio.other())
                 + (ratio.figure() == BenchRow.Figure.LATENCY ? " (less is better)" : ""))

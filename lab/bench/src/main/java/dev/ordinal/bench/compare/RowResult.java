@@ -2,6 +2,8 @@ package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.system.BenchRow;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ record RowResult(
     Spread p50,
     Spread p99,
     Costs costs,
+    Load load,
     Map<String, Long> failures) {
   RowResult {
     failures = new TreeMap<>(failures);
@@ -38,8 +41,33 @@ record RowResult(
     }
   }
 
+  /**
+   * What the windows ran with.
+   *
+   * @param keys in the store
+   * @param trials how {@code connections} was chosen; empty if there was no choice
+   */
+  record Load(int keys, int connections, List<Trial> trials) {
+    Load {
+      trials = List.copyOf(trials);
+    }
+  }
+
+  /** The operations a second in a short run with so many connections. */
+  record Trial(int connections, double rate) {
+    /** The connections of the fastest of {@code trials}. */
+    static int best(List<Trial> trials) {
+      return Collections.max(trials, Comparator.comparingDouble(Trial::rate)).connections();
+    }
+
+    @Override
+    public String toString() {
+      return "%d: %,.0f/s".formatted(connections, rate);
+    }
+  }
+
   static RowResult of(
-      BenchRow row, String system, List<Window> measured, Map<String, Long> failures) {
+      BenchRow row, String system, Load load, List<Window> measured, Map<String, Long> failures) {
     List<Window> windows = measured.isEmpty() ? List.of(Window.NOTHING) : measured;
     List<Double> cpu = new ArrayList<>();
     List<Double> resident = new ArrayList<>();
@@ -62,6 +90,7 @@ record RowResult(
             cpu,
             median(windows, Window::writtenBytes),
             resident),
+        load,
         failures);
   }
 

@@ -3,61 +3,63 @@ package dev.ordinal.bench.load;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /**
- * A lane of transactions on rows that nobody else writes: each checks some as the lane knows them,
- * and writes the next ones. So all checks are real, and none fails.
+ * A lane of transactions on rows that nobody else writes: each checks the rows that the last one
+ * wrote, and writes the next ones. So all checks are real, and none fails.
  */
 final class OwnRows implements Lanes.Lane {
-  private static final int READS = 5;
-  private static final int WRITES = 5;
-  private static final int ROWS_MAX = 150;
+  /** Checked by a transaction, and also written. */
+  private static final int ROWS = 5;
+
+  private static final int FEW_ROWS_MAX = 150;
+
+  /** A prime above any lane's number of rows, so that a walk in such steps visits them all. */
+  private static final long SCATTERING_STEP = 15_485_863;
 
   private final Driver driver;
   private final RandomRows random;
-  private final List<Driver.Known> rows;
-  private int next;
+  private final LongFunction<Key> walk;
+  private List<Driver.Known> known;
+  private long next = ROWS;
 
-  private OwnRows(Driver driver, RandomRows random, List<Driver.Known> rows) {
+  private OwnRows(Driver driver, RandomRows random, LongFunction<Key> walk) {
     this.driver = driver;
     this.random = random;
-    this.rows = rows;
+    this.walk = walk;
+    List<CompletableFuture<Driver.Known>> reads =
+        LongStream.range(0, ROWS).mapToObj(walk).map(driver::read).toList();
+    this.known = reads.stream().map(CompletableFuture::join).toList();
   }
 
-  /** The lane {@code lane} of {@code lanes}; reads its rows. */
-  static OwnRows read(Driver driver, RandomRows random, int lane, int lanes) {
-    int own = Math.min(ROWS_MAX, random.keys() / lanes);
-    List<CompletableFuture<Driver.Known>> reads = new ArrayList<>();
-    for (int row = 0; row < own; row++) {
-      reads.add(driver.read(RandomRows.key(lane + row * lanes)));
-    }
+  /** The lane {@code lane} of {@code lanes}, which goes round at most 150 rows. */
+  static OwnRows few(Driver driver, RandomRows random, int lane, int lanes) {
+    int own = Math.min(FEW_ROWS_MAX, random.keys() / lanes);
+    return new OwnRows(driver, random, step -> RandomRows.key(lane + (int) (step % own) * lanes));
+  }
+
+  /** The lane {@code lane} of {@code lanes}, which jumps through its share of all rows. */
+  static OwnRows scattered(Driver driver, RandomRows random, int lane, int lanes) {
+    int own = random.keys() / lanes;
+    int start = random.number(own);
     return new OwnRows(
-        driver, random, new ArrayList<>(reads.stream().map(CompletableFuture::join).toList()));
+        driver,
+        random,
+        step -> RandomRows.key(lane + (int) ((start + step * SCATTERING_STEP) % own) * lanes));
   }
 
   @Override
   public CompletableFuture<?> next() {
-    List<Driver.Known> checked = new ArrayList<>(READS);
-    for (int i = 0; i < READS; i++) {
-      checked.add(rows.get((next + i) % rows.size()));
+    Map<Key, Value> writes = LinkedHashMap.newLinkedHashMap(ROWS);
+    for (int i = 0; i < ROWS; i++) {
+      writes.put(walk.apply(next++), random.value());
     }
-    int written = next + READS;
-    Map<Key, Value> writes = LinkedHashMap.newLinkedHashMap(WRITES);
-    for (int i = 0; i < WRITES; i++) {
-      writes.put(rows.get((written + i) % rows.size()).key(), random.value());
-    }
-    next = written;
-    return driver
-        .transact(checked, writes)
-        .thenAccept(known -> {
-          for (int i = 0; i < WRITES; i++) {
-            rows.set((written + i) % rows.size(), known.get(i));
-          }
-        });
+    return driver.transact(known, writes).thenAccept(written -> known = written);
   }
 }

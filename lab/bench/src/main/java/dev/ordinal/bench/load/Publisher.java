@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -33,9 +34,11 @@ final class Publisher implements RowLoad {
   private final AtomicInteger underWay = new AtomicInteger();
   private final AtomicLong committed = new AtomicLong();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+  private final IntUnaryOperator keyAfter;
   private int nextKey;
 
-  private Publisher(Driver driver, RandomRows rows, int subscribers) {
+  private Publisher(Driver driver, RandomRows rows, int subscribers, IntUnaryOperator keyAfter) {
+    this.keyAfter = keyAfter;
     this.driver = driver;
     this.rows = rows;
     this.subscribers = subscribers;
@@ -43,10 +46,20 @@ final class Publisher implements RowLoad {
 
   /** {@code driver} puts what {@code subscribers} are told of. */
   static Publisher start(Driver driver, List<Driver> subscribers, RandomRows rows) {
-    Publisher publisher = new Publisher(driver, rows, subscribers.size());
+    Publisher publisher =
+        new Publisher(driver, rows, subscribers.size(), key -> (key + 1) % rows.keys());
     subscribers.forEach(each -> each.watch(RandomRows.PREFIX, publisher::delivered));
-    var _ = publisher.clock.scheduleAtFixedRate(publisher::publish, 0, 1, TimeUnit.MILLISECONDS);
-    return publisher;
+    return publisher.started();
+  }
+
+  /** Puts to random keys, without subscribers. */
+  static Publisher startAtRandom(Driver driver, RandomRows rows) {
+    return new Publisher(driver, rows, 0, _ -> rows.number(rows.keys())).started();
+  }
+
+  private Publisher started() {
+    var _ = clock.scheduleAtFixedRate(this::publish, 0, 1, TimeUnit.MILLISECONDS);
+    return this;
   }
 
   private void publish() {
@@ -54,9 +67,11 @@ final class Publisher implements RowLoad {
       byte[] value = rows.bytes();
       long sent = System.nanoTime();
       ByteBuffer.wrap(value).putLong(sent);
-      missing.put(sent, new AtomicInteger(subscribers));
+      if (subscribers > 0) {
+        missing.put(sent, new AtomicInteger(subscribers));
+      }
       underWay.incrementAndGet();
-      nextKey = (nextKey + 1) % rows.keys();
+      nextKey = keyAfter.applyAsInt(nextKey);
       var _ =
           driver
               .put(RandomRows.key(nextKey), Value.of(value))

@@ -14,15 +14,34 @@ public final class RandomRows {
 
   static final int KEY_BYTES = 24;
 
+  private static final int LARGE_KEYS = 10_000;
+  private static final int LARGE_VALUE_BYTES = 4 << 10;
+
+  private final int first;
   private final int keys;
   private final int valueBytes;
   private final SplittableRandom random;
 
   /** {@code valueBytes} a value; the same {@code seed} gives the same keys and values. */
   public RandomRows(int keys, int valueBytes, long seed) {
+    this(0, keys, valueBytes, new SplittableRandom(seed));
+  }
+
+  private RandomRows(int first, int keys, int valueBytes, SplittableRandom random) {
+    this.first = first;
     this.keys = keys;
     this.valueBytes = valueBytes;
-    this.random = new SplittableRandom(seed);
+    this.random = random;
+  }
+
+  /** The rows with values of 4 KiB. Their keys follow those of every other set. */
+  public static RandomRows large(long seed) {
+    return new RandomRows(KEYS_MAX, LARGE_KEYS, LARGE_VALUE_BYTES, new SplittableRandom(seed));
+  }
+
+  /** The number of the first key. */
+  int first() {
+    return first;
   }
 
   public int keys() {
@@ -33,8 +52,13 @@ public final class RandomRows {
     return valueBytes;
   }
 
-  public synchronized Key key() {
-    return key(random.nextInt(keys));
+  public Key key() {
+    return key(first + number(keys));
+  }
+
+  /** A random number from 0 until {@code bound}. */
+  synchronized int number(int bound) {
+    return random.nextInt(bound);
   }
 
   public Value value() {

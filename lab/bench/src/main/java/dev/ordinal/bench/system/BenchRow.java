@@ -15,12 +15,32 @@ public enum BenchRow {
   TXN("txn", 1, 64, Figure.RATE),
   /** Read-modify-write of one row by all clients. */
   HOT_KEY("hot-key", 16, 1, Figure.RATE),
+  /** The same by a read and a commit for each attempt, without {@code transact}. */
+  HOT_KEY_PLAIN("hot-key-plain", 16, 1, Figure.RATE),
   /** Additions to one counter by all clients. */
   COUNTER("counter", 16, 16, Figure.RATE),
   /** Linearizable reads. */
   READ("read", 1, 256, Figure.RATE),
   /** Each client is told of every put; puts come at a steady rate. */
   SUBSCRIBERS("subscribers", 100, 0, Figure.LATENCY),
+  /** The same clients; puts come as fast as they are delivered. */
+  DELIVERIES("deliveries", 100, 0, Figure.RATE),
+  /** As {@link #PUT}, over 100,000 keys. */
+  PUT_100K("put-100k", 256, 100_000),
+  /** As {@link #TXN}, over 100,000 keys. */
+  TXN_100K("txn-100k", 64, 100_000),
+  /** Linearizable reads of 500 adjacent rows, while puts come at a steady rate. */
+  PAGES("pages", 16, 100_000),
+  /** New keys are created between the existing ones, and deleted soon after. */
+  CREATE_DELETE("create-delete", 256, 100_000),
+  /** Blind puts of 4 KiB, to 10,000 further keys. */
+  PUT_4K("put-4k", 256, 100_000),
+  /** As {@link #PUT}, over a million keys. */
+  PUT_1M("put-1m", 256, 1_000_000),
+  /** As {@link #TXN}, over a million keys. */
+  TXN_1M("txn-1m", 64, 1_000_000),
+  /** As {@link #PUT}, over ten million keys. It runs only if it is named. */
+  PUT_10M("put-10m", 256, 10_000_000),
   /** Schedulers that decide on a mirror, and place one task in each transaction. */
   PLACEMENTS("placements", 4, 64, Figure.RATE);
 
@@ -42,7 +62,19 @@ public enum BenchRow {
   private final int inFlight;
   private final Figure figure;
 
+  /** 0: as many as {@code --keys} says. */
+  private final int keys;
+
   BenchRow(String id, int clients, int inFlight, Figure figure) {
+    this(id, clients, inFlight, figure, 0);
+  }
+
+  BenchRow(String id, int inFlight, int keys) {
+    this(id, 1, inFlight, Figure.RATE, keys);
+  }
+
+  BenchRow(String id, int clients, int inFlight, Figure figure, int keys) {
+    this.keys = keys;
     this.id = id;
     this.clients = clients;
     this.inFlight = inFlight;
@@ -54,9 +86,9 @@ public enum BenchRow {
     return id;
   }
 
-  /** The rows that need nothing but what every system has. */
+  /** The rows that other stores than Ordinal are measured in. */
   public static Set<BenchRow> common() {
-    return EnumSet.complementOf(EnumSet.of(PUT_UNARY, COUNTER, PLACEMENTS));
+    return EnumSet.complementOf(EnumSet.of(PUT_UNARY, COUNTER, PUT_10M, PLACEMENTS));
   }
 
   /** The row of the other systems that this one is compared with: their puts are a call each. */
@@ -66,6 +98,16 @@ public enum BenchRow {
 
   public int clients() {
     return clients;
+  }
+
+  /** Whether one client does the work, and can spread it over several connections. */
+  public boolean spreadsOverConnections() {
+    return clients == 1 && inFlight > 1;
+  }
+
+  /** The keys in the store: this row's own number, or else {@code chosen}. */
+  public int keys(int chosen) {
+    return keys == 0 ? chosen : keys;
   }
 
   /** Operations that each client has under way at any time. */

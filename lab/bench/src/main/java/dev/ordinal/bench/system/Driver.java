@@ -21,6 +21,24 @@ public interface Driver extends AutoCloseable {
   /** Replaces the value of a row. */
   CompletableFuture<?> put(Key key, Value value);
 
+  /** Makes one row that is not there yet. */
+  default CompletableFuture<?> insert(Key key, Value value) {
+    return put(key, value);
+  }
+
+  /** Deletes a row that is there. */
+  CompletableFuture<?> delete(Key key);
+
+  /**
+   * Reads the rows from {@code start} until {@code end}; no acknowledged write is missed. Only
+   * where {@code PAGES} is done.
+   *
+   * @return their number
+   */
+  default CompletableFuture<Integer> scan(Key start, Key end) {
+    throw new UnsupportedOperationException(this + " has no ranges");
+  }
+
   /** Reads a row; no acknowledged write is missed. */
   CompletableFuture<Known> read(Key key);
 
@@ -33,6 +51,9 @@ public interface Driver extends AutoCloseable {
 
   /** Reads a row and replaces its value, again and again until nobody else came between. */
   CompletableFuture<?> update(Key key, Value value);
+
+  /** As {@link #update}, but every attempt is a plain read and then a conditional write. */
+  CompletableFuture<?> updatePlainly(Key key, Value value);
 
   /** Makes a counter that starts from 0, if it is not there. Only where {@code COUNTER} is done. */
   default CompletableFuture<?> createCounter(Key counter) {

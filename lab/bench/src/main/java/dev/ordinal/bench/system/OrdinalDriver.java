@@ -3,6 +3,7 @@ package dev.ordinal.bench.system;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -50,6 +51,17 @@ public final class OrdinalDriver implements Driver {
   }
 
   @Override
+  public CompletableFuture<?> delete(Key key) {
+    return commit(Transaction.blind().delete(key).build());
+  }
+
+  @Override
+  public CompletableFuture<Integer> scan(Key start, Key end) {
+    return CompletableFuture.supplyAsync(
+        () -> client.snapshot().scan(KeyRange.between(start, end)).toList().size(), waiting);
+  }
+
+  @Override
   public CompletableFuture<Known> read(Key key) {
     return client
         .snapshot()
@@ -86,6 +98,26 @@ public final class OrdinalDriver implements Driver {
                 })
                 .orThrow(),
         waiting);
+  }
+
+  @Override
+  public CompletableFuture<?> updatePlainly(Key key, Value value) {
+    return Attempts.untilOneSucceeds(() -> {
+      Snapshot snapshot = client.snapshot();
+      return snapshot
+          .getAsync(key)
+          .thenCompose(_ ->
+              client.commitAsync(Transaction.reading(snapshot).read(key).put(key, value).build()))
+          .thenApply(OrdinalDriver::succeeded);
+    });
+  }
+
+  private static boolean succeeded(Outcome outcome) {
+    if (outcome instanceof Outcome.Refused) {
+      return false;
+    }
+    var _ = outcome.orThrow();
+    return true;
   }
 
   @Override

@@ -4,18 +4,27 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
-/** The store of this build, with its defaults. */
+/** The store of this build, with its defaults but for its memory. */
 public final class OrdinalSystem implements TestedSystem {
   public static final String NAME = "ordinal";
+
+  /** The same store, measured through etcd's API. */
+  public static final String NAME_AS_ETCD = "ordinal-etcd";
 
   private static final Duration RESTART_MAX = Duration.ofMinutes(3);
   private static final Duration LOOK = Duration.ofMillis(100);
@@ -32,10 +41,32 @@ public final class OrdinalSystem implements TestedSystem {
 
   @Override
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
-    LocalCluster cluster = LocalCluster.start(setup.replicas(), null);
+    LocalCluster cluster = startReplicas(setup, layout -> layout);
     OrdinalClient observer =
         OrdinalClient.builder(cluster.addresses()).name("bench-observer").build();
     return new Running(cluster, observer);
+  }
+
+  /** Starts replicas in a temporary folder, on the ports that {@code ports} makes of free ones. */
+  public static LocalCluster startReplicas(
+      SystemSetup setup, UnaryOperator<LocalCluster.Layout> ports, String... moreOptions)
+      throws InterruptedException {
+    List<String> options = new ArrayList<>(List.of(moreOptions));
+    if (setup.memory() != null) {
+      options.addAll(List.of("--memory", setup.memory()));
+    }
+    return LocalCluster.start(
+        Launcher.ofThisProgram().serving(options.toArray(String[]::new)),
+        ports.apply(LocalCluster.Layout.onFreePorts(temporaryFolder(), setup.replicas())),
+        true);
+  }
+
+  private static Path temporaryFolder() {
+    try {
+      return Files.createTempDirectory("ordinal-bench-");
+    } catch (IOException e) {
+      throw new UncheckedIOException("no temporary folder for the replicas", e);
+    }
   }
 
   private record Running(LocalCluster cluster, OrdinalClient observer) implements RunningSystem {

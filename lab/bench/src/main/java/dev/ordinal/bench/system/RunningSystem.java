@@ -14,6 +14,9 @@ public interface RunningSystem extends AutoCloseable {
   /** A new client for this workload. */
   Driver connect(BenchRow workload);
 
+  /** Deletes files that the system would remove only after hours. Called while no load runs. */
+  default void deleteObsoleteFiles() {}
+
   /** Where Ordinal's clients find the replicas. Only where {@code PLACEMENTS} is done. */
   default List<String> addresses() {
     throw new UnsupportedOperationException(this + " has no schedulers");

@@ -7,5 +7,9 @@ import org.jspecify.annotations.Nullable;
  * How a system is started.
  *
  * @param etcd the program etcd; null: the one on the PATH
+ * @param memory the option {@code --memory} of Ordinal's replicas; null: their default
+ * @param keys the most keys that the system will hold
+ * @param valueBytes the size of their values
  */
-public record SystemSetup(int replicas, @Nullable Path etcd) {}
+public record SystemSetup(
+    int replicas, @Nullable Path etcd, @Nullable String memory, int keys, int valueBytes) {}

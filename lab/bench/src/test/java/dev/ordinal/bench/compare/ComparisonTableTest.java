@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ComparisonTableTest {
   private static final ComparisonReport.Conditions CONDITIONS =
-      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5);
+      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5, 20, null);
 
   @Test
   void aRowNamesEachSystemWithWhatItsServersAndClientsCost() {
@@ -25,15 +25,15 @@ class ComparisonTableTest {
                 List.of(
                     result(BenchRow.PUT, "ordinal", 12_345, 15.5),
                     result(BenchRow.PUT, "etcd", 10_000, 20)),
-                List.of(new Ratio(BenchRow.PUT, BenchRow.Figure.RATE, 1.2345, "etcd")),
+                List.of(new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 1.2345, "etcd")),
                 List.of("zookeeper is not measured: it is missing")));
 
     assertThat(text)
         .contains("replicas: 3; processors: 2; 10,000 keys, values of 256 bytes")
         .containsPattern(
-            "put +ordinal +12,345 +15.5 +155 +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
-                + " +8.00 +1,500 +300 +1.23 × the rate of etcd\n")
-        .containsPattern("\n +etcd +10,000 .* 300\n")
+            "put +ordinal +6 +12,345 +15.5 +155 +95.0 = 40.0 \\+ 25.0 \\+ 30.0"
+                + " +8.00 +1,500 +300 +110 +1.23 × the rate of etcd\n")
+        .containsPattern("\n +etcd +6 +10,000 .* 300 +110\n")
         .contains("ordinal: a replica had at most 300 MiB resident")
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
         .contains("ordinal: a replica, killed after the last row, had all commits again in 5.3 s")
@@ -44,10 +44,10 @@ class ComparisonTableTest {
   void severalWindowsShowTheirSpread() {
     List<Window> windows =
         List.of(Results.window(900, 1), Results.window(1_000, 2), Results.window(1_100, 3));
-    RowResult three = RowResult.of(BenchRow.PUT, "etcd", windows, Map.of());
+    RowResult three = RowResult.of(BenchRow.PUT, "etcd", Results.LOAD, windows, Map.of());
 
     assertThat(ComparisonTable.of(report(List.of(three), List.of(), List.of())))
-        .containsPattern("put +etcd +1,000 ±10% +2.00 ±50% +20.0 ±50% ");
+        .containsPattern("put +etcd +6 +1,000 ±10% +2.00 ±50% +20.0 ±50% ");
   }
 
   @Test
@@ -55,7 +55,7 @@ class ComparisonTableTest {
     ComparisonReport report =
         report(
             List.of(result(BenchRow.PUT_ONE, "ordinal", 900, 1)),
-            List.of(new Ratio(BenchRow.PUT_ONE, BenchRow.Figure.LATENCY, 0.8, "etcd")),
+            List.of(new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 0.8, "etcd")),
             List.of());
 
     assertThat(ComparisonTable.of(report)).contains("0.80 × the p50 of etcd (less is better)");
@@ -71,7 +71,7 @@ class ComparisonTableTest {
             Collections.nCopies(5, 1_200.0),
             1_500,
             Collections.nCopies(5, 100L << 20));
-    RowResult five = RowResult.of(BenchRow.PUT, "etcd", List.of(window), Map.of());
+    RowResult five = RowResult.of(BenchRow.PUT, "etcd", Results.LOAD, List.of(window), Map.of());
 
     List<String> table =
         ComparisonTable.of(report(List.of(five), List.of(), List.of()))
@@ -89,16 +89,17 @@ class ComparisonTableTest {
 
     assertThat(report.hasFailures()).isTrue();
     assertThat(ComparisonTable.of(report))
-        .containsPattern("txn +ordinal +5.00 .* FAILED, see below\n")
+        .containsPattern("txn +ordinal +6 +5.00 .* FAILED, see below\n")
         .endsWith("FAILED in txn, ordinal, 3 times: Invalid[no]");
   }
 
   @Test
   void aRowThatCouldNotBeMeasuredIsTold() {
-    RowResult broken = RowResult.of(BenchRow.TXN, "etcd", List.of(), Map.of("it ended", 1L));
+    RowResult broken =
+        RowResult.of(BenchRow.TXN, "etcd", Results.LOAD, List.of(), Map.of("it ended", 1L));
 
     assertThat(ComparisonTable.of(report(List.of(broken), List.of(), List.of())))
-        .containsPattern("txn +etcd( +–){7} +FAILED, see below\n")
+        .containsPattern("txn +etcd +6( +–){8} +FAILED, see below\n")
         .endsWith("FAILED in txn, etcd, once: it ended");
   }
 
@@ -107,13 +108,15 @@ class ComparisonTableTest {
     ComparisonReport report =
         report(
             List.of(result(BenchRow.PUT_ONE, "etcd", 900, 1)),
-            List.of(new Ratio(BenchRow.PUT_ONE, BenchRow.Figure.LATENCY, 1.5, "etcd")),
+            List.of(new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 1.5, "etcd")),
             List.of());
 
     JsonNode json = JsonMapper.builder().build().valueToTree(report);
 
     assertThat(json.at("/results/0/row").asString()).isEqualTo("put-one");
     assertThat(json.at("/results/0/rate/median").asDouble()).isEqualTo(900);
+    assertThat(json.at("/results/0/load/connections").asInt()).isEqualTo(6);
+    assertThat(json.at("/results/0/load/trials/1/rate").asDouble()).isEqualTo(21);
     assertThat(json.at("/ratios/0/figure").asString()).isEqualTo("p50");
   }
 

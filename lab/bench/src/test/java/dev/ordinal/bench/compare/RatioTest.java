@@ -17,7 +17,7 @@ class RatioTest {
             result(BenchRow.PUT, "zookeeper", 10_000, 4));
 
     assertThat(Ratio.of(BenchRow.PUT, results))
-        .contains(new Ratio(BenchRow.PUT, BenchRow.Figure.RATE, 2, "etcd"));
+        .containsExactly(new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "etcd"));
   }
 
   @Test
@@ -29,7 +29,8 @@ class RatioTest {
             result(BenchRow.PUT_ONE, "zookeeper", 800, 0.5));
 
     assertThat(Ratio.of(BenchRow.PUT_ONE, results))
-        .contains(new Ratio(BenchRow.PUT_ONE, BenchRow.Figure.LATENCY, 3, "zookeeper"));
+        .containsExactly(
+            new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 3, "zookeeper"));
   }
 
   @Test
@@ -50,7 +51,44 @@ class RatioTest {
             result(BenchRow.PUT_UNARY, "ordinal", 15_000, 12));
 
     assertThat(Ratio.of(BenchRow.PUT_UNARY, results))
-        .contains(new Ratio(BenchRow.PUT_UNARY, BenchRow.Figure.RATE, 1.5, "etcd"));
+        .containsExactly(
+            new Ratio(BenchRow.PUT_UNARY, "ordinal", BenchRow.Figure.RATE, 1.5, "etcd"));
+  }
+
+  @Test
+  void tenMillionKeysAreComparedWithOrdinalsOwnMillion() {
+    List<RowResult> results =
+        List.of(
+            result(BenchRow.PUT_1M, "ordinal", 30_000, 8),
+            result(BenchRow.PUT_1M, "etcd", 40_000, 16),
+            result(BenchRow.PUT_10M, "ordinal", 15_000, 12));
+
+    assertThat(Ratio.of(BenchRow.PUT_10M, results))
+        .containsExactly(
+            new Ratio(BenchRow.PUT_10M, "ordinal", BenchRow.Figure.RATE, 0.5, "put-1m"));
+  }
+
+  @Test
+  void theFastestTrialChoosesTheConnections() {
+    List<RowResult.Trial> trials =
+        List.of(new RowResult.Trial(1, 7), new RowResult.Trial(6, 21), new RowResult.Trial(16, 19));
+
+    assertThat(RowResult.Trial.best(trials)).isEqualTo(6);
+  }
+
+  @Test
+  void etcdsApiIsComparedWithEtcdAndIsNoPeer() {
+    List<RowResult> results =
+        List.of(
+            result(BenchRow.PUT, "ordinal", 40_000, 8),
+            result(BenchRow.PUT, "etcd", 10_000, 16),
+            result(BenchRow.PUT, "ordinal-etcd", 30_000, 16),
+            result(BenchRow.PUT, "zookeeper", 20_000, 4));
+
+    assertThat(Ratio.of(BenchRow.PUT, results))
+        .containsExactly(
+            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "zookeeper"),
+            new Ratio(BenchRow.PUT, "ordinal-etcd", BenchRow.Figure.RATE, 3, "etcd"));
   }
 
   @Test

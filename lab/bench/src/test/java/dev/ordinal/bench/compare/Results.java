@@ -6,6 +6,9 @@ import java.util.Map;
 
 /** Results to compare, of one window each. */
 final class Results {
+  static final RowResult.Load LOAD =
+      new RowResult.Load(10_000, 6, List.of(new RowResult.Trial(1, 7), new RowResult.Trial(6, 21)));
+
   private Results() {}
 
   static RowResult result(BenchRow row, String system, double rate, double p50) {
@@ -14,7 +17,7 @@ final class Results {
 
   static RowResult result(
       BenchRow row, String system, double rate, double p50, Map<String, Long> failures) {
-    return RowResult.of(row, system, List.of(window(rate, p50)), failures);
+    return RowResult.of(row, system, LOAD, List.of(window(rate, p50)), failures);
   }
 
   static Window window(double rate, double p50) {

@@ -56,7 +56,7 @@ class ReferenceTest {
 
   @Test
   void metricsAreThoseOfALeader(@TempDir Path folder) throws IOException {
-    try (TestCluster store = TestCluster.start(folder, 2);
+    try (TestCluster store = TestCluster.start(folder, 2, TestCluster.withEtcd());
         HttpClient http = HttpClient.newHttpClient()) {
       URI uri =
           URI.create(

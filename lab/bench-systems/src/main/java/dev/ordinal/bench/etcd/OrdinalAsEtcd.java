@@ -1,0 +1,62 @@
+package dev.ordinal.bench.etcd;
+
+import dev.ordinal.bench.load.Filling;
+import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.Driver;
+import dev.ordinal.bench.system.OrdinalSystem;
+import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.bench.system.SystemSetup;
+import dev.ordinal.bench.system.TestedSystem;
+import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.Ports;
+import dev.ordinal.local.ReplicaProcess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The store of this build behind etcd's API, with the same client as {@link EtcdSystem}. */
+public final class OrdinalAsEtcd implements TestedSystem {
+  @Override
+  public String name() {
+    return OrdinalSystem.NAME_AS_ETCD;
+  }
+
+  @Override
+  public Set<BenchRow> workloads() {
+    return BenchRow.common();
+  }
+
+  @Override
+  public RunningSystem start(SystemSetup setup) throws InterruptedException {
+    List<Integer> ports = Ports.free(setup.replicas());
+    LocalCluster cluster =
+        OrdinalSystem.startReplicas(
+            setup, layout -> layout.withEtcd(ports), "--etcd-max-txn-ops=" + Filling.ROWS_MAX);
+    return new Running(cluster, new EtcdEndpoints(ports));
+  }
+
+  private record Running(LocalCluster cluster, EtcdEndpoints endpoints) implements RunningSystem {
+    @Override
+    public String version() {
+      return "of this build";
+    }
+
+    @Override
+    public List<Long> pids() {
+      List<Long> pids =
+          new ArrayList<>(cluster.replicas().stream().map(ReplicaProcess::pid).toList());
+      pids.addFirst(pids.remove(Math.max(1, endpoints.leader()) - 1));
+      return pids;
+    }
+
+    @Override
+    public Driver connect(BenchRow workload) {
+      return endpoints.connect(workload);
+    }
+
+    @Override
+    public void close() {
+      cluster.close();
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.ordinal.bench.compare;
+
+import dev.ordinal.bench.load.Filling;
+import dev.ordinal.bench.load.Lanes;
+import dev.ordinal.bench.load.LoadClients;
+import dev.ordinal.bench.load.RandomRows;
+import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.bench.system.SystemFailure;
+import dev.ordinal.bench.system.TestedSystem;
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** A running system of a comparison. It is started and warmed once, and its keys only grow. */
+final class Contender {
+  private static final int PROGRESS_SECONDS = 10;
+
+  private final TestedSystem tested;
+  private final RunningSystem system;
+  private final PrintWriter progress;
+  private int keys;
+  private long saidNanos;
+
+  Contender(TestedSystem tested, RunningSystem system, PrintWriter progress) {
+    this.tested = tested;
+    this.system = system;
+    this.progress = progress;
+  }
+
+  String name() {
+    return tested.name();
+  }
+
+  RunningSystem system() {
+    return system;
+  }
+
+  boolean does(BenchRow row) {
+    return tested.workloads().contains(row);
+  }
+
+  /** Creates those of {@code rows} that an earlier call has not created. */
+  void growTo(RandomRows rows) {
+    if (rows.keys() > keys) {
+      fill(rows, keys);
+      keys = rows.keys();
+    }
+  }
+
+  /** Creates {@code rows}, which are apart from those of {@link #growTo}. */
+  void add(RandomRows rows) {
+    fill(rows, 0);
+  }
+
+  private void fill(RandomRows rows, int present) {
+    try {
+      fillWithProgress(rows, present);
+    } catch (CompletionException failure) {
+      throw new SystemFailure(
+          "%s did not create its keys: %s".formatted(name(), Lanes.reason(failure)));
+    }
+  }
+
+  private void fillWithProgress(RandomRows rows, int present) {
+    saidNanos = System.nanoTime();
+    Filling.fill(
+        system,
+        rows,
+        present,
+        there -> {
+          long now = System.nanoTime();
+          if (there == rows.keys()
+              || now - saidNanos > TimeUnit.SECONDS.toNanos(PROGRESS_SECONDS)) {
+            saidNanos = now;
+            progress.println("%s: %,d of %,d keys are there".formatted(name(), there, rows.keys()));
+          }
+        });
+  }
+
+  /** Puts for at least {@code seconds}, and until it has made {@code commitsMin} commits. */
+  void warmUp(RandomRows rows, int connections, int seconds, long commitsMin)
+      throws InterruptedException {
+    long commits = 0;
+    try (LoadClients clients = LoadClients.start(system, BenchRow.PUT, rows, connections)) {
+      for (int second = 1; second <= seconds || commits < commitsMin; second++) {
+        TimeUnit.SECONDS.sleep(1);
+        commits += clients.load().take().operations();
+        Map<String, Long> failures = clients.load().failures();
+        if (!failures.isEmpty()) {
+          throw new SystemFailure("%s failed while it warmed up: %s".formatted(name(), failures));
+        }
+        if (second % PROGRESS_SECONDS == 0) {
+          progress.println("%s: warming up, %,d commits so far".formatted(name(), commits));
+        }
+      }
+    }
+  }
+}
