@@ -12,10 +12,13 @@ public final class ClientBuilder {
   /** Longer timeouts are capped at this. */
   private static final Duration TIMEOUT_MAX = Duration.ofDays(366);
 
+  private static final Duration MIRROR_DELAY_MAX = Duration.ofSeconds(1);
+
   private final List<String> addresses;
   private String name = "";
   private Duration commitTimeout = Duration.ofSeconds(10);
   private Duration readTimeout = Duration.ofSeconds(10);
+  private Duration mirrorDelay = Duration.ZERO;
   private int transactAttempts = 16;
   private int outstandingMax = 65_536;
   private boolean unary;
@@ -47,6 +50,19 @@ public final class ClientBuilder {
   /** The timeout of every other call, including all retries. Default: 10 s. */
   public ClientBuilder readTimeout(Duration value) {
     this.readTimeout = positive("readTimeout", value);
+    return this;
+  }
+
+  /**
+   * How long a replica may hold back changes for this client's mirrors, in whole milliseconds up to
+   * a second. Fewer messages cost both sides less, and each wait for a mirror can take this much
+   * longer. Default: 0.
+   */
+  public ClientBuilder mirrorDelay(Duration value) {
+    if (value.isNegative() || value.compareTo(MIRROR_DELAY_MAX) > 0) {
+      throw new IllegalArgumentException("mirrorDelay must be from 0 to 1 s, was " + value);
+    }
+    this.mirrorDelay = value;
     return this;
   }
 
@@ -123,6 +139,7 @@ public final class ClientBuilder {
         new ClientSettings.Bounds(transactAttempts, outstandingMax),
         new ClientSettings.Wire(
             unary,
+            mirrorDelay,
             tls == null ? null : new TlsCredentials(tls),
             token == null ? null : new TokenFile(token)));
   }

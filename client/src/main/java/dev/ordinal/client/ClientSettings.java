@@ -32,8 +32,13 @@ record ClientSettings(
    * The transport settings.
    *
    * @param unary whether each transaction is a unary call
+   * @param mirrorDelay how long a replica may hold back the messages of a mirror
    * @param tls null for plaintext
    * @param token null if no token is sent
    */
-  record Wire(boolean unary, @Nullable TlsCredentials tls, @Nullable TokenFile token) {}
+  record Wire(
+      boolean unary,
+      Duration mirrorDelay,
+      @Nullable TlsCredentials tls,
+      @Nullable TokenFile token) {}
 }

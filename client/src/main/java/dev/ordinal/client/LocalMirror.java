@@ -38,11 +38,11 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   LocalMirror(
       ClientLoop loop,
       Replicas replicas,
-      List<Key> prefixes,
+      MirrorState state,
       CoalescedRequest<OrderId> current,
       Consumer<Mirror> onClose) {
     this.loop = loop;
-    this.state = new MirrorState(prefixes);
+    this.state = state;
     this.feed = new Feed(loop, replicas, "ordinal-mirror", this);
     this.current = current;
     this.onClose = () -> onClose.accept(this);

@@ -4,6 +4,7 @@ import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.StateRows;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,13 @@ final class MirrorState {
    */
 
   private final List<Key> prefixes;
+  private final Duration delay;
   private MirrorView view = MirrorView.EMPTY;
   private boolean loaded;
   private @Nullable Loading loading;
 
-  MirrorState(List<Key> prefixes) {
+  MirrorState(List<Key> prefixes, Duration delay) {
+    this.delay = delay;
     this.prefixes = List.copyOf(prefixes);
   }
 
@@ -44,7 +47,9 @@ final class MirrorState {
   SubscribeRequest next() {
     loading = null;
     SubscribeRequest.Builder request =
-        SubscribeRequest.newBuilder().addAllPrefixes(RowCodec.bytes(prefixes));
+        SubscribeRequest.newBuilder()
+            .addAllPrefixes(RowCodec.bytes(prefixes))
+            .setBatchMillis((int) delay.toMillis());
     return loaded
         ? request.setAfterOrder(view.order().value()).setHistory(view.history().value()).build()
         : request.setInitialState(true).build();

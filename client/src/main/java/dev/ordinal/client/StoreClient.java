@@ -193,7 +193,8 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public Mirror mirror(List<Key> prefixes) {
-    LocalMirror mirror = new LocalMirror(loop, replicas, prefixes, current, followers::remove);
+    MirrorState state = new MirrorState(prefixes, settings.wire().mirrorDelay());
+    LocalMirror mirror = new LocalMirror(loop, replicas, state, current, followers::remove);
     follow(mirror);
     return mirror;
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -13,6 +14,7 @@ import dev.ordinal.proto.store.v1.SnapshotRequired;
 import dev.ordinal.proto.store.v1.StateRows;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -258,5 +260,18 @@ class MirrorTest {
         .withThrowableThat()
         .withMessageContaining("closed");
     assertThat(contents(mirror.view())).containsExactly("node/a=1", "node/b=2");
+  }
+
+  @Test
+  void aClientTellsTheStoreHowLongItsMirrorsCanWait() {
+    assertThat(subscribed(1).getBatchMillis()).isZero();
+    ClientBuilder builder = OrdinalClient.builder(List.of(store.address()));
+    try (OrdinalClient patient = builder.mirrorDelay(Duration.ofMillis(250)).build();
+        Mirror delayed = patient.mirror(List.of(Key.of("node/")))) {
+      assertThat(subscribed(2).getBatchMillis()).isEqualTo(250);
+      assertThat(delayed.view().size()).isZero();
+    }
+    assertThatThrownBy(() -> builder.mirrorDelay(Duration.ofSeconds(2)))
+        .hasMessage("mirrorDelay must be from 0 to 1 s, was PT2S");
   }
 }

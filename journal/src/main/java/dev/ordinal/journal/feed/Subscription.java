@@ -47,6 +47,8 @@ public final class Subscription implements AutoCloseable {
   /** The size of the selected part of the last record. It predicts the next ones. */
   private long lastBytes = RECORDS_BYTES_MAX;
 
+  private boolean hasBacklog;
+
   /** Whether the next record was garbage collected. */
   private boolean lost;
 
@@ -77,6 +79,11 @@ public final class Subscription implements AutoCloseable {
   /** Whether the initial snapshot is still being delivered. */
   public boolean isLoading() {
     return range < selection.ranges().size();
+  }
+
+  /** Whether the last {@link #next} stopped at a size limit, before the end of the journal. */
+  public boolean hasBacklog() {
+    return hasBacklog;
   }
 
   /** Returns the next event. If there is none, returns null and wakes the owner later. */
@@ -111,7 +118,9 @@ public final class Subscription implements AutoCloseable {
   }
 
   private @Nullable FeedEvent afterState() {
-    List<JournalRecord> selected = selectedRecords(feed.head());
+    long head = feed.head();
+    List<JournalRecord> selected = selectedRecords(head);
+    hasBacklog = cursor < head;
     if (!selected.isEmpty()) {
       reported = selected.getLast().order();
       return new FeedEvent.Records(selected);

@@ -110,6 +110,20 @@ class FeedTest {
   }
 
   @Test
+  void aSubscriptionHasABacklogUntilItsLastBatch() {
+    for (int i = 0; i < 7; i++) {
+      apply(journal, put("a", "v".repeat(300_000)));
+    }
+    List<Boolean> backlogs = new ArrayList<>();
+    try (Subscription late = feed.resume(0, Selection.EVERYTHING, () -> {})) {
+      while (late.next() != null) {
+        backlogs.add(late.hasBacklog());
+      }
+    }
+    assertThat(backlogs).containsExactly(true, true, false);
+  }
+
+  @Test
   void aPinnedSnapshotIsReadAfterTheFloorHasPassedIt() {
     try (Journal own = shortMemory(withShortHorizon())) {
       SnapshotPin pin = own.feed().pin();

@@ -16,6 +16,7 @@ import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -86,6 +87,25 @@ class SubscribeTest {
     assertThat(after.records().subList(0, 30))
         .extracting(Record::getOrder)
         .containsExactlyElementsOf(LongStream.rangeClosed(last + 1, last + 30).boxed().toList());
+  }
+
+  @Test
+  void aSubscriberThatAllowsADelayGetsEveryRecordAndTheLastProgress() {
+    long start = committed("later/0", "value");
+    Told told =
+        subscribe(
+            cluster.awaitLeader(),
+            SubscribeRequest.newBuilder()
+                .setAfterOrder(start)
+                .setBatchMillis(200)
+                .addPrefixes(bytes("later/")));
+    List<Long> orders = new ArrayList<>();
+    for (int i = 1; i <= 20; i++) {
+      orders.add(committed("later/" + i, "value"));
+    }
+    long last = committed("other", "value");
+    await().until(() -> told.progress() >= last);
+    assertThat(told.records()).extracting(Record::getOrder).isEqualTo(orders);
   }
 
   @Test

@@ -69,7 +69,8 @@ public final class FeedThread implements AutoCloseable {
 
   public void add(Subscriber subscriber) {
     subscribers.add(subscriber);
-    wake();
+    woken = true;
+    LockSupport.unpark(thread);
   }
 
   /** Cheap while nobody subscribes, or while the thread is awake. */
@@ -93,10 +94,18 @@ public final class FeedThread implements AutoCloseable {
       if (messages > 0) {
         long cost = messages * MESSAGE_NANOS;
         gather(Math.max(cost, Math.min(SPARING * cost, SPARING_NANOS_MAX)));
+      } else if (areAllGathering()) {
+        woken = true; // Commits need not wake the thread.
+        LockSupport.parkNanos(this, restNanos);
       } else if (!woken) {
         LockSupport.parkNanos(this, restNanos);
       }
     }
+  }
+
+  private boolean areAllGathering() {
+    long now = System.nanoTime();
+    return subscribers.stream().allMatch(each -> each.isGathering(now));
   }
 
   /** Pauses to batch records. A wake-up during the pause is handled afterwards. */

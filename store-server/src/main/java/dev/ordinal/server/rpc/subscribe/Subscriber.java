@@ -66,7 +66,7 @@ final class Subscriber implements AutoCloseable {
   boolean load() {
     FeedEvent part = subscription.next();
     if (part != null) {
-      send(part, System.nanoTime());
+      send(part);
     }
     loading = !ended && subscription.isLoading();
     return loading;
@@ -82,7 +82,7 @@ final class Subscriber implements AutoCloseable {
     if (loading) {
       return Long.MAX_VALUE;
     }
-    if (nowNanos - notBeforeNanos < 0) {
+    if (isGathering(nowNanos)) {
       return notBeforeNanos - nowNanos;
     }
     if (!flow.isOpen(TrafficClass.INTERACTIVE)) {
@@ -91,19 +91,24 @@ final class Subscriber implements AutoCloseable {
     FeedEvent event = subscription.next();
     FeedEvent due = throttle.pass(event, nowNanos, progressNanos);
     if (due != null) {
-      send(due, nowNanos);
+      send(due);
+    }
+    if (event != null && !subscription.hasBacklog()) {
+      notBeforeNanos = nowNanos + gatherNanos;
     }
     return event != null || due != null ? 0 : throttle.nanosUntilDue(nowNanos);
   }
 
-  private void send(FeedEvent event, long nowNanos) {
+  /** Whether it waits for the delay that its client has allowed, whatever is committed. */
+  boolean isGathering(long nowNanos) {
+    return nowNanos - notBeforeNanos < 0;
+  }
+
+  private void send(FeedEvent event) {
     reply.onNext(
         switch (event) {
           case FeedEvent.State state -> message().setState(rows(state)).build();
-          case FeedEvent.Records(List<JournalRecord> batch) -> {
-            notBeforeNanos = nowNanos + gatherNanos;
-            yield records.get().of(history, batch);
-          }
+          case FeedEvent.Records(List<JournalRecord> batch) -> records.get().of(history, batch);
           case FeedEvent.Progress(long order) ->
               message().setProgress(Progress.newBuilder().setOrder(order)).build();
           case FeedEvent.SnapshotRequired(long floor, long lastOrder) -> {
