@@ -1,8 +1,8 @@
 package dev.ordinal.browser;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Mirror;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.time.Duration;
@@ -17,7 +17,7 @@ final class CommitLoad implements AutoCloseable {
   private final OrdinalClient client;
 
   CommitLoad(List<String> store) {
-    this.client = OrdinalClient.connect(store);
+    this.client = OrdinalClient.builder(store).mirrorDelay(Duration.ofMillis(100)).build();
   }
 
   /** Runs for so long, and returns the commits a second. */
@@ -34,9 +34,9 @@ final class CommitLoad implements AutoCloseable {
     return (client.snapshot().order().value() - first) * 1e9 / (System.nanoTime() - start);
   }
 
-  /** A subscription like that of a console. */
-  Subscription followClusters() {
-    return client.subscribe(client.snapshot().order(), List.of(Key.of("ecs/")), _ -> {});
+  /** A mirror for which the store examines each commit, as it does for that of a console. */
+  Mirror followNothing() {
+    return client.mirror(List.of(Key.of("nothing/")));
   }
 
   @Override

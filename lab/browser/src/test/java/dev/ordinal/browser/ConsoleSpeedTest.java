@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
-import dev.ordinal.client.Subscription;
+import dev.ordinal.client.Mirror;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import java.io.IOException;
@@ -139,15 +139,15 @@ class ConsoleSpeedTest {
       // Open, paused, paused, open, and so on.
       if ((i + 1) % 4 < 2) {
         // The store also serves the subscription of a paused console, so this one stands for it.
-        try (Subscription _ = load.followClusters()) {
+        try (Mirror _ = load.followNothing()) {
           double _ = load.rate(SETTLING);
           Duration before = processorTime(viewer);
           open.add(load.rate(window));
           busy = busy.plus(processorTime(viewer).minus(before));
         }
       } else {
-        signal("-STOP", viewer);
         try {
+          signal("-STOP", viewer);
           paused.add(load.rate(window));
         } finally {
           signal("-CONT", viewer);

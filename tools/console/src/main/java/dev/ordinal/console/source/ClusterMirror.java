@@ -4,51 +4,64 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Touched;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One mirror of the clusters, their latest scene, and a few past ones. */
 public final class ClusterMirror implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterMirror.class);
   private static final int PAST_MAX = 6;
   private static final int READERS_MAX = 4;
 
-  /** The lists that pages are derived from are at most this old, so a page has little to do. */
-  private static final Duration PREPARED_EVERY = Duration.ofSeconds(10);
+  /** The lists that pages are derived from lag by fewer changes, so a page has little to do. */
+  private static final int UNPREPARED_MAX = 1_000;
 
   private final ClusterStore store;
   private final Cache<Long, Scene> past =
       Caffeine.newBuilder()
           .maximumSize(PAST_MAX)
           .scheduler(Scheduler.systemScheduler())
-          .expireAfterAccess(Duration.ofMinutes(2))
+          .expireAfterAccess(Duration.ofMinutes(30))
           .build();
 
   /** Bounds the memory of past scenes in the making, and the requests that wait for them. */
   private final Semaphore readingPast = new Semaphore(READERS_MAX);
 
   private final AtomicBoolean changed = new AtomicBoolean();
-  private final AtomicReference<Scene> latest;
-  private volatile long preparedNanos = System.nanoTime();
+  private final AtomicLong unprepared = new AtomicLong();
+  private volatile Scene latest;
 
   /** Loads the clusters, or throws {@link EcsException}. */
   ClusterMirror(OrdinalClient client) {
     this.store = new ClusterStore(client);
     try {
-      store.listen(() -> changed.set(true));
-      this.latest = new AtomicReference<>(new Scene(store.currentAtStart()));
-      latest().prepare();
+      store.watch(this::note);
+      this.latest = new Scene(store.currentAtStart());
     } catch (RuntimeException failure) {
       store.close();
       throw failure;
     }
+    prepare();
+  }
+
+  /** A mirror that was loaded anew may have another history, with the same order IDs. */
+  private void note(Touched change) {
+    if (change.everything()) {
+      past.invalidateAll();
+    }
+    unprepared.addAndGet(change.everything() ? UNPREPARED_MAX : change.tasks().size());
+    changed.set(true);
   }
 
   public ClusterStore store() {
@@ -56,7 +69,7 @@ public final class ClusterMirror implements AutoCloseable {
   }
 
   public Scene latest() {
-    return Objects.requireNonNull(latest.get());
+    return latest;
   }
 
   /** The scene at an order ID; empty: the latest. */
@@ -83,7 +96,15 @@ public final class ClusterMirror implements AutoCloseable {
         Stream.concat(Stream.of(latest()), past.asMap().values().stream())
             .min(Comparator.comparingLong(scene -> Math.abs(scene.catalog().order() - order)))
             .orElseThrow();
-    return near.movedTo(store.at(order, near.catalog()));
+    try {
+      return near.movedTo(store.at(order, near.catalog()));
+    } catch (OrdinalException e) {
+      if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE || near.catalog().order() >= order) {
+        throw e;
+      }
+      // The store may have dropped only the records between the two moments.
+      return near.movedTo(store.at(order));
+    }
   }
 
   /** Moves on to the present, if anything has changed. */
@@ -91,19 +112,23 @@ public final class ClusterMirror implements AutoCloseable {
     if (changed.getAndSet(false)) {
       showPresent();
     }
-    if (System.nanoTime() - preparedNanos > PREPARED_EVERY.toNanos()) {
-      latest().prepare();
-      preparedNanos = System.nanoTime();
+    if (unprepared.get() >= UNPREPARED_MAX) {
+      prepare();
+    }
+  }
+
+  private void prepare() {
+    unprepared.set(0);
+    try {
+      latest.prepare();
+    } catch (RuntimeException malformed) {
+      LOG.debug("a list cannot be prepared; its page will report that", malformed);
     }
   }
 
   /** Makes the mirror's state visible at once, with all changes through {@link #store}. */
-  public void showPresent() {
-    publish(latest().movedTo(store.latest()));
-  }
-
-  private void publish(Scene next) {
-    latest.updateAndGet(last -> last.catalog().order() > next.catalog().order() ? last : next);
+  public synchronized void showPresent() {
+    latest = latest.movedTo(store.latest());
   }
 
   @Override

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The client, the monitor and the mirrors of a console, and the threads that keep them current.
- * While nobody looks, it only samples the replicas now and then.
+ * While nobody looks, it samples the replicas less often, and in the end drops the mirrors.
  */
 public final class Sources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
@@ -33,6 +33,9 @@ public final class Sources implements AutoCloseable {
 
   /** The mirrors are dropped this long after the last request. */
   private static final Duration KEPT = Duration.ofMinutes(10);
+
+  /** Without it, a busy store would send each mirror a thousand messages a second. */
+  private static final Duration MIRROR_DELAY = Duration.ofMillis(100);
 
   /** The pause after reading the demo's nodes, as a multiple of the time that it took. */
   private static final int REST_FACTOR = 40;
@@ -57,7 +60,7 @@ public final class Sources implements AutoCloseable {
    * @param keepsMirrors whether the mirrors are loaded at the start and kept without viewers
    */
   public Sources(List<String> store, boolean keepsMirrors) {
-    this.client = OrdinalClient.builder(store).name("console").build();
+    this.client = OrdinalClient.builder(store).name("console").mirrorDelay(MIRROR_DELAY).build();
     this.monitor = new StoreMonitor(store);
     this.authors = new Authors(client);
     this.clusters = new OnDemand<>(() -> new ClusterMirror(client), ClusterMirror::close);

@@ -30,12 +30,13 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
     MEMORY,
     GPU;
 
-    private double share(Tile tile) {
+    private int percent(Tile tile) {
       return switch (this) {
-        case FULLEST -> Math.max(CPU.share(tile), Math.max(MEMORY.share(tile), GPU.share(tile)));
-        case CPU -> tile.cpu().share();
-        case MEMORY -> tile.memory().share();
-        case GPU -> tile.gpu().share();
+        case FULLEST ->
+            Math.max(CPU.percent(tile), Math.max(MEMORY.percent(tile), GPU.percent(tile)));
+        case CPU -> tile.cpu().wholePercent();
+        case MEMORY -> tile.memory().wholePercent();
+        case GPU -> tile.gpu().wholePercent();
       };
     }
   }
@@ -58,7 +59,7 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
    * Instances as columns of equal length.
    *
    * @param ids as {@link ShortIds} writes them
-   * @param percents how full each one is, rounded up
+   * @param percents how full each one is; 0 only if it is empty, and 100 only if it is full
    * @param marks a letter for each: Draining, disconnected (X), the definition Fits or does Not, or
    *     else Active
    */
@@ -116,7 +117,7 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
     for (int place : places) {
       Tile tile = tiles.get(place);
       ids.add(ShortIds.of(tiles, place));
-      percents.add((int) Math.ceil(100 * choice.filling().share(tile)));
+      percents.add(choice.filling().percent(tile));
       marks.append(mark(tile, fit));
     }
     return new Cells(ids, percents, marks.toString());

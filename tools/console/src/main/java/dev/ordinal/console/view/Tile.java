@@ -34,6 +34,12 @@ public record Tile(
       return total == 0 ? 0 : (double) used / total;
     }
 
+    /** Rounded, but never to 0 or 100. */
+    int wholePercent() {
+      long rounded = Math.round(100 * share());
+      return used == 0 || used >= total ? (int) rounded : Math.clamp(rounded, 1, 99);
+    }
+
     Use plus(Use other) {
       return new Use(used + other.used, total + other.total);
     }

@@ -83,4 +83,10 @@ class FleetMapTest {
     assertThat(ShortIds.expand(tiles, "ffffffff")).contains(tiles.get(2).id());
     assertThat(ShortIds.expand(tiles, "00000000")).isEmpty();
   }
+
+  @Test
+  void onlyAnEmptyInstanceHasNoPercentAndOnlyAFullOneAHundred() {
+    assertThat(IntStream.of(0, 1, 550, 999, 1_000).map(n -> new Tile.Use(n, 1_000).wholePercent()))
+        .containsExactly(0, 1, 55, 99, 100);
+  }
 }

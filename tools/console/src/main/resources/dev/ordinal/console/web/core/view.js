@@ -12,11 +12,17 @@ const REST_MILLIS_MAX = 5000;
 /** A frame that comes later than this was held back, as in a hidden tab. */
 const DRAWING_MILLIS_MAX = 100;
 
-/** Has one request in flight at most. While a slider moves, only its latest position is read. */
+const isPast = (url) => /[?&](at|since)=/.test(url);
+
+/**
+ * Has one request in flight at most. While a slider moves, only its latest position is read. A
+ * past moment can take long, so the present does not wait for one.
+ */
 class Reader {
   #show;
   #wanted;
   #isReading = false;
+  #closerOfPast;
   #isStale = false;
   #isCostly = false;
   #timer;
@@ -35,6 +41,7 @@ class Reader {
     this.#wanted = url;
     clearTimeout(this.#timer);
     this.#timer = undefined;
+    if (url && !isPast(url)) this.#closerOfPast?.abort();
     if (url && !this.#isReading) this.#fetch(url);
   }
 
@@ -53,22 +60,28 @@ class Reader {
     const start = performance.now();
     this.#isReading = true;
     this.#isStale = false;
+    this.#closerOfPast = isPast(url) ? new AbortController() : undefined;
+    const signal = this.#closerOfPast?.signal;
+    let hasFailed = false;
     try {
-      const text = await request(url);
+      const text = await request(url, { signal });
       if (text !== this.#text) [this.#text, this.#data] = [text, JSON.parse(text)];
       this.#dataUrl = url;
       this.#show({ url, data: this.#data });
     } catch (problem) {
       const isPassing = problem.reason === 'OFFLINE' || problem.reason === 'UNAVAILABLE';
-      this.#show({ url, problem, isPassing, data: isPassing && this.#dataUrl === url ? this.#data : undefined });
+      const data = isPassing && this.#dataUrl === url ? this.#data : undefined;
+      if (!signal?.aborted) this.#show({ url, problem, isPassing, data });
+      hasFailed = true;
     }
     this.#endedAt = performance.now();
-    this.#took = this.#endedAt - start;
+    // A timeout says nothing about the cost of a view.
+    this.#took = hasFailed ? 0 : this.#endedAt - start;
     requestAnimationFrame(() => setTimeout(() => {
       this.#took = Math.min(performance.now() - start, this.#took + DRAWING_MILLIS_MAX);
     }));
     this.#isReading = false;
-    if (this.#wanted !== url) this.read(this.#wanted);
+    if (this.#wanted !== url || signal?.aborted) this.read(this.#wanted);
     else if (this.#isStale) this.refresh();
   }
 }

@@ -47,7 +47,7 @@ const legend = (hasFit) =>
 
 /** The map has only how full each cell is, so the rest is read when the viewer points at one. */
 function Tip({ page: { cluster, params: { at, fit } }, id, fullness }) {
-  const { data, isLoading } = useView('instance', { cluster, at, id, fit }, 'never');
+  const { data, isLoading } = useView('instance', { cluster, at, id, fit });
   const { tile, obstacle } = (!isLoading && data) || {};
   return [
     tile && strong(`${shortId(tile.name)} `),

@@ -36,7 +36,7 @@ export function loaded({ data, problem, isLoading }, render) {
   if (data === undefined) {
     return problem ? failure(problem) : div({ class: 'loading', role: 'status', 'aria-busy': 'true' }, 'Loading…');
   }
-  return div({ class: 'stack', 'aria-busy': String(isLoading) },
+  return div({ class: 'stack view', 'aria-busy': String(isLoading) },
     problem && notice('warn', 'This may be out of date', problem.message),
     render(data));
 }

@@ -1,0 +1,121 @@
+package dev.ordinal.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.FakeInstance;
+import dev.ordinal.manager.testing.TestManager;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A moment is derived from others that were shown, and looks the same whichever those were. */
+class PastMomentsTest {
+  private final Random chance = new Random(1);
+  private TestManager manager;
+  private EcsClient ecs;
+  private FakeInstance instance;
+  private OrdinalClient client;
+  private Console console;
+  private Visitor visitor;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    manager = TestManager.start(folder);
+    ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{}");
+    instance = new FakeInstance(manager.port(), "default", "");
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'web', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 8}]}");
+    client = OrdinalClient.connect(manager.storeAddresses());
+    console = Console.local(manager.storeAddresses(), 0);
+    visitor = new Visitor(console);
+  }
+
+  @AfterEach
+  void stop() {
+    visitor.close();
+    console.close();
+    client.close();
+    instance.close();
+    manager.close();
+  }
+
+  private long now() {
+    return client.snapshot().order().value();
+  }
+
+  private String run() {
+    return ecs.run("{'taskDefinition': 'web'}");
+  }
+
+  private String pagesAt(long order) {
+    return visitor.view("fleet?cluster=default&at=" + order).toString()
+        + visitor.view("tasks?cluster=default&at=" + order);
+  }
+
+  @Test
+  void momentsInAnyOrderShowWhatTheyShowedWhenTheyWereThePresent() {
+    SortedMap<Long, String> shown = new TreeMap<>();
+    List<String> running = new ArrayList<>();
+    for (int step = 0; step < 20; step++) {
+      if (running.isEmpty() || chance.nextInt(3) > 0) {
+        running.add(run());
+      } else {
+        String task = running.remove(chance.nextInt(running.size()));
+        ecs.call("SubmitTaskStateChange", "{'task': '%s', 'status': 'STOPPED'}".formatted(task));
+      }
+      long order = now();
+      shown.put(order, pagesAt(order));
+    }
+    assertThat(shown.values()).doesNotHaveDuplicates();
+    List<Long> orders = new ArrayList<>(shown.keySet());
+    for (int round = 0; round < 3; round++) {
+      Collections.shuffle(orders, chance);
+      orders.forEach(order -> assertThat(pagesAt(order)).isEqualTo(shown.get(order)));
+    }
+  }
+
+  @Test
+  void aRetainedMomentShowsAlthoughItsNearestSceneIsNoLongerRetained() {
+    long oldest = now();
+    String _ = pagesAt(oldest);
+    String _ = run();
+    long floor = now();
+    for (int i = 0; i < 10; i++) {
+      String _ = run();
+    }
+    await().until(() -> tasks("") == 11);
+    var _ = client.retention().moveFloor(OrderId.of(floor));
+
+    assertThat(tasks("&at=" + floor)).isEqualTo(1);
+  }
+
+  private int tasks(String moment) {
+    return visitor.view("fleet?cluster=default" + moment).at("/map/totals/tasks").asInt();
+  }
+
+  @Test
+  void aRowThatIsNoTaskLeavesTheMapReadable() {
+    String _ = run();
+    Key junk = Key.of("ecs/tasks/default/junk");
+    var _ = client.commit(Transaction.blind().put(junk, Value.of("?")).build()).orThrow();
+
+    assertThat(tasks("&at=" + now())).isEqualTo(1);
+  }
+}
