@@ -10,10 +10,12 @@ import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -155,6 +157,36 @@ class TaskDefinitionApiTest {
         .doesNotContain("old:2");
     assertThat(describe("old:1").path("tags")).hasToString("[{\"key\":\"k\",\"value\":\"v\"}]");
     assertThat(register("old", "").at("/taskDefinition/revision").asInt()).isEqualTo(4);
+  }
+
+  @Test
+  void pagesOfDefinitionsAndFamiliesAddUpToTheWholeList() {
+    Stream.of("web", "web", "web", "web-1", "web-1", "web_2", "webs", "wf")
+        .forEach(family -> register(family, ""));
+    List<String> all = listed("ListTaskDefinitions", "taskDefinitionArns", "'sort': 'ASC'", 100);
+    assertThat(all.stream().map(arn -> arn.substring(arn.indexOf('/') + 1)))
+        .containsSequence("web:1", "web:2", "web:3", "web-1:1", "web-1:2", "web_2:1", "webs:1");
+    for (int size = 1; size <= 3; size++) {
+      assertThat(listed("ListTaskDefinitions", "taskDefinitionArns", "'sort': 'ASC'", size))
+          .isEqualTo(all);
+      assertThat(listed("ListTaskDefinitions", "taskDefinitionArns", "'sort': 'DESC'", size))
+          .isEqualTo(all.reversed());
+      assertThat(listed("ListTaskDefinitionFamilies", "families", "'familyPrefix': 'web'", size))
+          .containsExactly("web", "web-1", "web_2", "webs");
+    }
+  }
+
+  private static List<String> listed(String operation, String field, String more, int size) {
+    List<String> items = new ArrayList<>();
+    String token = "";
+    do {
+      JsonNode page =
+          ecs.call(
+              operation, "{%s, 'maxResults': %d, 'nextToken': '%s'}".formatted(more, size, token));
+      page.path(field).forEach(item -> items.add(item.asString()));
+      token = page.path("nextToken").asString("");
+    } while (!token.isEmpty());
+    return items;
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.ordinal.manager.api;
 
+import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import com.google.common.collect.Comparators;
 import dev.ordinal.manager.api.DescribedDefinition.Status;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Attribute;
@@ -17,7 +19,6 @@ import dev.ordinal.manager.model.TaskDefinition.RuntimePlatform;
 import dev.ordinal.manager.placement.DefinitionRules;
 import dev.ordinal.manager.placement.RequiredAttributes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -201,16 +202,32 @@ record DefinitionCalls(ApiContext site) {
     Status status = ApiRequest.constant(Status.class, asked.status(), Status.ACTIVE);
     boolean descending = ApiRequest.constant(Sort.class, asked.sort(), Sort.ASC) == Sort.DESC;
     Catalog catalog = site.read(request);
-    Stream<TaskDefinition> all =
+    Stream<String> families =
         asked.familyPrefix() == null
-            ? catalog.definitions()
-            : catalog.definitions(asked.familyPrefix()).stream();
-    Comparator<TaskDefinition> order = Comparator.comparing(DefinitionCalls::sortKey);
+            ? familiesToList(catalog, asked, descending)
+            : Stream.of(asked.familyPrefix());
     Stream<TaskDefinition> listed =
-        all.filter(each -> Status.of(each) == status).sorted(descending ? order.reversed() : order);
+        families
+            .map(catalog::definitions)
+            .flatMap(revisions -> (descending ? revisions.reversed() : revisions).stream())
+            .filter(each -> Status.of(each) == status);
     Page<TaskDefinition> page = Page.of(listed, DefinitionCalls::sortKey, descending, asked);
     return new Arns(
         page.items().stream().map(TaskDefinition::taskDefinitionArn).toList(), page.nextToken());
+  }
+
+  /** The families from the one in which the last page ended. */
+  private static Stream<String> familiesToList(Catalog catalog, Listing asked, boolean descending) {
+    String last = Splitter.on(' ').splitToList(asked.after()).getFirst();
+    if (!descending) {
+      return catalog.familiesFrom(last);
+    }
+    return catalog
+        .families()
+        .takeWhile(family -> last.isEmpty() || family.compareTo(last) <= 0)
+        .toList()
+        .reversed()
+        .stream();
   }
 
   private static String sortKey(TaskDefinition definition) {
@@ -237,8 +254,8 @@ record DefinitionCalls(ApiContext site) {
     Catalog catalog = site.read(request);
     Stream<String> listed =
         catalog
-            .families()
-            .filter(family -> family.startsWith(prefix))
+            .familiesFrom(Comparators.max(prefix, asked.after()))
+            .takeWhile(family -> family.startsWith(prefix))
             .filter(family -> isWanted(catalog, family, status));
     Page<String> page = Page.of(listed, family -> family, false, asked);
     return new Families(page.items(), page.nextToken());

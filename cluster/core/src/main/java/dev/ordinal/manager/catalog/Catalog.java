@@ -242,11 +242,6 @@ public class Catalog {
     return group(cluster, group).live().size();
   }
 
-  /** The tasks of a group that have stopped, by ID. */
-  public Stream<Task> stoppedTasks(String cluster, String group) {
-    return tasks(cluster, group(cluster, group).stopped().keySet().stream());
-  }
-
   private Stream<Task> tasks(String cluster, Stream<String> ids) {
     return ids.map(id -> task(cluster, id).orElseThrow().value());
   }
@@ -342,7 +337,12 @@ public class Catalog {
 
   /** The names of all families, in order. */
   public Stream<String> families() {
-    return view.scan(Keys.FAMILIES.under()).map(row -> Keys.last(row.key()));
+    return familiesFrom("");
+  }
+
+  /** The same from the name {@code first} on. */
+  public Stream<String> familiesFrom(String first) {
+    return view.scan(Keys.FAMILIES.from(first)).map(row -> Keys.last(row.key()));
   }
 
   /** The ARN of a resource that is stored, even if it has ended. */

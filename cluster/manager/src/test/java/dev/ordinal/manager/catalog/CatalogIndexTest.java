@@ -127,7 +127,6 @@ class CatalogIndexTest {
       List<Task> live = tasks.stream().filter(task -> !task.progress().isStopped()).toList();
       assertThat(indexed.tasks(CLUSTER, group)).isEqualTo(tasks);
       assertThat(indexed.liveTasks(CLUSTER, group)).isEqualTo(live);
-      assertThat(indexed.stoppedTasks(CLUSTER, group)).hasSize(tasks.size() - live.size());
       assertThat(indexed.fleet(CLUSTER).hosting(group))
           .isEqualTo(expected.fleet(CLUSTER).hosting(group));
     });
