@@ -110,6 +110,8 @@ public final class DaemonReconciler implements Reconciler {
             && plan.stops().isEmpty()
             && !plan.isUnderway()
             && plan.failed().isEmpty()
+            && definitions.values().stream()
+                .noneMatch(each -> DaemonPlanner.rules(environment, each).queriesLookAtTasks())
             && seen.fleet(cluster).hosting(environment.group()).stream()
                 .allMatch(Instance::takesTasks);
     return isSettled ? Revisit.WITH_INSTANCES : Revisit.SOON;

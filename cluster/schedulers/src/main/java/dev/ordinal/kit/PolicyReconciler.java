@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.model.Task;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -60,6 +61,12 @@ final class PolicyReconciler implements Reconciler {
       return all(seen);
     }
     return policy.isAffectedBy(change) ? List.of(group) : List.of();
+  }
+
+  /** A policy may wait for a time, so it is asked once a second. */
+  @Override
+  public Duration pauseMax() {
+    return Duration.ofSeconds(1);
   }
 
   @Override

@@ -80,7 +80,7 @@ public final class ReconcileLoop implements AutoCloseable {
 
   /**
    * The same for a scheduler that looks at everything in each pass. It runs after every change, and
-   * once a second, as the end of a pause is no change. Slow passes run less often.
+   * once a second, as the end of a pause is no change.
    */
   public ReconcileLoop(
       ClusterStore store, String name, @Nullable String cluster, BiConsumer<Catalog, Shares> pass) {
@@ -103,6 +103,11 @@ public final class ReconcileLoop implements AutoCloseable {
     public Revisit reconcile(Catalog seen, Name item, Shares shares) {
       pass.accept(seen, shares);
       return Revisit.SOON;
+    }
+
+    @Override
+    public Duration pauseMax() {
+      return Duration.ofSeconds(1);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.kit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -27,13 +28,18 @@ public interface Reconciler {
    */
   Revisit reconcile(Catalog seen, Name item, Shares shares);
 
+  /** The longest time, at least a second, after which an item that waits is revisited. */
+  default Duration pauseMax() {
+    return Duration.ofSeconds(10);
+  }
+
   /** When to reconcile an item again, besides after a change that affects it. */
   enum Revisit {
     /** It is as requested. */
     NEVER,
     /** When an instance of its cluster joins, leaves or changes. */
     WITH_INSTANCES,
-    /** Also when room becomes free there, and after 1 to 10 s, as time may end a wait. */
+    /** Also when room becomes free there, and within {@link #pauseMax}, as time may end a wait. */
     SOON,
     /** After the next change of anything: work is left, or a commit was refused. */
     NEXT

@@ -31,7 +31,6 @@ final class WorkQueue {
   private static final int TIMER_FACTOR = 200;
 
   private static final long TIMER_NANOS_MIN = Duration.ofSeconds(1).toNanos();
-  private static final long TIMER_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /** Timers use no more of one pass, so that they do not delay changed items. */
   private static final long TIMERS_NANOS_A_PASS = Duration.ofMillis(50).toNanos();
@@ -39,6 +38,7 @@ final class WorkQueue {
   private final Reconciler reconciler;
   private final Supplier<Catalog> latest;
   private final Clocks clocks;
+  private final long timerNanosMax;
   private final SafetyNet net;
   private final Set<Name> changed = new LinkedHashSet<>();
 
@@ -76,6 +76,10 @@ final class WorkQueue {
     this.reconciler = reconciler;
     this.latest = latest;
     this.clocks = clocks;
+    this.timerNanosMax = reconciler.pauseMax().toNanos();
+    if (timerNanosMax < TIMER_NANOS_MIN) {
+      throw new IllegalArgumentException("pauseMax is at least 1 s, was " + reconciler.pauseMax());
+    }
     this.net = new SafetyNet(() -> reconciler.all(latest.get()), now());
   }
 
@@ -162,7 +166,7 @@ final class WorkQueue {
       long longest =
           wasChanged || before == null
               ? TIMER_NANOS_MIN
-              : Math.min(TIMER_NANOS_MAX, 2 * before.pauseNanos());
+              : Math.min(timerNanosMax, 2 * before.pauseNanos());
       long pause = Math.clamp(cost * TIMER_FACTOR, TIMER_NANOS_MIN, longest);
       unsettled.put(item, new Unsettled(revisit, shares, now, pause));
     }

@@ -165,6 +165,9 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
               task -> Needs.of(task, definition(task.taskDefinitionArn())),
               situation);
       Revisit next = carryOut(plan, shares);
+      if (next == Revisit.WITH_INSTANCES && demand.rules().queriesLookAtTasks()) {
+        next = Revisit.SOON;
+      }
       if (plan.state() == ServicePlan.State.CROWDED) {
         steps.crowded(demand, situation);
       }
@@ -212,8 +215,8 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
           && targets.gone().isEmpty()
           && traffic.isNoneDraining()
           && situation.busy().isEmpty()
-          // A daemon's protected task may be kept where it is no longer wanted.
-          && !(managed.service().isDaemon() && own.stream().anyMatch(facts::isProtected))
+          // A protected task may be kept although it is no longer wanted.
+          && own.stream().noneMatch(facts::isProtected)
           && own.stream().noneMatch(situation::mayBeLost);
     }
 

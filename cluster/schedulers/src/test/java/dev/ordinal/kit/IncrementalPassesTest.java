@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -98,6 +99,34 @@ class IncrementalPassesTest {
       assertThat(taken(store)).as("after protections have expired").isEmpty();
       assertThat(store.latest().all(Job.SHELF))
           .noneMatch(job -> job.end() != null && job.end().at().millis() <= before.millis());
+    }
+  }
+
+  @Test
+  void daemonsFollowTheTasksThatTheirConstraintsName() {
+    try (TestCluster replica = TestCluster.start(folder, 1);
+        OrdinalClient client = OrdinalClient.connect(replica.addresses());
+        ClusterStore store = new ClusterStore(client);
+        Presence presence = new Presence(client)) {
+      store.watch(changes::add);
+      var _ = taken(store);
+      TaskLauncher launcher = new TaskLauncher(store, REALM, () -> now, new Random(1));
+      List<WorkQueue> queues =
+          reconcilers(launcher).stream().map(one -> queue(one, store)).toList();
+      RandomChanges world =
+          new RandomChanges(new ApiContext(store, REALM, () -> now, 100), presence, new Random(1));
+      world.addFollowers();
+      for (int round = 0; round < 3; round++) {
+        settle(queues, store);
+        world.obey();
+        now = now.plus(HEALTHY_AFTER.multipliedBy(2));
+      }
+      settle(queues, store);
+      assertThat(store.latest().groups("default")).noneMatch(group -> group.endsWith("follower"));
+
+      world.runLoneTask();
+      settle(queues, store);
+      assertThat(store.latest().groups("default")).contains("service:follower", "daemon:follower");
     }
   }
 

@@ -46,7 +46,7 @@ final class RandomChanges {
       register();
     }
     SERVICES.forEach(this::create);
-    deployDaemon();
+    deployDaemon("log", "app");
   }
 
   /** What was done, for the message of a failure. */
@@ -72,7 +72,7 @@ final class RandomChanges {
       case 8 -> call("UpdateService", "{'service': '%s', 'forceNewDeployment': true}", service);
       case 9 -> create(service);
       case 10 -> call("DeleteService", "{'service': '%s', 'force': true}", service);
-      case 11 -> deployDaemon();
+      case 11 -> deployDaemon("log", "app");
       case 12, 13 -> submit();
       case 14 -> {
         log.add("the queue's settings change");
@@ -102,6 +102,26 @@ final class RandomChanges {
     instances().stream()
         .filter(each -> each.forPlacement().takesTasks())
         .forEach(this::toggleDraining);
+  }
+
+  /** Adds a daemon service and a Blox environment that run only beside the group {@code lone}. */
+  void addFollowers() {
+    String container = "'containerDefinitions': [{'name': 'app', 'image': 'any', 'memory': 10}]";
+    call("RegisterTaskDefinition", "{'family': 'lone', %s}", container);
+    call(
+        "RegisterTaskDefinition",
+        "{'family': 'follower', %s, 'placementConstraints':"
+            + " [{'type': 'memberOf', 'expression': 'task:group == lone'}]}",
+        container);
+    call(
+        "CreateService",
+        "{'serviceName': 'follower', 'taskDefinition': 'follower', %s}",
+        "'schedulingStrategy': 'DAEMON'");
+    deployDaemon("follower", "follower");
+  }
+
+  void runLoneTask() {
+    call("RunTask", "{'taskDefinition': 'lone', 'group': 'lone'}");
   }
 
   private void protect(Task task) {
@@ -161,18 +181,18 @@ final class RandomChanges {
     call("CreateService", "{'serviceName': '%s', 'taskDefinition': 'app', %s}", service, kind);
   }
 
-  private void deployDaemon() {
+  private void deployDaemon(String name, String family) {
     String id = "deployment-" + log.size();
     log.add("Blox deploys " + id);
     site.store()
         .update(draft -> {
-          String app = draft.definition("app").orElseThrow().taskDefinitionArn();
+          String app = draft.definition(family).orElseThrow().taskDefinitionArn();
           String cluster = site.realm().arn(Realm.Kind.CLUSTER, CLUSTER);
           Environment present =
               draft
-                  .on(Environment.SHELF, "log")
-                  .orElse(new Environment("log", cluster, app, "first", List.of()));
-          draft.put(Environment.SHELF, "log", present.deploying(id, id, site.now()));
+                  .on(Environment.SHELF, name)
+                  .orElse(new Environment(name, cluster, app, "first", List.of()));
+          draft.put(Environment.SHELF, name, present.deploying(id, id, site.now()));
         });
   }
 

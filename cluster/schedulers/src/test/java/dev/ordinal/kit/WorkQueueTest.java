@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,13 +33,7 @@ class WorkQueueTest {
   private long usedMillis;
   private long costMillis;
   private boolean fails;
-  private final WorkQueue queue =
-      new WorkQueue(
-          new Items(),
-          () -> empty,
-          new WorkQueue.Clocks(
-              () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
-              () -> TimeUnit.MILLISECONDS.toNanos(usedMillis)));
+  private final WorkQueue queue = queueOf(new Items(Duration.ofSeconds(10)));
 
   @BeforeAll
   static void read(@TempDir Path folder) {
@@ -106,6 +101,28 @@ class WorkQueueTest {
     assertThat(Collections.frequency(all, "SOON")).isBetween(360, 390);
   }
 
+  @Test
+  void aReconcilerThatAsksForItIsRevisitedEverySecondWhateverItCosts() {
+    WorkQueue ticking = queueOf(new Items(Duration.ofSeconds(1)));
+    costMillis = 100;
+    ticking.addAll();
+    visited.clear();
+    for (int second = 0; second < 20; second++, nowMillis += 1_000) {
+      ticking.pass(shares -> shares);
+    }
+
+    assertThat(Collections.frequency(visited, "SOON")).isEqualTo(20);
+  }
+
+  private WorkQueue queueOf(Items items) {
+    return new WorkQueue(
+        items,
+        () -> empty,
+        new WorkQueue.Clocks(
+            () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
+            () -> TimeUnit.MILLISECONDS.toNanos(usedMillis)));
+  }
+
   private static Set<Name> item(String name) {
     return Set.of(new Name(CLUSTER, name));
   }
@@ -126,6 +143,17 @@ class WorkQueueTest {
   }
 
   private final class Items implements Reconciler {
+    private final Duration pauseMax;
+
+    Items(Duration pauseMax) {
+      this.pauseMax = pauseMax;
+    }
+
+    @Override
+    public Duration pauseMax() {
+      return pauseMax;
+    }
+
     @Override
     public List<Name> all(Catalog seen) {
       return Stream.of(Revisit.values()).map(each -> new Name(CLUSTER, each.name())).toList();

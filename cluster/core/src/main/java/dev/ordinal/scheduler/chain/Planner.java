@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,19 @@ public final class Planner {
       throw new IllegalArgumentException("the task does not fit on " + chosen.get().id());
     }
     return placed(chosen.get(), need, rules);
+  }
+
+  /**
+   * Like {@link #place(Need, Rules)}, but chooses among the {@code preferred} instances if the task
+   * fits on one. It examines all instances only if few are preferred.
+   */
+  public Decision placePreferring(Need need, Rules rules, Predicate<Instance> preferred) {
+    Ranking ranked = ranking(Ranking.Criteria.of(need, rules));
+    return ranked
+        .best(preferred, chance)
+        .or(() -> ranked.best(chance))
+        .map(chosen -> placed(chosen, need, rules))
+        .orElseGet(() -> nowhere(need, rules));
   }
 
   private boolean isCandidate(Instance instance, Need need, Rules rules) {

@@ -1,6 +1,7 @@
 package dev.ordinal.scheduler.chain;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ordinal.scheduler.chain.Scoring.Part;
 import java.util.ArrayList;
@@ -11,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -179,23 +182,33 @@ public final class Ranking {
 
   /** One of the instances with the lowest score, each with equal chance; empty: none fits. */
   Optional<Instance> best(RandomGenerator chance) {
-    List<IndexedSet<Entry>> best =
-        Scoring.lowest(cells.values(), cell -> scoring.score(cell.get(0).instance));
-    if (best.isEmpty()) {
-      return Optional.empty();
-    }
-    int[] tied = best.stream().mapToInt(Ranking::tied).toArray();
-    int drawn = chance.nextInt(Arrays.stream(tied).sum());
-    int cell = 0;
-    while (drawn >= tied[cell]) {
-      drawn -= tied[cell++];
-    }
-    return Optional.of(best.get(cell).get(drawn).instance);
+    return best(_ -> true, chance);
   }
 
-  /** The number of instances that are as good as the first. */
-  private static int tied(IndexedSet<Entry> cell) {
-    long[] first = cell.get(0).ownScore;
-    return cell.countLeading(entry -> Arrays.equals(entry.ownScore, first));
+  /** The same among the {@code wanted} instances. It is fast if a fair part of all is wanted. */
+  Optional<Instance> best(Predicate<Instance> wanted, RandomGenerator chance) {
+    List<List<Entry>> leading = new ArrayList<>();
+    for (IndexedSet<Entry> cell : cells.values()) {
+      int first = Iterables.indexOf(cell, entry -> wanted.test(entry.instance));
+      if (first >= 0) {
+        long[] score = cell.get(first).ownScore;
+        int until = cell.countLeading(entry -> Arrays.compare(entry.ownScore, score) <= 0);
+        leading.add(cell.subList(first, until));
+      }
+    }
+    List<List<Entry>> tied = Scoring.lowest(leading, run -> scoring.score(run.get(0).instance));
+    // Each run begins with a wanted instance, so the draws end.
+    return tied.isEmpty()
+        ? Optional.empty()
+        : Stream.generate(() -> draw(tied, chance)).filter(wanted).findFirst();
+  }
+
+  private static Instance draw(List<List<Entry>> runs, RandomGenerator chance) {
+    int drawn = chance.nextInt(runs.stream().mapToInt(List::size).sum());
+    int run = 0;
+    while (drawn >= runs.get(run).size()) {
+      drawn -= runs.get(run++).size();
+    }
+    return runs.get(run).get(drawn).instance;
   }
 }

@@ -23,6 +23,11 @@ public record Rules(
 
   /** Whether the rules depend on the tasks that an instance already has. */
   public boolean lookAtTasks() {
-    return distinctInstance || queries.stream().anyMatch(InstanceQuery::looksAtTasks);
+    return distinctInstance || queriesLookAtTasks();
+  }
+
+  /** Whether the tasks of other groups can change which instances meet the queries. */
+  public boolean queriesLookAtTasks() {
+    return queries.stream().anyMatch(InstanceQuery::looksAtTasks);
   }
 }

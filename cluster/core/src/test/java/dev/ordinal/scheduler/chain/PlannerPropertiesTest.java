@@ -116,6 +116,7 @@ class PlannerPropertiesTest {
                 assertThat(fitting).isEqualTo(model.fitting());
                 return Optional.of(fitting.getFirst());
               });
+      checkPreference(planner.copy(), model);
       switch (planner.place(model.need(), model.rules(), choice)) {
         case Decision.Placed(Instance chosen) -> {
           assertThat(model.best(List.of())).contains(chosen);
@@ -134,6 +135,18 @@ class PlannerPropertiesTest {
               assertThat(obstacles.get(id))
                   .isEqualTo(Planner.obstacle(instance, model.need(), model.rules())));
         }
+      }
+    }
+
+    private void checkPreference(Planner planner, PlainPlanner model) {
+      int oneIn = 1 + random.nextInt(20);
+      List<String> shunned =
+          plain.keySet().stream().filter(_ -> random.nextInt(oneIn) > 0).toList();
+      List<Instance> allowed = model.best(model.best(shunned).isEmpty() ? List.of() : shunned);
+      switch (planner.placePreferring(
+          model.need(), model.rules(), each -> !shunned.contains(each.id()))) {
+        case Decision.Placed(Instance chosen) -> assertThat(allowed).contains(chosen);
+        case Decision.Nowhere _ -> assertThat(allowed).isEmpty();
       }
     }
 
@@ -224,6 +237,19 @@ class PlannerPropertiesTest {
       assertThat(second.place(SMALL, rules)).isInstanceOf(Decision.Placed.class);
     }
     assertThat(query.calls).isLessThan(20);
+  }
+
+  @Test
+  void aPreferenceForHalfOfTheInstancesIsAskedAboutFew() {
+    List<Instance> asked = new ArrayList<>();
+    Decision decision =
+        new Planner(large(), new Random(1))
+            .placePreferring(
+                SMALL,
+                new Rules("web", List.of(), false, List.of(new Strategy.Binpack(Amount.MEMORY))),
+                each -> asked.add(each) && each.id().hashCode() % 2 == 0);
+    assertThat(((Decision.Placed) decision).instance().id().hashCode()).isEven();
+    assertThat(asked).hasSizeLessThan(20);
   }
 
   @Test

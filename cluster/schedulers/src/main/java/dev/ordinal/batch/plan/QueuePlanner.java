@@ -12,7 +12,6 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Amount;
-import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Decision;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
@@ -33,6 +32,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -307,16 +307,13 @@ public final class QueuePlanner {
 
   private void place(Applicant next) {
     Rules rules = next.candidate.rules();
-    Choice choice = room.near(next.candidate.job(), planner.choice(rules));
-    switch (planner.place(next.candidate.need(), rules, choice)) {
+    String job = next.candidate.job().name();
+    Predicate<Instance> near = each -> room.near().test(job, each.id());
+    switch (planner.placePreferring(next.candidate.need(), rules, near)) {
       case Decision.Placed(Instance instance) -> {
         int number = next.waiting.removeFirst();
         next.places.put(number, instance.id());
-        next.others.put(
-            number,
-            planner.others(next.candidate.need(), rules, this::any, instance).stream()
-                .map(Instance::id)
-                .toList());
+        next.others.put(number, alternatives(next.candidate, instance));
         use(next.candidate, 1);
       }
       case Decision.Nowhere(SortedMap<String, Obstacle> obstacles) ->
@@ -326,7 +323,14 @@ public final class QueuePlanner {
     }
   }
 
-  private Optional<Instance> any(List<Instance> fitting) {
-    return Optional.of(fitting.get(chance.nextInt(fitting.size())));
+  /** They are drawn at random, because the next best instances are those that fill up next. */
+  private List<String> alternatives(Candidate candidate, Instance chosen) {
+    Rules rules = candidate.rules();
+    Rules anywhere = new Rules(rules.group(), rules.queries(), rules.distinctInstance(), List.of());
+    // A search that fails ranks the instances. The copy keeps that from replacing the ranking.
+    Planner drawing = planner.copy();
+    return drawing.others(candidate.need(), anywhere, drawing.choice(anywhere), chosen).stream()
+        .map(Instance::id)
+        .toList();
   }
 }
