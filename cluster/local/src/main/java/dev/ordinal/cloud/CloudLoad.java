@@ -81,8 +81,8 @@ final class CloudLoad extends Verb {
       names = "--warm-up",
       paramLabel = "SECONDS",
       description =
-          "Unmeasured load before the first RunTask, and a quarter as long before the service. Its"
-              + " tasks keep running. Default: ${DEFAULT-VALUE}.")
+          "Unmeasured load before the first RunTask, and before the service. Its tasks keep"
+              + " running, so it ends sooner if the room runs out. Default: ${DEFAULT-VALUE}.")
   private int warmUpSeconds;
 
   @Within(min = 1, max = SECONDS_MAX)
@@ -112,7 +112,7 @@ final class CloudLoad extends Verb {
       names = "--idle",
       paramLabel = "SECONDS",
       description = "The length of the phase idle. Default: ${DEFAULT-VALUE}.")
-  private int idleSeconds = 10;
+  private int idleSeconds = 60;
 
   @Within(min = 1, max = 2)
   @Option(
@@ -145,13 +145,20 @@ final class CloudLoad extends Verb {
               + " leave it out of --phases");
     }
     checkFileLimit();
-    return new LoadPlan(
-        phases,
-        strategies,
-        new LoadPlan.Sizes(agents, tasks, preloaded, service),
-        new LoadPlan.Pace(
-            clients, rate, Duration.ofSeconds(rowSeconds), Duration.ofSeconds(idleSeconds)),
-        Duration.ofSeconds(warmUpSeconds));
+    LoadPlan plan =
+        new LoadPlan(
+            phases,
+            strategies,
+            new LoadPlan.Sizes(agents, tasks, preloaded, service),
+            new LoadPlan.Pace(
+                clients, rate, Duration.ofSeconds(rowSeconds), Duration.ofSeconds(idleSeconds)),
+            Duration.ofSeconds(warmUpSeconds));
+    if (plan.spareRoom() < 0) {
+      throw usage(
+          "%d instances lack the room for %d of the tasks; give more --agents, or fewer tasks"
+              .formatted(agents, -plan.spareRoom()));
+    }
+    return plan;
   }
 
   /** Beyond half of its file limit, a manager closes connections, and the run would never end. */

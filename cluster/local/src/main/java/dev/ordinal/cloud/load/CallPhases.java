@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
+import tools.jackson.databind.JsonNode;
 
 /** The phases that measure calls of the API. Each prints rows of one table. */
 final class CallPhases {
@@ -69,8 +70,9 @@ final class CallPhases {
     Pace all = new Pace(plan.pace().clients(), 0, plan.warmUp().dividedBy(2), Duration.ZERO);
     int before = fleet.running().count();
     Map<String, Long> asked = new ConcurrentHashMap<>();
+    Meter meter = new Meter(target);
+    long calls = plan.spareRoom() / 4 / TASKS_A_CALL;
     for (Pace pace : List.of(all.single(), all)) {
-      long calls = (plan.spareRoom() / 2 - asked.size()) / TASKS_A_CALL;
       var _ =
           Clients.run(
               pace,
@@ -79,8 +81,9 @@ final class CallPhases {
     }
     fleet.running().await(before + asked.size());
     started.addAll(asked.keySet());
-    if (!asked.isEmpty()) {
-      say.accept("the warm-up has started %d tasks".formatted(asked.size()));
+    if (plan.warmUp().isPositive()) {
+      say.accept(
+          "the warm-up has started %d tasks in %.0f s".formatted(asked.size(), meter.seconds()));
     }
   }
 
@@ -100,7 +103,7 @@ final class CallPhases {
     started.addAll(asked.keySet());
   }
 
-  private record Answer(List<Started> tasks) {}
+  private record Answer(List<Started> tasks, JsonNode failures) {}
 
   private record Started(String taskArn) {}
 
@@ -116,7 +119,13 @@ final class CallPhases {
             "placementStrategy",
             strategy.field());
     byte[] answer = ApiClient.await("RunTask", fleet.api().send("RunTask", request));
-    for (Started task : ApiClient.MAPPER.readValue(answer, Answer.class).tasks()) {
+    Answer parsed = ApiClient.MAPPER.readValue(answer, Answer.class);
+    if (parsed.tasks().size() < TASKS_A_CALL) {
+      throw new IllegalStateException(
+          "RunTask started %d of %d tasks: %s"
+              .formatted(parsed.tasks().size(), TASKS_A_CALL, parsed.failures().path(0)));
+    }
+    for (Started task : parsed.tasks()) {
       asked.put(task.taskArn(), dueNanos);
     }
   }

@@ -21,9 +21,6 @@ final class SchedulerPhases {
 
   private static final int SETTLING_SECONDS_MAX = 60;
 
-  /** Only the scheduler is still cold after the calls, and it has little code. */
-  private static final int WARM_UP_DIVISOR = 4;
-
   private final LoadPlan plan;
   private final LoadTarget target;
   private final LoadFleet fleet;
@@ -79,12 +76,19 @@ final class SchedulerPhases {
 
   /** Its tasks keep running, and use at most half of the spare room. */
   private void warmUp() throws InterruptedException {
-    long end = System.nanoTime() + plan.warmUp().dividedBy(WARM_UP_DIVISOR).toNanos();
+    long end = System.nanoTime() + plan.warmUp().toNanos();
     long room = isWarm ? 0 : plan.spareRoom() / 2;
     isWarm = true;
     int size = Math.min(SERVICE_TASKS, plan.sizes().service());
+    int before = started;
+    Meter meter = new Meter(target);
     for (; room >= size && System.nanoTime() < end; room -= size) {
       scale(create(0), size);
+    }
+    if (plan.warmUp().isPositive()) {
+      say.accept(
+          "the warm-up has started %d tasks in %.0f s"
+              .formatted(started - before, meter.seconds()));
     }
   }
 

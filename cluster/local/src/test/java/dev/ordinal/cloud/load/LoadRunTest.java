@@ -1,6 +1,7 @@
 package dev.ordinal.cloud.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cloud.load.LoadPlan.Phase;
 import dev.ordinal.cloud.load.LoadPlan.Strategy;
@@ -54,6 +55,21 @@ class LoadRunTest {
             "92 tasks run on 6 instances",
             "StopTask 80 ",
             "12 tasks still run");
+  }
+
+  @Test
+  void aCallThatPlacesTooFewTasksEndsTheRun() {
+    LoadPlan plan =
+        new LoadPlan(
+            List.of(Phase.RUN),
+            List.of(Strategy.RANDOM),
+            new LoadPlan.Sizes(1, LoadFleet.TASKS_MAX + 10, 0, 0),
+            new LoadPlan.Pace(1, 0, LONG, Duration.ZERO),
+            Duration.ZERO);
+    try (Target target = new Target(folder)) {
+      assertThatThrownBy(() -> LoadRun.run(plan, target, _ -> {}))
+          .hasMessageContaining("RunTask started 0 of 10 tasks");
+    }
   }
 
   @Test
