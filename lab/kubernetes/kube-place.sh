@@ -2,11 +2,12 @@
 # Measures how fast Kubernetes binds the pods of the openb trace to its nodes, on a store of three members.
 #
 #   K8S_BIN=DIR [ETCD_BIN=DIR] [PORT=33001] [KEEP=1] kube-place.sh NODES.csv PODS.csv [--store etcd|ordinal|ENDPOINTS]
-#     [--nodes N] [--pods N] [--schedulers N]
+#     [--nodes N] [--pods N] [--schedulers N] [--warm-up ROUNDS]
 #
 # The store is etcd by default. One that runs already is named by its endpoints, and its processor time is not measured.
 # All nodes and pods exist before a scheduler starts. Time and processor seconds count from the first bind to the
 # last. --pods takes the first N; --nodes takes N at even distances, because the list begins with nodes without GPUs.
+# --warm-up first creates, binds and deletes all pods so many times, which lets a store in a JVM compile its code.
 # The GPUs of a node are one pool of thousandths: Kubernetes does not fit shares onto single devices.
 # Several schedulers get the pods in turn and do not know each other's plans; "nodes_overbooked" counts the result.
 #
@@ -14,13 +15,14 @@
 # The last line is the result, in JSON. "watch_resumed" says how often the watch that times the binds fell behind.
 source "$(dirname "${BASH_SOURCE[0]}")/control-plane.sh"
 
-usage="usage: K8S_BIN=DIR [ETCD_BIN=DIR] kube-place.sh NODES.csv PODS.csv [--store STORE] [--nodes N] [--pods N] [--schedulers N]"
+usage="usage: K8S_BIN=DIR [ETCD_BIN=DIR] kube-place.sh NODES.csv PODS.csv [--store STORE] [--nodes N] [--pods N] [--schedulers N] [--warm-up ROUNDS]"
 [[ -r ${1:-} && -r ${2:-} ]] || refuse "$usage"
-node_list=$1 pod_list=$2 nodes=0 pods=0 schedulers=1 store=etcd
+node_list=$1 pod_list=$2 nodes=0 pods=0 schedulers=1 warm_up=0 store=etcd
 shift 2
 while (($#)); do
-  [[ "$1 ${2:-}" =~ ^--((nodes|pods|schedulers)\ [1-9][0-9]*|store\ (etcd|ordinal|https?://.+))$ ]] || refuse "$usage"
-  declare "${1#--}=$2"
+  [[ "$1 ${2:-}" =~ ^--((nodes|pods|schedulers|warm-up)\ [1-9][0-9]*|store\ (etcd|ordinal|https?://.+))$ ]] || refuse "$usage"
+  name=${1#--}
+  declare "${name//-/_}=$2"
   shift 2
 done
 
@@ -34,7 +36,7 @@ esac
 start_apiserver "$endpoints"
 kube ready "${running[apiserver]}"
 start_controllers --leader-elect=false
-kube load "$node_list" "$pod_list" "$nodes" "$pods" "$schedulers"
+kube load "$node_list" "$pod_list" "$nodes" "$pods" "$schedulers" "$warm_up"
 
 for ((i = 0; i < schedulers; i++)); do
   cat >"$work/scheduler-$i.yaml" <<END

@@ -22,7 +22,7 @@ def rows(path):
         return list(csv.DictReader(file))
 
 
-def load(node_list, pod_list, node_count, pod_count, schedulers):
+def load(node_list, pod_list, node_count, pod_count, schedulers, warm_up):
     nodes, pods = rows(node_list), rows(pod_list)[:int(pod_count) or None]
     count = min(int(node_count) or len(nodes), len(nodes))
     nodes = [nodes[i * len(nodes) // count] for i in range(count)]
@@ -37,12 +37,24 @@ def load(node_list, pod_list, node_count, pod_count, schedulers):
         resources = {"requests": requests, "limits": {GPU: requests[GPU]} if GPU in requests else {}}
         do("POST", CORE + "/pods", resource(name, spec=pod_spec(resources, schedulerName=f"scheduler-{i % int(schedulers)}")))
 
+    def rehearse(i, name):
+        make_pod(i, name)
+        target = {"kind": "Node", "name": nodes[i % len(nodes)]["sn"]}
+        do("POST", f"{CORE}/pods/{name}/binding", resource(name, target=target))
+        do("DELETE", f"{CORE}/pods/{name}")
+
+    def timed(work, *arguments):
+        begun = time.monotonic()
+        with ThreadPoolExecutor(8) as pool:
+            list(pool.map(work, *arguments))
+        return time.monotonic() - begun
+
     make_namespace()
-    begun = time.monotonic()
-    with ThreadPoolExecutor(8) as pool:
-        list(pool.map(lambda name: make_node(name, dict(amounts(*room[name]), pods="1000")), room))
-        list(pool.map(make_pod, range(len(wants)), wants))
-    seconds = round(time.monotonic() - begun, 1)
+    seconds = timed(lambda name: make_node(name, dict(amounts(*room[name]), pods="1000")), room)
+    for done in range(1, int(warm_up) + 1):
+        took = timed(rehearse, range(len(wants)), wants)
+        print(f"round {done} of {warm_up} of the warm-up took {took:.1f} s", file=sys.stderr)
+    seconds = round(seconds + timed(make_pod, range(len(wants)), wants), 1)
     print(f"{len(room)} nodes and {len(wants)} pods created in {seconds} s", file=sys.stderr)
     (WORK / "loaded.json").write_text(json.dumps([room, wants, seconds]))
     time.sleep(5)  # the controllers catch up
