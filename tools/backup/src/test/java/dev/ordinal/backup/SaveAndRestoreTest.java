@@ -205,10 +205,11 @@ class SaveAndRestoreTest {
 
   @Test
   void verifyComparesTheJournalWithTheNextBase() {
-    assertThat(backup("verify", saved(), "--scratch", folder).endedWith(0))
+    Path scratch = folder.resolve("missing");
+    assertThat(backup("verify", saved(), "--scratch", scratch).endedWith(0))
         .containsPattern("base %d and journal to %d: .* as in the store".formatted(first, middle))
         .contains("base %d and journal to %d".formatted(middle, last));
-    assertThat(folder).isEmptyDirectory();
+    assertThat(scratch).isEmptyDirectory();
   }
 
   @Test

@@ -17,7 +17,7 @@ final class Scratch implements AutoCloseable {
 
   Scratch(Path parent, long order) {
     try {
-      this.folder = Files.createTempDirectory(parent, "ordinal-backup-");
+      this.folder = Files.createTempDirectory(Files.createDirectories(parent), "ordinal-backup-");
     } catch (IOException e) {
       throw new BackupException(
           BackupException.Kind.INVALID,
