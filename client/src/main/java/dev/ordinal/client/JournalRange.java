@@ -30,7 +30,11 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
       return;
     }
     Reading reading = new Reading(through, reader);
-    Subscription subscription = client.subscribe(after, prefixes, reading);
+    // Without an end, the replica would send megabytes of later records before it is cancelled.
+    Subscription subscription =
+        client instanceof StoreClient own
+            ? own.subscribe(new RecordTail.Span(HistoryId.ANY, after, through), prefixes, reading)
+            : client.subscribe(after, prefixes, reading);
     try {
       reading.done.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
     } catch (CompletionException failure) {

@@ -5,28 +5,35 @@ import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A subscription to journal records. It resumes after the last order ID that it delivered. */
 final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follower {
   private final List<Key> prefixes;
+  private final @Nullable OrderId through;
   private final Handler handler;
   private final Feed feed;
   private final Runnable onClose;
   private HistoryId history;
   private OrderId after;
 
-  /** The order ID of the last known record, and its history. */
-  record Position(HistoryId history, OrderId after) {}
+  /**
+   * The wanted records, and the history that their order IDs belong to.
+   *
+   * @param through null: they have no end
+   */
+  record Span(HistoryId history, OrderId after, @Nullable OrderId through) {}
 
   RecordTail(
       ClientLoop loop,
       Replicas replicas,
-      Position from,
+      Span span,
       List<Key> prefixes,
       Handler handler,
       Consumer<Subscription> onClose) {
-    this.history = from.history();
-    this.after = from.after();
+    this.history = span.history();
+    this.after = span.after();
+    this.through = span.through();
     this.prefixes = List.copyOf(prefixes);
     this.handler = handler;
     this.feed = new Feed(loop, replicas, "ordinal-subscription", this);
@@ -42,6 +49,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   public SubscribeRequest next() {
     return SubscribeRequest.newBuilder()
         .setAfterOrder(after.value())
+        .setThroughOrder(through == null ? 0 : through.value())
         .setHistory(history.value())
         .addAllPrefixes(RowCodec.bytes(prefixes))
         .build();
@@ -62,6 +70,9 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
       case STATE, KIND_NOT_SET ->
           throw new StreamGapException(
               "a message came that was not asked for: " + reply.getKindCase());
+    }
+    if (through != null && !after.isBefore(through)) {
+      close(); // Otherwise the end of the stream would count as a failure of the replica.
     }
   }
 

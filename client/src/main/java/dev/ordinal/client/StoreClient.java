@@ -207,14 +207,11 @@ final class StoreClient implements OrdinalClient {
   @Override
   public Subscription subscribe(
       HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
-    RecordTail tail =
-        new RecordTail(
-            loop,
-            replicas,
-            new RecordTail.Position(history, after),
-            prefixes,
-            handler,
-            followers::remove);
+    return subscribe(new RecordTail.Span(history, after, null), prefixes, handler);
+  }
+
+  Subscription subscribe(RecordTail.Span span, List<Key> prefixes, Subscription.Handler handler) {
+    RecordTail tail = new RecordTail(loop, replicas, span, prefixes, handler, followers::remove);
     follow(tail);
     return tail;
   }

@@ -11,11 +11,13 @@ import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.Records;
 import dev.ordinal.proto.store.v1.SnapshotRequired;
 import dev.ordinal.proto.store.v1.SubscribeReply;
+import dev.ordinal.proto.store.v1.SubscribeRequest;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,8 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Records from an order ID on, across interruptions. */
 class SubscribeTest {
-  private static final RecordTail.Position FROM_FIVE =
-      new RecordTail.Position(HistoryId.ANY, OrderId.of(5));
+  private static final RecordTail.Span FROM_FIVE =
+      new RecordTail.Span(HistoryId.ANY, OrderId.of(5), null);
 
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
   private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
@@ -218,5 +220,32 @@ class SubscribeTest {
         .hasMessage(
             "the records after order ID 5 are no longer retained: those after 50 to 99 are");
     assertThat(cause.retained()).contains(new RetainedRange(OrderId.of(50), OrderId.of(99)));
+  }
+
+  @Test
+  void aRangeAsksForItsEndAlsoWhenItResumesAndIgnoresWhatAnOlderStoreSendsAfterIt() {
+    List<Long> read = new CopyOnWriteArrayList<>();
+    JournalRange range = new JournalRange(OrderId.of(5), OrderId.of(7), List.of());
+    CompletableFuture<Void> reading =
+        CompletableFuture.runAsync(
+            () ->
+                range.forEach(
+                    client,
+                    Duration.ofMinutes(1),
+                    (record, stamp) -> read.add(record.order().value())),
+            work -> new Thread(work).start());
+    await().until(() -> store.subscriptions().size() == 2);
+    publish(6);
+    await().until(() -> read.size() == 1);
+    store.dropSubscribers();
+    await().until(() -> store.subscriptions().size() == 4);
+    publish(7, 8);
+    reading.join();
+
+    assertThat(read).containsExactly(6L, 7L);
+    assertThat(store.subscriptions())
+        .filteredOn(request -> request.getThroughOrder() == 7)
+        .extracting(SubscribeRequest::getAfterOrder)
+        .containsExactly(5L, 6L);
   }
 }

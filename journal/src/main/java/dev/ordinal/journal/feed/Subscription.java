@@ -44,6 +44,9 @@ public final class Subscription implements AutoCloseable {
 
   private long reported;
 
+  /** The cursor never passes this order ID. */
+  private long through = Long.MAX_VALUE;
+
   /** The size of the selected part of the last record. It predicts the next ones. */
   private long lastBytes = RECORDS_BYTES_MAX;
 
@@ -74,6 +77,16 @@ public final class Subscription implements AutoCloseable {
   /** A subscription that begins with a snapshot, taken at the first {@link #next}. */
   static Subscription withState(Feed feed, Selection selection, Runnable wake) {
     return new Subscription(feed, selection, wake, NOWHERE, 0);
+  }
+
+  /** Reads no record after {@code order}. Call it before the first {@link #next}. */
+  public void endAt(long order) {
+    through = order;
+  }
+
+  /** Whether an event has reached the order ID of {@link #endAt}. No further one follows. */
+  public boolean isComplete() {
+    return !isLoading() && reported >= through;
   }
 
   /** Whether the initial snapshot is still being delivered. */
@@ -118,7 +131,7 @@ public final class Subscription implements AutoCloseable {
   }
 
   private @Nullable FeedEvent afterState() {
-    long head = feed.head();
+    long head = Math.min(feed.head(), through);
     List<JournalRecord> selected = selectedRecords(head);
     hasBacklog = cursor < head;
     if (!selected.isEmpty()) {
@@ -162,7 +175,8 @@ public final class Subscription implements AutoCloseable {
   /** Fetches about as many as fit into {@code room}: any more would be read and decoded again. */
   private List<JournalRecord> nextRecords(long room) {
     try {
-      return feed.recordsAfter(cursor, Math.clamp(room / lastBytes, 1, FETCHED_MAX));
+      long wanted = Math.min(room / lastBytes, through - cursor);
+      return feed.recordsAfter(cursor, Math.clamp(wanted, 1, FETCHED_MAX));
     } catch (NotRetained e) {
       lost = true;
       return List.of();

@@ -13,11 +13,13 @@ import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Context;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -109,6 +111,57 @@ class SubscribeTest {
   }
 
   @Test
+  void aStreamWithAnEndStopsThereWithARecordOrWithProgress() {
+    long start = committed("ends/0", "value");
+    long wanted = committed("ends/1", "value");
+    long other = committed("other", "value");
+    long _ = committed("ends/2", "value");
+    for (long through : List.of(wanted, other)) {
+      Told told =
+          subscribe(
+              cluster.awaitLeader(),
+              SubscribeRequest.newBuilder()
+                  .setAfterOrder(start)
+                  .setThroughOrder(through)
+                  .addPrefixes(bytes("ends/")));
+
+      assertThat(told.awaitEnd()).isEqualTo(Status.OK);
+      assertThat(told.records()).extracting(Record::getOrder).containsExactly(wanted);
+      assertThat(told.progress()).isEqualTo(through == wanted ? 0 : other);
+    }
+  }
+
+  @Test
+  void anEndInTheFutureIsAwaited() {
+    long start = committed("ahead/0", "value");
+    Told told =
+        subscribe(
+            cluster.awaitLeader(),
+            SubscribeRequest.newBuilder().setAfterOrder(start).setThroughOrder(start + 2));
+    long _ = committed("ahead/1", "value");
+    await().until(() -> !told.records().isEmpty());
+    long _ = committed("ahead/2", "value");
+    long _ = committed("ahead/3", "value");
+
+    assertThat(told.awaitEnd()).isEqualTo(Status.OK);
+    assertThat(told.records()).extracting(Record::getOrder).containsExactly(start + 1, start + 2);
+  }
+
+  @Test
+  void anEndThatCannotBeReachedIsRefused() {
+    for (SubscribeRequest.Builder request :
+        List.of(
+            SubscribeRequest.newBuilder().setAfterOrder(1).setThroughOrder(1),
+            SubscribeRequest.newBuilder().setThroughOrder(-1),
+            SubscribeRequest.newBuilder().setInitialState(true).setThroughOrder(1))) {
+      Status end = subscribe(cluster.awaitLeader(), request).awaitEnd();
+
+      assertThat(end.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+      assertThat(end.getDescription()).contains("through_order");
+    }
+  }
+
+  @Test
   void whatDoesNotConcernASubscriberIsOnlyProgress() {
     long start = committed("mine/0", "value");
     Told told =
@@ -172,6 +225,12 @@ class SubscribeTest {
   /** What a subscriber was told so far. */
   private static final class Told implements StreamObserver<SubscribeReply> {
     private final List<SubscribeReply> replies = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Status> end = new CompletableFuture<>();
+
+    Status awaitEnd() {
+      await().until(end::isDone);
+      return end.join();
+    }
 
     List<Record> records() {
       return replies.stream().flatMap(r -> r.getRecords().getRecordsList().stream()).toList();
@@ -202,9 +261,13 @@ class SubscribeTest {
     }
 
     @Override
-    public void onError(Throwable cause) {}
+    public void onError(Throwable cause) {
+      end.complete(Status.fromThrowable(cause));
+    }
 
     @Override
-    public void onCompleted() {}
+    public void onCompleted() {
+      end.complete(Status.OK);
+    }
   }
 }

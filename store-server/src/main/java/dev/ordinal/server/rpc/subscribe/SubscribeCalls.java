@@ -7,6 +7,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.ReadCallback;
@@ -50,6 +51,7 @@ public final class SubscribeCalls {
     replies.guarded(
         reply,
         () -> {
+          checkEnd(request);
           feed.admit(reply);
           Selection selection = selection(request);
           store.read(
@@ -64,6 +66,18 @@ public final class SubscribeCalls {
         });
   }
 
+  private static void checkEnd(SubscribeRequest request) {
+    long through = request.getThroughOrder();
+    if (through != 0 && request.getInitialState()) {
+      throw Errors.malformed(
+          "through_order cannot be combined with initial_state; set one of them");
+    } else if (through != 0 && through <= request.getAfterOrder()) {
+      throw Errors.malformed(
+          "through_order is %s; it must be above after_order, %d, and below 2^63"
+              .formatted(Long.toUnsignedString(through), request.getAfterOrder()));
+    }
+  }
+
   private void begin(
       SubscribeRequest request,
       @Nullable AuthorizedCall caller,
@@ -73,6 +87,9 @@ public final class SubscribeCalls {
     OptionalLong after =
         request.getInitialState() ? OptionalLong.empty() : OptionalLong.of(request.getAfterOrder());
     Subscription subscription = store.subscribe(selection, after, feed::wake);
+    if (request.getThroughOrder() != 0) {
+      subscription.endAt(request.getThroughOrder());
+    }
     Subscriber subscriber =
         new Subscriber(
             subscription,

@@ -89,7 +89,8 @@ final class Subscriber implements AutoCloseable {
       return Long.MAX_VALUE;
     }
     FeedEvent event = subscription.next();
-    FeedEvent due = throttle.pass(event, nowNanos, progressNanos);
+    FeedEvent due =
+        subscription.isComplete() ? event : throttle.pass(event, nowNanos, progressNanos);
     if (due != null) {
       send(due);
     }
@@ -119,7 +120,8 @@ final class Subscriber implements AutoCloseable {
                 .build();
           }
         });
-    if (ended) {
+    if (ended || subscription.isComplete()) {
+      ended = true;
       reply.onCompleted();
     }
   }
