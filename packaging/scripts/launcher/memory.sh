@@ -11,6 +11,8 @@ add_memory_flags() {
   flags+=("-Xms$((mib * 3 / 8))m" "-Xmx$((mib * 5 / 8))m" "-XX:MaxDirectMemorySize=$((mib / 16 > 48 ? mib / 16 : 48))m")
   # The heap grows beyond its first size only for live data, such as leases, sessions and connections at their limits.
   flags+=(-XX:GCTimeRatio=1)
+  # Page faults in untouched heap would double a pause. The smallest replicas, as in `up`, start sooner and smaller without it.
+  if ((mib > 512)); then flags+=(-XX:+AlwaysPreTouch); fi
 }
 
 # Prints the memory for these arguments, in MiB. The server refuses a size that is malformed or too small.

@@ -118,6 +118,14 @@ class LauncherTest {
     assertThat(shell("bash ordinal format")).contains("-Xmx320m");
   }
 
+  @Test
+  void onlyAReplicaAboveTheLeastMemoryTouchesItsHeapAtTheStart() throws Exception {
+    assertThat(shell("bash ordinal server --memory 2g")).contains("+AlwaysPreTouch");
+    assertThat(shell("bash ordinal server --memory 512m")).doesNotContain("PreTouch");
+    assertThat(shell("JAVA_TOOL_OPTIONS=-XX:-AlwaysPreTouch bash ordinal server --memory 2g"))
+        .doesNotContain("+AlwaysPreTouch");
+  }
+
   private static long number(String flags, String flag) {
     return Long.parseLong(flags.substring(flags.indexOf(flag) + flag.length()).split("\\D", 2)[0]);
   }
