@@ -4,7 +4,6 @@ import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Takes the next step for each service whose records, tasks or instances have changed. */
@@ -101,14 +99,13 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     }
     TaskFacts facts = new TaskFacts(seen, new Moment(clock.millis()));
     Health health = new Health(facts.now(), pace.healthyAfter(), facts::checkTime);
-    Supplier<List<InstanceState>> instances = () -> seen.instanceStates(cluster);
+
     SortedSet<String> busy =
         service.get().isDaemon()
-            ? facts.busy(instances.get(), seen.services(cluster).toList())
+            ? facts.busy(seen.instanceStates(cluster), seen.services(cluster).toList())
             : new TreeSet<>();
     Situation situation =
-        lost.situation(cluster, instances, seen.fleet(cluster), health)
-            .with(busy, facts::isProtected);
+        lost.situation(cluster, seen.roster(cluster), health).with(busy, facts::isProtected);
     List<Task> own = seen.tasks(cluster, service.get().group());
     return new Pass(facts, service.get(), own, situation).run(shares);
   }

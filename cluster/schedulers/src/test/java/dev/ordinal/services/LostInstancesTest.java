@@ -3,9 +3,9 @@ package dev.ordinal.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Roster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.services.plan.Health;
 import java.util.List;
@@ -35,8 +35,7 @@ class LostInstancesTest {
   private SortedSet<String> givenUp(int seconds, boolean firstConnected, boolean secondConnected) {
     return lost.situation(
             "default",
-            () -> List.of(instance("a", firstConnected), instance("b", secondConnected)),
-            Fleet.of(List.of()),
+            Roster.of(List.of(instance("a", firstConnected), instance("b", secondConnected))),
             new Health(new Moment(seconds * 1_000L), Health.HEALTHY_AFTER))
         .givenUp();
   }

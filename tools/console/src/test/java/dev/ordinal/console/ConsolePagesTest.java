@@ -284,18 +284,18 @@ class ConsolePagesTest {
   void aListingFoldsLargeFoldersAndContinuesOnTheNextPage() {
     Transaction.Builder keys = Transaction.blind();
     IntStream.range(0, 250).forEach(i -> keys.put(Key.of("tree/a/" + i), Value.of("")));
-    IntStream.range(100, 210).forEach(i -> keys.put(Key.of("tree/k" + i), Value.of("")));
+    IntStream.range(100, 160).forEach(i -> keys.put(Key.of("tree/k" + i), Value.of("")));
     commit(keys);
 
     JsonNode first = visitor.view("data?prefix=tree/");
     JsonNode second = visitor.view("data?prefix=tree/&first=" + first.path("next").asString());
 
     assertThat(first.path("entries").findValuesAsString("key"))
-        .hasSize(100)
+        .hasSize(50)
         .startsWith("tree/a/", "tree/k100");
     assertThat(second.path("entries").findValuesAsString("key"))
         .hasSize(11)
-        .startsWith("tree/k199");
+        .startsWith("tree/k149");
   }
 
   @Test

@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -151,5 +153,19 @@ class ForeignSiteTest {
   void withoutAStoreTheOverviewSaysWhatToDo() {
     assertThat(visitor.view("overview").at("/troubles/0").toString())
         .contains("No replica answers", "--addresses");
+  }
+
+  @Test
+  void onlyFilesWhoseAddressNamesTheirContentMayBeCached() {
+    Matcher script = Pattern.compile("/\\w+/main\\.js").matcher(visitor.get("/").body());
+    assertThat(script.find()).isTrue();
+
+    assertThat(caching(script.group())).contains("immutable");
+    assertThat(List.of("/", "/main.js", "/api/entry", "/0123456789abcdef/main.js"))
+        .allSatisfy(path -> assertThat(caching(path)).isEqualTo("no-store"));
+  }
+
+  private static String caching(String path) {
+    return visitor.get(path).headers().firstValue("Cache-Control").orElseThrow();
   }
 }

@@ -173,6 +173,10 @@ public class Catalog {
             .toList());
   }
 
+  public Roster roster(String cluster) {
+    return Roster.of(instanceStates(cluster));
+  }
+
   /** The room held on a cluster's instances, by holder and instance. */
   public SortedMap<String, SortedMap<String, Held>> held(String cluster) {
     SortedMap<String, SortedMap<String, Held>> held = new TreeMap<>();

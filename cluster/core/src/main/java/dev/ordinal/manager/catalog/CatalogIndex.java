@@ -58,25 +58,16 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     return new Indexed(isNewer ? heard : now.view(), documents, now.clusters());
   }
 
-  /**
-   * The state at {@code order}, or the latest one if that is not later. It is derived from {@code
-   * near} if that is closer than the latest one.
-   */
-  Catalog catalogAt(OrdinalClient client, OrderId order, Catalog near) {
-    Known now = known;
-    Indexed from = new Indexed(now.view(), documents, now.clusters());
-    if (!order.isBefore(now.view().order())) {
-      return from;
-    }
-    if (near instanceof Indexed other
-        && other.view().history().equals(now.view().history())
-        && Math.abs(other.order() - order.value()) < from.order() - order.value()) {
-      from = other;
+  /** Derives the state at {@code order} from {@code near}, unless that has another history. */
+  CatalogMove move(OrdinalClient client, Catalog near, OrderId order) {
+    Catalog now = catalog();
+    if (!(near instanceof Indexed from) || !near.view().history().equals(now.view().history())) {
+      return new CatalogMove(move(client, now, order).catalog(), Touched.all(order.value()));
     }
     PastView past = PastView.read(client, from.view(), order);
     IndexUpdate update = update(from.clusters, from.view()::get, past);
     past.changedKeys().forEach(key -> update.changed(key, past.get(key).orElse(null)));
-    return new Indexed(past, documents, update.finish());
+    return new CatalogMove(new Indexed(past, documents, update.finish()), update.touched());
   }
 
   /** What the last event changed. */
@@ -164,6 +155,11 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     @Override
     public Fleet fleet(String cluster) {
       return index(cluster).fleet();
+    }
+
+    @Override
+    public Roster roster(String cluster) {
+      return index(cluster).roster();
     }
 
     @Override

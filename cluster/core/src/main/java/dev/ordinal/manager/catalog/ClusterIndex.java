@@ -2,6 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import com.google.common.collect.Maps;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.RankingCache;
@@ -14,22 +15,29 @@ import org.pcollections.TreePMap;
  * What is derived from the rows of one cluster. It is immutable.
  *
  * @param instances by ID, including deregistered ones
+ * @param unavailable those of them that may get no tasks
  * @param fleet the registered ones, ready for planning
  * @param groups by name; none is empty
  */
 record ClusterIndex(
-    TreePMap<String, Entry> instances, Fleet fleet, TreePMap<String, TaskGroup> groups) {
+    TreePMap<String, Entry> instances,
+    TreePMap<String, InstanceState> unavailable,
+    Fleet fleet,
+    TreePMap<String, TaskGroup> groups) {
   static final ClusterIndex EMPTY = empty(RankingCache.NONE);
 
   /** Most instances share their attributes with many others. */
   private static final Interner<SortedMap<String, String>> ATTRIBUTES = Interners.newWeakInterner();
 
-  /** An instance's rows, and the state that they make up. */
-  record Entry(InstanceRows rows, InstanceState state) {}
+  /** An instance's rows, the state that they make up, and its form for planning. */
+  record Entry(InstanceRows rows, InstanceState state, Instance planned) {}
 
   static ClusterIndex empty(RankingCache rankings) {
     return new ClusterIndex(
-        TreePMap.empty(), Fleet.of(List.of()).caching(rankings), TreePMap.empty());
+        TreePMap.empty(),
+        TreePMap.empty(),
+        Fleet.of(List.of()).caching(rankings),
+        TreePMap.empty());
   }
 
   TaskGroup group(String name) {
@@ -38,32 +46,54 @@ record ClusterIndex(
 
   ClusterIndex withGroup(String name, TaskGroup group) {
     return new ClusterIndex(
-        instances, fleet, group.isEmpty() ? groups.minus(name) : groups.plus(name, group));
+        instances,
+        unavailable,
+        fleet,
+        group.isEmpty() ? groups.minus(name) : groups.plus(name, group));
   }
 
   /** Adds or replaces an instance, or removes it if {@code rows} is null. */
   ClusterIndex withInstance(String id, @Nullable InstanceRows rows) {
     if (rows == null) {
-      return new ClusterIndex(instances.minus(id), fleet.without(id), groups);
+      return new ClusterIndex(
+          instances.minus(id), unavailable.minus(id), fleet.without(id), groups);
     }
-    Entry entry = new Entry(rows, rows.state());
-    return new ClusterIndex(instances.plus(id, entry), fleetWith(entry), groups);
+    InstanceState state = rows.state();
+    Entry before = instances.get(id);
+    Entry entry = new Entry(rows, state, planned(before, state));
+    return new ClusterIndex(
+        instances.plus(id, entry),
+        state.isAvailable() ? unavailable.minus(id) : unavailable.plus(id, state),
+        fleetWith(before, entry),
+        groups);
   }
 
-  /** Keeps the old object if nothing has changed for planning, so that rankings skip it. */
-  private Fleet fleetWith(Entry entry) {
-    InstanceState state = entry.state();
-    if (!state.instance().isRegistered()) {
-      return fleet.without(state.id());
+  Roster roster() {
+    return new Roster(Maps.transformValues(instances, Entry::planned), unavailable);
+  }
+
+  /** Reuses the parts that have not changed. */
+  private static Instance planned(@Nullable Entry before, InstanceState state) {
+    if (before == null || !before.state().instance().equals(state.instance())) {
+      return state.forPlacement(state.agent(), ATTRIBUTES.intern(state.attributes()));
     }
-    Entry before = instances.get(state.id());
-    Instance old = fleet.instance(state.id()).orElse(null);
-    if (old == null || before == null || !before.state().instance().equals(state.instance())) {
-      Instance fresh = state.forPlacement(state.agent(), ATTRIBUTES.intern(state.attributes()));
-      return fresh.equals(old) ? fleet : fleet.with(fresh);
-    }
+    Instance old = before.planned();
     boolean isAgentSame = old.isAgentConnected() == state.agentConnected();
     Instance now = state.forPlacement(isAgentSame ? old.agent() : state.agent(), old.attributes());
-    return now.equals(old) ? fleet : fleet.with(now);
+    return now.equals(old) ? old : now;
+  }
+
+  /**
+   * Keeps the old fleet if nothing has changed for planning, so that rankings skip the instance.
+   */
+  private Fleet fleetWith(@Nullable Entry before, Entry entry) {
+    if (!entry.state().instance().isRegistered()) {
+      return fleet.without(entry.state().id());
+    }
+    boolean isSame =
+        before != null
+            && before.state().instance().isRegistered()
+            && before.planned().equals(entry.planned());
+    return isSame ? fleet : fleet.with(entry.planned());
   }
 }

@@ -211,19 +211,12 @@ public final class ClusterStore implements AutoCloseable {
   }
 
   /**
-   * The state as it was at {@code order}.
+   * The state as it was at {@code order}, at the cost of the changes between it and {@code near}.
    *
-   * @throws EcsException if there is no such order ID yet
-   * @throws OrdinalException if the store no longer retains it
+   * @throws OrdinalException if the store does not retain these changes
    */
-  public Catalog at(long order) {
-    return at(order, latest());
-  }
-
-  /** The same, at the cost of the changes between {@code near} and {@code order}. */
-  public Catalog at(long order, Catalog near) {
-    Catalog _ = atLeast(order);
-    return index.catalogAt(client, OrderId.of(order), near);
+  public CatalogMove move(Catalog near, long order) {
+    return index.move(client, near, OrderId.of(order));
   }
 
   /** Whether the store still has all changes after {@code order}. */
@@ -260,6 +253,14 @@ public final class ClusterStore implements AutoCloseable {
             event instanceof MirrorEvent.Loaded
                 ? Touched.all(event.view().order().value())
                 : index.touched()));
+  }
+
+  /**
+   * Waits until the {@linkplain #watch watchers} have caught up with the local copy, and returns
+   * its order ID. That also counts commits outside the clusters.
+   */
+  public long awaitWatchers() {
+    return heard(mirror.awaitOrder(OrderId.NONE)).order();
   }
 
   /** For programs of release 0.2.0; others use {@link #watch}. */

@@ -61,6 +61,11 @@ public record InstanceState(
     return new InstanceState(cluster, id, instance, order, agentConnected, free, tasks, freeGpus);
   }
 
+  /** Whether it may get tasks. */
+  boolean isAvailable() {
+    return agentConnected && instance.status() == ContainerInstance.Status.ACTIVE;
+  }
+
   /** The number of its tasks with this status. */
   public int count(TaskStatus status) {
     return (int) tasks.stream().filter(task -> task.lastStatus() == status).count();

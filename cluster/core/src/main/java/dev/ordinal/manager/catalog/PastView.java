@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
@@ -65,30 +65,71 @@ final class PastView implements Mirror.View {
    * @throws OrdinalException if the store does not retain it, or does not answer
    */
   static PastView read(OrdinalClient client, ReadView near, OrderId order) {
-    Snapshot past = client.snapshot(Consistency.at(order));
-    Map<Key, Optional<Row>> changes = new TreeMap<>();
     if (Math.abs(near.order().value() - order.value()) > RECORDS_MAX) {
-      KeyRange all = KeyRange.prefix(Keys.ROOT);
-      near.scan(all).forEach(row -> changes.put(row.key(), Optional.empty()));
-      past.scan(all).forEach(row -> keep(row, near, changes));
-      return new PastView(near, order, changes);
+      return new PastView(near, order, compared(near, client.snapshot(Consistency.at(order))));
     }
-    boolean goesBack = order.isBefore(near.order());
-    List<Key> toRead = new ArrayList<>();
-    Consumer<Change> note =
-        change -> {
+    return new PastView(
+        near,
+        order,
+        order.isBefore(near.order())
+            ? undone(client, order, near.order())
+            : replayed(client, near.order(), order));
+  }
+
+  /** The rows that these transactions left. */
+  private static Map<Key, Optional<Row>> replayed(
+      OrdinalClient client, OrderId after, OrderId through) {
+    Map<Key, Optional<Row>> changes = new TreeMap<>();
+    forEachChange(
+        client,
+        after,
+        through,
+        (change, order) ->
+            changes.put(
+                change.key(),
+                Optional.ofNullable(change.content())
+                    .map(content -> new Row(change.key(), content, order))));
+    return changes;
+  }
+
+  /** The rows that these transactions replaced. */
+  private static Map<Key, Optional<Row>> undone(
+      OrdinalClient client, OrderId after, OrderId through) {
+    Map<Key, Optional<Row>> changes = new TreeMap<>();
+    List<Key> existing = new ArrayList<>();
+    forEachChange(
+        client,
+        after,
+        through,
+        (change, _) -> {
           boolean isFirst = changes.putIfAbsent(change.key(), Optional.empty()) == null;
-          // A key that was created after the wanted moment did not exist then.
-          if (isFirst && !(goesBack && change.priorOrder().equals(OrderId.NONE))) {
-            toRead.add(change.key());
+          if (isFirst && !change.priorOrder().equals(OrderId.NONE)) {
+            existing.add(change.key());
           }
-        };
-    new JournalRange(goesBack ? order : near.order(), order.max(near.order()), List.of(Keys.ROOT))
-        .forEach(client, PATIENCE, (record, _) -> record.changes().forEach(note));
-    for (List<Key> keys : Lists.partition(toRead, KEYS_IN_READ)) {
+        });
+    Snapshot past = client.snapshot(Consistency.at(after));
+    for (List<Key> keys : Lists.partition(existing, KEYS_IN_READ)) {
       past.getAll(keys).forEach((key, row) -> changes.put(key, Optional.of(row)));
     }
-    return new PastView(near, order, changes);
+    return changes;
+  }
+
+  private static void forEachChange(
+      OrdinalClient client, OrderId after, OrderId through, BiConsumer<Change, OrderId> reader) {
+    new JournalRange(after, through, List.of(Keys.ROOT))
+        .forEach(
+            client,
+            PATIENCE,
+            (record, _) -> record.changes().forEach(each -> reader.accept(each, record.order())));
+  }
+
+  /** The rows of {@code past} that differ from {@code near}. */
+  private static Map<Key, Optional<Row>> compared(ReadView near, Snapshot past) {
+    Map<Key, Optional<Row>> changes = new TreeMap<>();
+    KeyRange all = KeyRange.prefix(Keys.ROOT);
+    near.scan(all).forEach(row -> changes.put(row.key(), Optional.empty()));
+    past.scan(all).forEach(row -> keep(row, near, changes));
+    return changes;
   }
 
   private static void keep(Row row, ReadView near, Map<Key, Optional<Row>> changes) {
@@ -102,18 +143,6 @@ final class PastView implements Mirror.View {
   /** The keys that differ from the view that this one was read from. */
   Stream<Key> changedKeys() {
     return changedKeys.stream();
-  }
-
-  /** The view of the mirror that {@code view} is based on, or is. */
-  static ReadView base(ReadView view) {
-    return view instanceof PastView past ? past.mirrored : view;
-  }
-
-  /** The keys with this prefix in which {@code view} may differ from its {@link #base}. */
-  static Stream<Key> overlaid(ReadView view, KeyRange prefix) {
-    return view instanceof PastView past
-        ? past.differing.tailMap(prefix.start()).keySet().stream().takeWhile(prefix::contains)
-        : Stream.empty();
   }
 
   @Override

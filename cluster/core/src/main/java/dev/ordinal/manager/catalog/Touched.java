@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The names of what one transaction changed. Deleted things are included.
+ * The names of what a transaction or a {@link CatalogMove} changed. Deleted things are included.
  *
  * @param order its order ID
  * @param everything the local copy was loaded anew, so anything may have changed; the sets are

@@ -64,7 +64,7 @@ class CatalogIndexTest {
     }
     Catalog near = history.getLast();
     for (int step : List.of(60, 20, 45, 2)) {
-      near = api.store().at(history.get(step).order(), near);
+      near = api.store().move(near, history.get(step).order()).catalog();
       assertSame(near, history.get(step));
     }
     try (ClusterStore fresh = new ClusterStore(api.client())) {
@@ -121,6 +121,7 @@ class CatalogIndexTest {
   private static void assertSame(Catalog indexed, Catalog expected) {
     assertThat(indexed.instanceStates(CLUSTER)).isEqualTo(expected.instanceStates(CLUSTER));
     assertThat(indexed.forPlacement(CLUSTER)).isEqualTo(expected.forPlacement(CLUSTER));
+    assertThat(indexed.roster(CLUSTER)).isEqualTo(expected.roster(CLUSTER));
     var byGroup = expected.tasksByGroup(CLUSTER);
     assertThat(indexed.groups(CLUSTER)).containsExactlyInAnyOrderElementsOf(byGroup.keySet());
     byGroup.forEach((group, tasks) -> {

@@ -1,6 +1,5 @@
 package dev.ordinal.services.plan;
 
-import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
@@ -14,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * The state of a cluster that all its services share in one pass.
  *
- * @param instances by ID
+ * @param instances by ID; the map is not copied, and must not change
  * @param givenUp the IDs of drained, deregistered or lost instances, whose tasks must be replaced
  * @param health judges the health of tasks
  * @param busy the IDs of draining instances that still run other tasks than daemons
@@ -30,7 +29,7 @@ public record Situation(
   public static final String ENVIRONMENT_GROUP = "daemon:";
 
   public Situation {
-    instances = ImmutableSortedMap.copyOfSorted(instances);
+    instances = Collections.unmodifiableSortedMap(instances);
     givenUp = Collections.unmodifiableSortedSet(new TreeSet<>(givenUp));
     busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
   }

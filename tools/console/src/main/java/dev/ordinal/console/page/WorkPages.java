@@ -40,7 +40,7 @@ record WorkPages(Sources sources) {
     String cluster = request.readableCluster();
     Scene scene = scene(request);
     ServiceViews.Line line = line(scene, cluster, request.required("name"));
-    return ServiceViews.detail(scene.catalog(), cluster, line, scene.tasks(cluster));
+    return ServiceViews.detail(scene.catalog(), cluster, line);
   }
 
   static ServiceViews.Line line(Scene scene, String cluster, String name) {

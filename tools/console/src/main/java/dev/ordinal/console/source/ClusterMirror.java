@@ -6,13 +6,14 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.CatalogMove;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,16 +39,17 @@ public final class ClusterMirror implements AutoCloseable {
   /** Bounds the memory of past scenes in the making, and the requests that wait for them. */
   private final Semaphore readingPast = new Semaphore(READERS_MAX);
 
-  private final AtomicBoolean changed = new AtomicBoolean();
   private final AtomicLong unprepared = new AtomicLong();
-  private volatile Scene latest;
+  private final LiveScene live;
 
   /** Loads the clusters, or throws {@link EcsException}. */
   ClusterMirror(OrdinalClient client) {
     this.store = new ClusterStore(client);
+    this.live = new LiveScene(store.latest());
     try {
       store.watch(this::note);
-      this.latest = new Scene(store.currentAtStart());
+      Catalog _ = store.currentAtStart();
+      showPresent();
     } catch (RuntimeException failure) {
       store.close();
       throw failure;
@@ -60,8 +62,8 @@ public final class ClusterMirror implements AutoCloseable {
     if (change.everything()) {
       past.invalidateAll();
     }
+    live.note(change, store.latest());
     unprepared.addAndGet(change.everything() ? UNPREPARED_MAX : change.tasks().size());
-    changed.set(true);
   }
 
   public ClusterStore store() {
@@ -69,7 +71,7 @@ public final class ClusterMirror implements AutoCloseable {
   }
 
   public Scene latest() {
-    return latest;
+    return live.shown();
   }
 
   /** The scene at an order ID; empty: the latest. */
@@ -92,26 +94,45 @@ public final class ClusterMirror implements AutoCloseable {
   }
 
   private Scene read(long order) {
+    if (order > latest().catalog().order()) {
+      catchUp(order);
+    }
+    Scene present = latest();
+    if (present.catalog().order() <= order) {
+      return present;
+    }
     Scene near =
-        Stream.concat(Stream.of(latest()), past.asMap().values().stream())
+        Stream.concat(Stream.of(present), past.asMap().values().stream())
             .min(Comparator.comparingLong(scene -> Math.abs(scene.catalog().order() - order)))
             .orElseThrow();
     try {
-      return near.movedTo(store.at(order, near.catalog()));
+      return move(near, order);
     } catch (OrdinalException e) {
       if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE || near.catalog().order() >= order) {
         throw e;
       }
       // The store may have dropped only the records between the two moments.
-      return near.movedTo(store.at(order));
+      return move(present, order);
     }
+  }
+
+  private void catchUp(long order) {
+    if (store.awaitWatchers() < order) {
+      Catalog _ = store.atLeast(order);
+    }
+    showPresent();
+  }
+
+  private Scene move(Scene near, long order) {
+    CatalogMove move = store.move(near.catalog(), order);
+    return move.touched().everything()
+        ? new Scene(move.catalog())
+        : near.movedTo(move.catalog(), move.touched().tasks());
   }
 
   /** Moves on to the present, if anything has changed. */
   void refresh() {
-    if (changed.getAndSet(false)) {
-      showPresent();
-    }
+    live.advance();
     if (unprepared.get() >= UNPREPARED_MAX) {
       prepare();
     }
@@ -120,15 +141,16 @@ public final class ClusterMirror implements AutoCloseable {
   private void prepare() {
     unprepared.set(0);
     try {
-      latest.prepare();
+      latest().prepare();
     } catch (RuntimeException malformed) {
       LOG.debug("a list cannot be prepared; its page will report that", malformed);
     }
   }
 
   /** Makes the mirror's state visible at once, with all changes through {@link #store}. */
-  public synchronized void showPresent() {
-    latest = latest.movedTo(store.latest());
+  public void showPresent() {
+    long _ = store.awaitWatchers();
+    live.advance();
   }
 
   @Override

@@ -1,16 +1,20 @@
 package dev.ordinal.console.source;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.console.view.InstanceViews;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import dev.ordinal.console.view.InstanceIndex;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.Cluster;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -20,30 +24,32 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Scene {
   private final Catalog catalog;
 
-  /** By the identity of the state, which lasts while the instance does not change. */
-  private final Cache<InstanceState, Tile> knownTiles;
+  /** The indexes of another moment, until this scene has its own. */
+  private final Map<String, InstanceIndex> inheritedInstances = new ConcurrentHashMap<>();
 
-  /** The task indexes of another moment, until this scene has its own. */
-  private final Map<String, TaskIndex> inherited = new ConcurrentHashMap<>();
+  private final Map<String, OutdatedTasks> inheritedTasks = new ConcurrentHashMap<>();
 
-  private final Map<String, List<Tile>> tiles = new ConcurrentHashMap<>();
+  private final Map<String, InstanceIndex> instances = new ConcurrentHashMap<>();
   private final Map<String, List<ServiceViews.Line>> services = new ConcurrentHashMap<>();
   private final Map<String, TaskIndex> tasks = new ConcurrentHashMap<>();
 
   Scene(Catalog catalog) {
-    this(catalog, Caffeine.newBuilder().weakKeys().build());
-  }
-
-  private Scene(Catalog catalog, Cache<InstanceState, Tile> knownTiles) {
     this.catalog = catalog;
-    this.knownTiles = knownTiles;
   }
 
-  /** The scene of an earlier or later state. */
-  Scene movedTo(Catalog other) {
-    Scene moved = new Scene(other, knownTiles);
-    moved.inherited.putAll(inherited);
-    moved.inherited.putAll(tasks);
+  /** The scene of an earlier or later state, in which no other tasks differ than these. */
+  Scene movedTo(Catalog other, Set<Name> changedTasks) {
+    Scene moved = new Scene(other);
+    moved.inheritedInstances.putAll(inheritedInstances);
+    moved.inheritedInstances.putAll(instances);
+    Map<String, OutdatedTasks> known = new HashMap<>(inheritedTasks);
+    tasks.forEach((cluster, index) -> known.put(cluster, new OutdatedTasks(index)));
+    Map<String, List<String>> changed =
+        changedTasks.stream().collect(groupingBy(Name::cluster, mapping(Name::name, toList())));
+    known.forEach((cluster, outdated) ->
+        outdated
+            .after(changed.getOrDefault(cluster, List.of()))
+            .ifPresent(next -> moved.inheritedTasks.put(cluster, next)));
     return moved;
   }
 
@@ -52,19 +58,25 @@ public final class Scene {
   }
 
   public List<Tile> tiles(String cluster) {
-    return exists(cluster) ? tiles.computeIfAbsent(cluster, this::readTiles) : List.of();
+    return exists(cluster) ? instances(cluster).tiles() : List.of();
   }
 
-  private List<Tile> readTiles(String cluster) {
-    return catalog.instanceStates(cluster).stream()
-        .filter(state -> state.instance().isRegistered())
-        .map(state -> knownTiles.get(state, InstanceViews::tile))
-        .toList();
+  private InstanceIndex instances(String cluster) {
+    InstanceIndex index = instances.computeIfAbsent(cluster, this::readInstances);
+    inheritedInstances.remove(cluster);
+    return index;
+  }
+
+  private InstanceIndex readInstances(String cluster) {
+    return inheritedInstances
+        .getOrDefault(cluster, InstanceIndex.EMPTY)
+        .movedTo(catalog.instanceStates(cluster));
   }
 
   public List<ServiceViews.Line> services(String cluster) {
     return exists(cluster)
-        ? services.computeIfAbsent(cluster, _ -> ServiceViews.lines(catalog, cluster))
+        ? services.computeIfAbsent(
+            cluster, _ -> ServiceViews.lines(catalog, cluster, instances(cluster)))
         : List.of();
   }
 
@@ -73,13 +85,13 @@ public final class Scene {
       return TaskIndex.of(catalog, cluster);
     }
     TaskIndex index = tasks.computeIfAbsent(cluster, this::readTasks);
-    inherited.remove(cluster);
+    inheritedTasks.remove(cluster);
     return index;
   }
 
   private TaskIndex readTasks(String cluster) {
-    TaskIndex other = inherited.get(cluster);
-    return other == null ? TaskIndex.of(catalog, cluster) : other.in(catalog);
+    OutdatedTasks other = inheritedTasks.get(cluster);
+    return other == null ? TaskIndex.of(catalog, cluster) : other.update(catalog);
   }
 
   /** Names come from requests, so only those of clusters get an entry. */

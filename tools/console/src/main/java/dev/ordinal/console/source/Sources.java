@@ -35,7 +35,7 @@ public final class Sources implements AutoCloseable {
   private static final Duration KEPT = Duration.ofMinutes(10);
 
   /** Without it, a busy store would send each mirror a thousand messages a second. */
-  private static final Duration MIRROR_DELAY = Duration.ofMillis(100);
+  private static final Duration MIRROR_DELAY = Duration.ofMillis(250);
 
   /** The pause after reading the demo's nodes, as a multiple of the time that it took. */
   private static final int REST_FACTOR = 40;

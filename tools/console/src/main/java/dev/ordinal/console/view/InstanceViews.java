@@ -60,7 +60,7 @@ public final class InstanceViews {
     return catalog.instance(cluster, id).map(ContainerInstance::ec2InstanceId).orElse(id);
   }
 
-  public static Tile tile(InstanceState state) {
+  static Tile tile(InstanceState state) {
     ContainerInstance instance = state.instance();
     long cpu = instance.registered(Resource.CPU);
     long memory = instance.registered(Resource.MEMORY);

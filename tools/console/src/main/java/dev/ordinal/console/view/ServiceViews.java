@@ -1,8 +1,6 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.HealthStatus;
@@ -13,7 +11,6 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -72,27 +69,19 @@ public final class ServiceViews {
       List<Service.Event> events) {}
 
   /** All services that were not deleted, by name. */
-  public static List<Line> lines(Catalog catalog, String cluster) {
-    Map<String, Counts> counts = new HashMap<>();
-    for (InstanceState instance : catalog.instanceStates(cluster)) {
-      for (Placed task : instance.tasks()) {
-        if (task.isToRun()) {
-          counts.computeIfAbsent(task.group(), _ -> new Counts()).add(task.lastStatus());
-        }
-      }
-    }
+  public static List<Line> lines(Catalog catalog, String cluster, InstanceIndex instances) {
     return catalog
         .services(cluster)
         .filter(service -> service.status() != Service.Status.INACTIVE)
-        .map(service -> line(catalog, service, counts.getOrDefault(service.group(), new Counts())))
+        .map(service -> line(catalog, service, instances))
         .toList();
   }
 
   /** The service of {@code line}. */
-  public static Detail detail(Catalog catalog, String cluster, Line line, TaskIndex index) {
+  public static Detail detail(Catalog catalog, String cluster, Line line) {
     ManagedService managed = ServiceRecords.find(catalog, cluster, line.name()).orElseThrow();
     Service service = managed.service();
-    List<Task> tasks = index.ofGroup(service.group());
+    List<Task> tasks = catalog.tasks(cluster, service.group());
     return new Detail(
         line,
         service.group(),
@@ -135,16 +124,17 @@ public final class ServiceViews {
         deployment.createdAt());
   }
 
-  private static Line line(Catalog catalog, Service service, Counts counts) {
+  private static Line line(Catalog catalog, Service service, InstanceIndex instances) {
+    int running = instances.tasks(service.group(), TaskStatus.RUNNING);
     int desired = desired(catalog, service);
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        state(ServiceRecords.joined(catalog, service), counts.running < desired),
+        state(ServiceRecords.joined(catalog, service), running < desired),
         desired,
-        counts.running,
-        counts.pending,
+        running,
+        instances.tasks(service.group(), TaskStatus.PENDING),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());
@@ -173,15 +163,5 @@ public final class ServiceViews {
       return State.DEGRADED;
     }
     return managed.latest().failures().consecutive() > 0 ? State.CRASHING : State.DEPLOYING;
-  }
-
-  private static final class Counts {
-    private int running;
-    private int pending;
-
-    void add(TaskStatus status) {
-      running += status == TaskStatus.RUNNING ? 1 : 0;
-      pending += status == TaskStatus.PENDING ? 1 : 0;
-    }
   }
 }

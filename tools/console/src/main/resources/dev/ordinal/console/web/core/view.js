@@ -4,7 +4,7 @@ import { address, request } from './api.js';
 import { useSession } from './session.js';
 
 /** A view rests this many times as long as it took to read and draw, so a large one is read less often. */
-const REST_FACTOR = 50;
+const REST_FACTOR = 100;
 
 /** A view that costs the store much rests without this limit. */
 const REST_MILLIS_MAX = 5000;

@@ -53,7 +53,8 @@ export function ServicePage(page) {
         }, div({ class: 'stack' }, deployments.map(deployment))),
         card({ title: 'Events', flush: true }, eventList(events))),
       !at && h(Logs, { cluster, name: group, namesTasks: true }),
-      h(TaskList, { cluster, params, group }),
     ]),
+    // Not inside the view above, so that both are read at the same time.
+    (view.data || !view.problem) && h(TaskList, { cluster, params, group: `service:${name}` }),
   ];
 }

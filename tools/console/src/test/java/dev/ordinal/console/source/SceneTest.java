@@ -1,0 +1,179 @@
+package dev.ordinal.console.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.console.view.TaskIndex;
+import dev.ordinal.console.view.TaskLine;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.FakeInstance;
+import dev.ordinal.manager.testing.TestManager;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A scene that is derived from others shows the same as one that reads everything. */
+class SceneTest {
+  private static final String CLUSTER = "default";
+
+  private final Random chance = new Random(1);
+  private final List<FakeInstance> instances = new ArrayList<>();
+  private final List<String> live = new ArrayList<>();
+  private TestManager manager;
+  private EcsClient ecs;
+  private OrdinalClient client;
+  private ClusterMirror mirror;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    manager = TestManager.start(folder);
+    ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{}");
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'web', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 8}]}");
+    for (String name : List.of("shop", "blog")) {
+      ecs.call(
+          "CreateService",
+          "{'serviceName': '%s', 'taskDefinition': 'web', 'desiredCount': 9}".formatted(name));
+      addInstance();
+    }
+    client = OrdinalClient.connect(manager.storeAddresses());
+    mirror = new ClusterMirror(client);
+  }
+
+  @AfterEach
+  void stop() {
+    mirror.close();
+    client.close();
+    instances.forEach(FakeInstance::close);
+    manager.close();
+  }
+
+  @Test
+  void derivedScenesAreExactAlsoIfNobodyLookedAtThoseBetween() {
+    List<Catalog> history = new ArrayList<>();
+    for (int step = 0; step < 60; step++) {
+      change(live.isEmpty() ? 0 : chance.nextInt(10));
+      history.add(present().catalog());
+      checkSometimes(mirror.latest(), history.getLast());
+    }
+    Collections.shuffle(history, chance);
+    history.forEach(then -> checkSometimes(mirror.at(OptionalLong.of(then.order())), then));
+  }
+
+  private void change(int kind) {
+    switch (kind) {
+      case 0, 1, 2 -> launch(kind == 0 ? "blog" : "shop", 3);
+      case 3, 4 -> report(live.get(chance.nextInt(live.size())), "RUNNING");
+      case 5, 6 -> report(live.remove(chance.nextInt(live.size())), "STOPPED");
+      case 7 -> ecs.call("StopTask", "{'task': '%s'}".formatted(live.removeLast()));
+      case 8 -> mirror.store().forget(new Moment(Long.MAX_VALUE));
+      default -> replaceInstance();
+    }
+  }
+
+  private void checkSometimes(Scene derived, Catalog state) {
+    if (chance.nextBoolean()) {
+      Scene fresh = new Scene(state);
+      assertThat(derived.tiles(CLUSTER)).isEqualTo(fresh.tiles(CLUSTER));
+      assertThat(derived.services(CLUSTER)).isEqualTo(fresh.services(CLUSTER));
+      for (String group : List.of("", "service:blog")) {
+        TaskIndex.Search search = new TaskIndex.Search(group, "", "", 0);
+        assertThat(derived.tasks(CLUSTER).find(search))
+            .isEqualTo(fresh.tasks(CLUSTER).find(search));
+      }
+    }
+  }
+
+  @Test
+  void searchesCountAllMatchesAndListOnePage() {
+    launch("shop", 60);
+    launch("blog", 5);
+    String running = live.getFirst();
+    report(running, "RUNNING");
+    TaskIndex index = present().tasks(CLUSTER);
+
+    for (TaskIndex.Search search :
+        List.of(
+            new TaskIndex.Search("service:shop", "PENDING", "", 50),
+            new TaskIndex.Search("", "PENDING", "sho", 999))) {
+      TaskIndex.Found found = index.find(search);
+      assertThat(found.counts())
+          .isEqualTo(Map.of(TaskLine.State.RUNNING, 1, TaskLine.State.PENDING, 59));
+      assertThat(found.tasks().total()).isEqualTo(59);
+      assertThat(found.tasks().items())
+          .hasSize(9)
+          .allMatch(task -> task.group().equals("service:shop") && !task.id().equals(running));
+    }
+    String part = running.substring(4, 16);
+    assertThat(index.find(new TaskIndex.Search("", "", part, 0)).tasks().items())
+        .extracting(TaskLine::id)
+        .containsExactly(running);
+    assertThat(index.find(new TaskIndex.Search("service:blog", "", part, 0)).counts()).isEmpty();
+  }
+
+  @Test
+  void aReloadedMirrorShowsTasksThatNoChangeHasNamed() {
+    LiveScene scene = new LiveScene(present().catalog());
+    scene.shown().prepare();
+    launch("shop", 2);
+    mirror.store().watch(loaded -> scene.note(loaded, mirror.store().latest()));
+    long _ = mirror.store().awaitWatchers();
+
+    scene.advance();
+
+    assertThat(
+            scene.shown().tasks(CLUSTER).find(new TaskIndex.Search("", "", "", 0)).tasks().items())
+        .hasSize(2);
+  }
+
+  private Scene present() {
+    Catalog _ = mirror.store().current();
+    mirror.showPresent();
+    return mirror.latest();
+  }
+
+  private void addInstance() {
+    instances.add(new FakeInstance(manager.port(), CLUSTER, ""));
+  }
+
+  private void replaceInstance() {
+    try (FakeInstance old = instances.removeFirst()) {
+      ecs.call(
+          "DeregisterContainerInstance",
+          "{'containerInstance': '%s', 'force': true}".formatted(old.arn()));
+    }
+    live.clear();
+    addInstance();
+  }
+
+  private void launch(String service, int count) {
+    TaskDefinition web = mirror.store().current().usableDefinition("web");
+    TaskTemplate tasks =
+        TaskTemplate.of(CLUSTER, web, PlacementRules.of("service:" + service, web), "test");
+    List<String> ids =
+        Stream.generate(() -> new UUID(chance.nextLong(), 0).toString()).limit(count).toList();
+    live.addAll(new TaskLauncher(mirror.store(), manager.realm()).start(tasks, ids, true).tasks());
+  }
+
+  private void report(String task, String status) {
+    ecs.call("SubmitTaskStateChange", "{'task': '%s', 'status': '%s'}".formatted(task, status));
+  }
+}
