@@ -17,7 +17,7 @@ final class CommitLoad implements AutoCloseable {
   private final OrdinalClient client;
 
   CommitLoad(List<String> store) {
-    this.client = OrdinalClient.builder(store).mirrorDelay(Duration.ofMillis(100)).build();
+    this.client = OrdinalClient.builder(store).mirrorDelay(Duration.ofMillis(250)).build();
   }
 
   /** Runs for so long, and returns the commits a second. */

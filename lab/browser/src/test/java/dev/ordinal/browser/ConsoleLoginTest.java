@@ -49,7 +49,9 @@ class ConsoleLoginTest {
 
         browser.press("input", token, Keys.ENTER);
         browser.see("boss", "T4 GPU", "100 instances");
-        browser.press("canvas", Keys.ARROW_RIGHT, Keys.ENTER);
+        browser.press("canvas", Keys.ARROW_RIGHT);
+        browser.see("node-001 0% full, 0 tasks.");
+        browser.press("canvas", Keys.ENTER);
         browser.see("0 of 2 GPUs");
         assertThat(browser.text()).contains("Schedulers").doesNotContain("Services", "Jobs");
         assertThat(browser.accessibilityFindings()).isEmpty();

@@ -3,6 +3,7 @@ package dev.ordinal.browser;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
 import dev.ordinal.client.Mirror;
@@ -56,6 +57,7 @@ class ConsoleSpeedTest {
   @Test
   void measures(@TempDir Path folder) throws Exception {
     Chromium.assumeInstalled();
+    assertThat(rounds).as("-Dordinal.rounds").isGreaterThan(1);
     Files.writeString(REPORT, "");
     Launcher launcher = launcher(folder);
     Path data = Path.of(System.getProperty("ordinal.data", folder.resolve("data").toString()));
@@ -68,7 +70,7 @@ class ConsoleSpeedTest {
       Future<?> replacing =
           churn.scheduleWithFixedDelay(
               cluster::replaceATask, 0, REPLACEMENT_MILLIS, TimeUnit.MILLISECONDS);
-      measure(launcher, folder, store.addresses(), cluster.halfway());
+      measure(launcher, folder, store.addresses(), cluster);
       assertThat(replacing).as("the replacing of tasks").isNotDone();
     }
   }
@@ -80,7 +82,7 @@ class ConsoleSpeedTest {
         : new Launcher(List.of(script), List.of());
   }
 
-  private void measure(Launcher launcher, Path folder, List<String> store, long halfway)
+  private void measure(Launcher launcher, Path folder, List<String> store, LargeCluster cluster)
       throws Exception {
     long start = System.nanoTime();
     try (OrdinalProcess console =
@@ -94,18 +96,19 @@ class ConsoleSpeedTest {
         CommitLoad load = new CommitLoad(store)) {
       browser.open("/", "CPU reserved");
       note("s until a new console has the cluster", (System.nanoTime() - start) / 1e9);
-      measurePages(browser, halfway);
+      measurePages(browser, cluster);
       assertThat(browser.errors()).isEmpty();
       measureCommits(load, console, browser);
     }
   }
 
-  private void measurePages(Chromium browser, long halfway) throws IOException {
+  private void measurePages(Chromium browser, LargeCluster cluster) throws IOException {
     browser.beforeEachPage(Chromium.resource("stopwatch.js"));
     browser.leave();
     browser.open("/");
-    // One round of all interactions lets the console's JVM compile them.
-    Object _ = browser.run("return stopwatch.interactions(arguments[0])", halfway);
+    // One round of all interactions lets the console's JVM compile them. Its jump is short, so
+    // that the measured one finds no cached moment nearby.
+    Object _ = browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(99));
     for (String page : List.of("/", "/cluster", "/services", "/tasks")) {
       List<Double> times = new ArrayList<>();
       for (int i = 0; i < LOADS; i++) {
@@ -118,7 +121,8 @@ class ConsoleSpeedTest {
     }
     for (Object each :
         (List<?>)
-            requireNonNull(browser.run("return stopwatch.interactions(arguments[0])", halfway))) {
+            requireNonNull(
+                browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(50)))) {
       Map<?, ?> result = (Map<?, ?>) each;
       List<?> times = (List<?>) requireNonNull(result.get("times"));
       note("ms to " + result.get("name"), times.stream().map(Number.class::cast).toList());
@@ -157,6 +161,11 @@ class ConsoleSpeedTest {
     note("commits a second, Cluster page open", open);
     note("commits a second, console and browser paused", paused);
     note("cost in percent, by the means", 100 - 100 * Stats.meanOf(open) / Stats.meanOf(paused));
+    Stats differences =
+        Stats.of(Streams.zip(paused.stream(), open.stream(), (a, b) -> a - b).toList());
+    note(
+        "its standard error",
+        100 * differences.sampleStandardDeviation() / Math.sqrt(rounds) / Stats.meanOf(paused));
     note(
         "percent of a core, console and browser",
         100.0 * busy.toMillis() / (rounds * window.toMillis()));

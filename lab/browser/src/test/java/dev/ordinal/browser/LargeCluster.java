@@ -81,11 +81,13 @@ final class LargeCluster implements AutoCloseable {
     return Math.toIntExact(store.latest().count(NAME, counter));
   }
 
-  /** An order ID at which about half of the tasks ran. */
-  long halfway() {
+  /** An order ID at which about this part of the tasks ran. */
+  long orderAt(int percent) {
     Catalog now = store.latest();
     return (long)
-        Quantiles.median().compute(now.tasks(NAME).limit(1_000).map(Versioned::version).toList());
+        Quantiles.percentiles()
+            .index(percent)
+            .compute(now.tasks(NAME).limit(1_000).map(Versioned::version).toList());
   }
 
   private void define() {
