@@ -3,7 +3,9 @@ package dev.ordinal.journal.feed;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.store.StateStore;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,9 +17,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Feed {
   private static final long TAIL_BYTES_MAX = 16L << 20;
 
+  /** With more ranges in all selections, filtering would slow commits. */
+  private static final int FILTER_RANGES_MAX = 16;
+
   private final StateStore store;
   private final Tail tail;
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+  /** The number of subscriptions with each selection. Guarded by this. */
+  private final Map<Selection, Integer> subscribers = new LinkedHashMap<>();
+
+  /**
+   * The records that the tail keeps. It may lag: a subscriber reads from the store what is missing.
+   */
+  private volatile Tail.Filter filter = new Tail.Filter(0, List.of());
 
   private final Set<SnapshotPin> pins = ConcurrentHashMap.newKeySet();
 
@@ -38,7 +51,7 @@ public final class Feed {
     if (subscriptions.isEmpty()) {
       tail.skip(records.getLast().order());
     } else {
-      records.forEach(tail::add);
+      tail.add(records, filter);
     }
     head = records.getLast().order();
     subscriptions.forEach(Subscription::wake);
@@ -74,11 +87,26 @@ public final class Feed {
 
   private Subscription add(Subscription subscription) {
     subscriptions.add(subscription);
+    subscription.filteredFrom(updateFilter(subscription.selection(), 1));
     return subscription;
   }
 
   void remove(Subscription subscription) {
-    subscriptions.remove(subscription);
+    if (subscriptions.remove(subscription)) {
+      long _ = updateFilter(subscription.selection(), -1);
+    }
+  }
+
+  /** Returns the number of the new filter. */
+  private synchronized long updateFilter(Selection selection, int added) {
+    subscribers.merge(selection, added, (old, _) -> old + added == 0 ? null : old + added);
+    List<Selection> distinct = subscribers.keySet().stream().limit(FILTER_RANGES_MAX + 1).toList();
+    int ranges = distinct.stream().mapToInt(each -> each.ranges().size()).sum();
+    long number = filter.number() + 1;
+    filter =
+        new Tail.Filter(
+            number, ranges > FILTER_RANGES_MAX ? List.of(Selection.EVERYTHING) : distinct);
+    return number;
   }
 
   /** Keeps the present snapshot, and all later ones, readable until the pin is closed. */
@@ -121,5 +149,10 @@ public final class Feed {
   List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
     JournalRecord next = tail.find(afterOrder + 1);
     return next != null ? List.of(next) : store.recordsAfter(afterOrder, countMax);
+  }
+
+  /** See {@link Tail#endOfGaps}. */
+  long endOfGaps(long after, long through, long firstFilter) {
+    return tail.endOfGaps(after, through, firstFilter);
   }
 }

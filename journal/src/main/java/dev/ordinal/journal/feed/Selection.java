@@ -1,5 +1,7 @@
 package dev.ordinal.journal.feed;
 
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
@@ -37,6 +39,15 @@ public record Selection(List<KeyRange> ranges) {
       }
     }
     return new Selection(ranges);
+  }
+
+  boolean selects(JournalRecord candidate) {
+    for (Effect effect : candidate.effects()) {
+      if (admits(effect.key())) {
+        return true;
+      }
+    }
+    return equals(EVERYTHING);
   }
 
   public boolean admits(Key key) {

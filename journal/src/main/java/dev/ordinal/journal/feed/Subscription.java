@@ -44,6 +44,9 @@ public final class Subscription implements AutoCloseable {
 
   private long reported;
 
+  /** The first filter of the tail that includes the selection. None does after {@link #close}. */
+  private volatile long firstFilter = Long.MAX_VALUE;
+
   /** The cursor never passes this order ID. */
   private long through = Long.MAX_VALUE;
 
@@ -153,7 +156,7 @@ public final class Subscription implements AutoCloseable {
     List<JournalRecord> selected = new ArrayList<>();
     long bytes = 0;
     int lookedAt = 0;
-    while (cursor < head && !lost && lookedAt < LOOKED_AT_MAX && bytes < RECORDS_BYTES_MAX) {
+    while (skipGaps(head) && !lost && lookedAt < LOOKED_AT_MAX && bytes < RECORDS_BYTES_MAX) {
       for (JournalRecord next : nextRecords(RECORDS_BYTES_MAX - bytes)) {
         JournalRecord part = selectedPart(next);
         long partBytes = Tail.bytesOf(part);
@@ -163,13 +166,19 @@ public final class Subscription implements AutoCloseable {
         }
         cursor = next.order();
         lookedAt++;
-        if (!part.effects().isEmpty() || selection.equals(Selection.EVERYTHING)) {
+        if (selection.selects(part)) {
           selected.add(part);
           bytes += partBytes;
         }
       }
     }
     return selected;
+  }
+
+  /** Returns whether a record is left, through {@code head}. */
+  private boolean skipGaps(long head) {
+    cursor = feed.endOfGaps(cursor, head, firstFilter);
+    return cursor < head;
   }
 
   /** Fetches about as many as fit into {@code room}: any more would be read and decoded again. */
@@ -186,6 +195,14 @@ public final class Subscription implements AutoCloseable {
   private FeedEvent snapshotRequired() {
     Head head = feed.store().head();
     return new FeedEvent.SnapshotRequired(head.retention().floor(), head.order().order());
+  }
+
+  void filteredFrom(long filter) {
+    firstFilter = filter;
+  }
+
+  Selection selection() {
+    return selection;
   }
 
   long cursor() {
@@ -225,6 +242,7 @@ public final class Subscription implements AutoCloseable {
 
   @Override
   public void close() {
+    firstFilter = Long.MAX_VALUE;
     feed.remove(this);
   }
 }

@@ -3,26 +3,53 @@ package dev.ordinal.journal.feed;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.store.PageLimit;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A ring buffer of the latest records, bounded in number and bytes. Older records are read from the
  * store. One thread adds, and any thread may read.
+ *
+ * <p>A run of records that no subscriber selects leaves only a {@link Gap}. They then die young,
+ * and subscribers pass them in one step. So a subscription costs little for commits outside its
+ * keys.
  */
 final class Tail {
+  private static final int ORDERS_MAX = 1 << 16;
   private static final int RECORDS_MAX = 1 << 13;
   private static final int RECORD_OVERHEAD_BYTES = 256;
 
   private final long bytesMax;
-  private final AtomicReferenceArray<@Nullable JournalRecord> ring =
-      new AtomicReferenceArray<>(RECORDS_MAX);
 
-  /** The size of the buffered records. */
+  /** For each order ID, its {@link JournalRecord} or its {@link Gap}. */
+  private final AtomicReferenceArray<@Nullable Object> ring =
+      new AtomicReferenceArray<>(ORDERS_MAX);
+
+  /** The number and the size of the buffered records. */
+  private int records;
+
   private long bytes;
 
   private long oldest;
   private long newest;
+
+  /**
+   * Records that a filter has left out. It is named by its number, so that its keys can be freed.
+   */
+  private record Gap(long first, long last, long filter) {}
+
+  /** The selections of all subscribers at one time. A later filter has a higher number. */
+  record Filter(long number, List<Selection> selections) {
+    private boolean selects(JournalRecord candidate) {
+      for (Selection selection : selections) {
+        if (selection.selects(candidate)) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
 
   Tail(long lastOrder, long bytesMax) {
     this.bytesMax = bytesMax;
@@ -30,16 +57,41 @@ final class Tail {
     this.newest = lastOrder;
   }
 
-  void add(JournalRecord added) {
-    if (newest - oldest + 1 == RECORDS_MAX) {
+  /** Adds the next records, and keeps those that {@code filter} selects. */
+  void add(List<JournalRecord> added, Filter filter) {
+    for (JournalRecord next : added) {
+      if (filter.selects(next)) {
+        addGap(next.order() - 1, filter);
+        keep(next);
+      }
+    }
+    addGap(added.getLast().order(), filter);
+  }
+
+  private void addGap(long last, Filter filter) {
+    if (newest < last) {
+      Gap gap = new Gap(newest + 1, last, filter.number());
+      while (newest < last) {
+        append(gap);
+      }
+    }
+  }
+
+  private void keep(JournalRecord kept) {
+    append(kept);
+    records++;
+    bytes += bytesOf(kept);
+    while (records > RECORDS_MAX || bytes > bytesMax) {
       dropOldest();
     }
-    ring.set(place(added.order()), added);
-    newest = added.order();
-    bytes += bytesOf(added);
-    while (bytes > bytesMax) {
+  }
+
+  private void append(Object entry) {
+    if (newest - oldest + 1 == ORDERS_MAX) {
       dropOldest();
     }
+    newest++;
+    ring.setRelease(place(newest), entry);
   }
 
   /** Empties the buffer and moves it past {@code order}. Used while there are no subscribers. */
@@ -52,8 +104,8 @@ final class Tail {
   }
 
   private void dropOldest() {
-    JournalRecord dropped = ring.getAndSet(place(oldest), null);
-    if (dropped != null) {
+    if (ring.getAndSet(place(oldest), null) instanceof JournalRecord dropped) {
+      records--;
       bytes -= bytesOf(dropped);
     }
     oldest++;
@@ -61,12 +113,32 @@ final class Tail {
 
   /** Returns null if the record is not buffered. */
   @Nullable JournalRecord find(long order) {
-    JournalRecord found = ring.get(place(order));
-    return found != null && found.order() == order ? found : null;
+    return ring.get(place(order)) instanceof JournalRecord found && found.order() == order
+        ? found
+        : null;
+  }
+
+  /**
+   * The last order ID of the gaps that follow {@code after}, at most {@code through}. Without a gap
+   * it is {@code after}.
+   *
+   * @param firstFilter gaps of earlier filters do not count, because those did not know the
+   *     subscriber
+   */
+  long endOfGaps(long after, long through, long firstFilter) {
+    long end = after;
+    while (end < through
+        && ring.get(place(end + 1)) instanceof Gap gap
+        && gap.first() <= end + 1
+        && end < gap.last()
+        && gap.filter() >= firstFilter) {
+      end = Math.min(gap.last(), through);
+    }
+    return end;
   }
 
   private static int place(long order) {
-    return (int) (order & (RECORDS_MAX - 1));
+    return (int) (order & (ORDERS_MAX - 1));
   }
 
   static long bytesOf(JournalRecord counted) {

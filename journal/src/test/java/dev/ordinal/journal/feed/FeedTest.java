@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +109,62 @@ class FeedTest {
     }
     assertThat(heard).isSorted().doesNotHaveDuplicates();
     assertThat(store.recordsAsked() - before).isLessThan(30);
+  }
+
+  @Test
+  void aSubscriberPassesTheCommitsOfOthersWithoutReadingThem() {
+    try (Subscription mine = feed.resume(0, Selection.under(List.of(Key.of("mine"))), () -> {})) {
+      apply(journal, put("mine", "first"));
+      for (int i = 0; i < 20_000; i++) {
+        apply(journal, put("other", "value"));
+      }
+      apply(journal, put("mine", "last"));
+      long before = store.recordsAsked();
+
+      assertThat(orders(told(mine))).containsExactly(1L, 20_002L);
+      assertThat(store.recordsAsked()).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void aSubscriberThatTheTailHasLappedMissesNothing() {
+    try (Subscription mine = feed.resume(0, Selection.under(List.of(Key.of("mine"))), () -> {})) {
+      apply(journal, put("mine", "first"));
+      for (int i = 0; i < 70_000; i++) {
+        apply(journal, put("other", "value"));
+      }
+
+      assertThat(orders(told(mine))).containsExactly(1L);
+    }
+  }
+
+  @Test
+  void subscribersThatComeAndGoGetAlsoWhatNobodyWantedAtTheTime() {
+    record Reader(Subscription subscription, String key, int after) {}
+    Random chance = new Random(1);
+    List<String> written = new ArrayList<>();
+    List<Reader> readers = new ArrayList<>();
+    for (int step = 0; step < 2_000; step++) {
+      String key = Character.toString('a' + chance.nextInt(26));
+      if (chance.nextBoolean()) {
+        apply(journal, put(key, "value"));
+        written.add(key);
+      } else if (readers.size() <= chance.nextInt(1 + step / 40)) {
+        int after = Math.max(0, written.size() - chance.nextInt(50));
+        readers.add(
+            new Reader(
+                feed.resume(after, Selection.under(List.of(Key.of(key))), () -> {}), key, after));
+      } else {
+        Reader reader = readers.remove(chance.nextInt(readers.size()));
+        assertThat(allOrders(reader.subscription()))
+            .isEqualTo(
+                IntStream.range(reader.after(), written.size())
+                    .filter(i -> written.get(i).equals(reader.key()))
+                    .mapToObj(i -> i + 1L)
+                    .toList());
+        reader.subscription().close();
+      }
+    }
   }
 
   @Test
@@ -384,5 +442,15 @@ class FeedTest {
   private static List<JournalRecord> records(FeedEvent event) {
     assertThat(event).isInstanceOf(FeedEvent.Records.class);
     return ((FeedEvent.Records) event).records();
+  }
+
+  private static List<Long> allOrders(Subscription subscription) {
+    List<Long> all = new ArrayList<>();
+    for (FeedEvent event = subscription.next(); event != null; event = subscription.next()) {
+      if (event instanceof FeedEvent.Records) {
+        all.addAll(orders(event));
+      }
+    }
+    return all;
   }
 }
