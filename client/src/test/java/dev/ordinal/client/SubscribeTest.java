@@ -248,4 +248,19 @@ class SubscribeTest {
         .extracting(SubscribeRequest::getAfterOrder)
         .containsExactly(5L, 6L);
   }
+
+  @Test
+  void oneWithAnEndClosesItselfThere() throws StreamGapException {
+    ClientLoop loop = new ClientLoop();
+    Replicas replicas =
+        new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);
+    List<Subscription> closed = new CopyOnWriteArrayList<>();
+    RecordTail.Span span = new RecordTail.Span(HistoryId.ANY, OrderId.of(5), OrderId.of(7));
+    RecordTail tail = new RecordTail(loop, replicas, span, List.of(), collector, closed::add);
+    tail.accept(records(6));
+    assertThat(closed).isEmpty();
+    tail.accept(records(7));
+    assertThat(closed).containsExactly(tail);
+    loop.close();
+  }
 }

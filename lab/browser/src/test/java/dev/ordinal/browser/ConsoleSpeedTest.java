@@ -45,6 +45,7 @@ class ConsoleSpeedTest {
   /** Fixed, because the replicas in a kept folder know each other by their ports. */
   private static final int STORE_PORT = 17_411;
 
+  private static final int WARM_UP_ROUNDS = 3;
   private static final int LOADS = 3;
   private static final int EARLIER_REPLACEMENTS = 200;
   private static final long REPLACEMENT_MILLIS = 200;
@@ -106,9 +107,11 @@ class ConsoleSpeedTest {
     browser.beforeEachPage(Chromium.resource("stopwatch.js"));
     browser.leave();
     browser.open("/");
-    // One round of all interactions lets the console's JVM compile them. Its jump is short, so
-    // that the measured one finds no cached moment nearby.
-    Object _ = browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(99));
+    // The JVMs compile meanwhile. The jump is short, so that the measured one finds no cached
+    // moment nearby.
+    for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+      Object _ = browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(99));
+    }
     for (String page : List.of("/", "/cluster", "/services", "/tasks")) {
       List<Double> times = new ArrayList<>();
       for (int i = 0; i < LOADS; i++) {

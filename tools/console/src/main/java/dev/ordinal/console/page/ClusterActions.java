@@ -14,6 +14,7 @@ import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import java.time.InstantSource;
@@ -63,7 +64,11 @@ public record ClusterActions(Sources sources) {
     String _ =
         new EcsApi(context)
             .answer(action.operation(), body, new ApiRequest(UUID.randomUUID().toString(), "", 0));
-    mirror.showPresent();
+    try {
+      mirror.showPresent();
+    } catch (EcsException reloading) {
+      LOG.debug("the action is committed, and pages will show it later", reloading);
+    }
   }
 
   private static String label(Viewer viewer) {

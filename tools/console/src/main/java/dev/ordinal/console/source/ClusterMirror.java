@@ -29,12 +29,9 @@ public final class ClusterMirror implements AutoCloseable {
   private static final int UNPREPARED_MAX = 1_000;
 
   private final ClusterStore store;
-  private final Cache<Long, Scene> past =
-      Caffeine.newBuilder()
-          .maximumSize(PAST_MAX)
-          .scheduler(Scheduler.systemScheduler())
-          .expireAfterAccess(Duration.ofMinutes(30))
-          .build();
+
+  /** Replaced after a reload, so that a scene which is being read meanwhile is dropped too. */
+  private volatile Cache<Long, Scene> past = newCache();
 
   /** Bounds the memory of past scenes in the making, and the requests that wait for them. */
   private final Semaphore readingPast = new Semaphore(READERS_MAX);
@@ -57,12 +54,20 @@ public final class ClusterMirror implements AutoCloseable {
     prepare();
   }
 
+  private static Cache<Long, Scene> newCache() {
+    return Caffeine.newBuilder()
+        .maximumSize(PAST_MAX)
+        .scheduler(Scheduler.systemScheduler())
+        .expireAfterAccess(Duration.ofMinutes(30))
+        .build();
+  }
+
   /** A mirror that was loaded anew may have another history, with the same order IDs. */
   private void note(Touched change) {
-    if (change.everything()) {
-      past.invalidateAll();
-    }
     live.note(change, store.latest());
+    if (change.everything()) {
+      past = newCache();
+    }
     unprepared.addAndGet(change.everything() ? UNPREPARED_MAX : change.tasks().size());
   }
 
@@ -140,8 +145,17 @@ public final class ClusterMirror implements AutoCloseable {
 
   private void prepare() {
     unprepared.set(0);
+    Scene scene = latest();
+    attempt(() ->
+        scene
+            .catalog()
+            .clusters()
+            .forEach(each -> attempt(() -> scene.prepare(each.clusterName()))));
+  }
+
+  private static void attempt(Runnable preparation) {
     try {
-      latest().prepare();
+      preparation.run();
     } catch (RuntimeException malformed) {
       LOG.debug("a list cannot be prepared; its page will report that", malformed);
     }

@@ -15,27 +15,32 @@ final class LiveScene {
   private @Nullable Catalog next;
 
   private Set<Name> changedTasks = new HashSet<>();
-  private boolean isReloaded;
 
   LiveScene(Catalog first) {
     this.shown = new Scene(first);
   }
 
-  /** Notes a change, and the state right after it. */
+  /** Notes a change, and the state right after it. A reloaded mirror is shown at once. */
   synchronized void note(Touched change, Catalog after) {
-    next = after;
-    changedTasks.addAll(change.tasks());
-    isReloaded |= change.everything();
+    if (change.everything()) {
+      show(new Scene(after));
+    } else {
+      next = after;
+      changedTasks.addAll(change.tasks());
+    }
   }
 
   /** Shows all noted changes. */
   synchronized void advance() {
     if (next != null) {
-      shown = isReloaded ? new Scene(next) : shown.movedTo(next, changedTasks);
-      next = null;
-      changedTasks = new HashSet<>();
-      isReloaded = false;
+      show(shown.movedTo(next, changedTasks));
     }
+  }
+
+  private void show(Scene scene) {
+    shown = scene;
+    next = null;
+    changedTasks = new HashSet<>();
   }
 
   synchronized Scene shown() {

@@ -10,7 +10,6 @@ import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.model.Cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,15 @@ public final class Scene {
 
   private TaskIndex readTasks(String cluster) {
     OutdatedTasks other = inheritedTasks.get(cluster);
-    return other == null ? TaskIndex.of(catalog, cluster) : other.update(catalog);
+    if (other != null) {
+      try {
+        return other.update(catalog);
+      } catch (RuntimeException malformed) {
+        // Later scenes must not inherit the failure: the row may be gone by then, or by now.
+        inheritedTasks.remove(cluster);
+      }
+    }
+    return TaskIndex.of(catalog, cluster);
   }
 
   /** Names come from requests, so only those of clusters get an entry. */
@@ -100,10 +107,8 @@ public final class Scene {
   }
 
   /** Computes the lists that later scenes are derived from. */
-  void prepare() {
-    for (Cluster cluster : catalog.clusters()) {
-      var _ = tiles(cluster.clusterName());
-      var _ = tasks(cluster.clusterName());
-    }
+  void prepare(String cluster) {
+    var _ = tiles(cluster);
+    var _ = tasks(cluster);
   }
 }

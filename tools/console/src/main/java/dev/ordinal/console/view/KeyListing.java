@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param next the key at which the next page begins; null: this is the last page
  */
 public record KeyListing(List<Entry> entries, @Nullable String next) {
+  private static final int ENTRIES_MAX = 50;
 
   /** After this many rows of one folder, a new scan behind it is cheaper than reading on. */
   private static final int SKIPPED_MAX = 32;
@@ -55,7 +56,7 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
       if (folder != null && row.key().startsWith(folder)) {
         skipped++;
         rows = skipped < SKIPPED_MAX ? rows : scan(view, all, KeyRange.prefix(folder).end());
-      } else if (entries.size() == Paged.SIZE) {
+      } else if (entries.size() == ENTRIES_MAX) {
         return new KeyListing(entries, KeyNames.of(row.key()));
       } else {
         folder = folderOf(row.key(), depth);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param size the most items that a page has
  */
 public record Paged<T>(int total, int offset, int size, List<T> items) {
-  static final int SIZE = 50;
+  private static final int SIZE = 25;
 
   /** The page that begins at {@code offset}; the last one if the list has become too short. */
   public static <T> Paged<T> of(List<T> all, long offset) {

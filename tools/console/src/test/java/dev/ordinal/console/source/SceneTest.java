@@ -2,7 +2,10 @@ package dev.ordinal.console.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.TaskLine;
 import dev.ordinal.manager.catalog.Catalog;
@@ -132,16 +135,29 @@ class SceneTest {
   @Test
   void aReloadedMirrorShowsTasksThatNoChangeHasNamed() {
     LiveScene scene = new LiveScene(present().catalog());
-    scene.shown().prepare();
+    scene.shown().prepare(CLUSTER);
     launch("shop", 2);
     mirror.store().watch(loaded -> scene.note(loaded, mirror.store().latest()));
     long _ = mirror.store().awaitWatchers();
 
-    scene.advance();
-
     assertThat(
             scene.shown().tasks(CLUSTER).find(new TaskIndex.Search("", "", "", 0)).tasks().items())
         .hasSize(2);
+  }
+
+  @Test
+  void theTasksAreListedAgainOnceAForeignRowIsDeleted() {
+    launch("shop", 2);
+    for (String name : List.of("junk", "x".repeat(400))) {
+      present().prepare(CLUSTER);
+      Key foreign = Key.of("ecs/tasks/default/" + name);
+      var _ = client.commit(Transaction.blind().put(foreign, Value.of("?")).build()).orThrow();
+      Scene _ = present();
+      var _ = client.commit(Transaction.blind().delete(foreign).build()).orThrow();
+
+      assertThat(present().tasks(CLUSTER).find(new TaskIndex.Search("", "", "", 0)).tasks().items())
+          .hasSize(2);
+    }
   }
 
   private Scene present() {

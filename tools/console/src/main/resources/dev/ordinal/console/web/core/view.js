@@ -78,7 +78,7 @@ class Reader {
     // A timeout says nothing about the cost of a view.
     this.#took = hasFailed ? 0 : this.#endedAt - start;
     requestAnimationFrame(() => setTimeout(() => {
-      this.#took = Math.min(performance.now() - start, this.#took + DRAWING_MILLIS_MAX);
+      if (!hasFailed) this.#took = Math.min(performance.now() - start, this.#took + DRAWING_MILLIS_MAX);
     }));
     this.#isReading = false;
     if (this.#wanted !== url || signal?.aborted) this.read(this.#wanted);
