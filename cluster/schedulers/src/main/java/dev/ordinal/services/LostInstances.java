@@ -1,5 +1,6 @@
 package dev.ordinal.services;
 
+import com.google.common.collect.ImmutableSortedSet;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Roster;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -22,9 +23,31 @@ final class LostInstances {
   /** When each disconnected instance was first seen so, by cluster and ID. */
   private final Map<String, Map<String, Long>> withoutAgent = new HashMap<>();
 
+  /** The last result for each cluster. All its services ask for it. */
+  private final Map<String, Known> known = new HashMap<>();
+
+  /** A result that holds while the same instances are unavailable, and no further one is lost. */
+  private record Known(Roster roster, SortedSet<String> givenUp, long throughMillis) {
+    boolean holds(Roster other, long now) {
+      return now <= throughMillis
+          && roster.instances().size() == other.instances().size()
+          && roster.unavailable().equals(other.unavailable());
+    }
+  }
+
   /** Returns the situation of {@code cluster}. It reads only the unavailable instances. */
   Situation situation(String cluster, Roster roster, Health health) {
     long now = health.now().millis();
+    Known last = known.get(cluster);
+    Known result =
+        last != null && last.holds(roster, now)
+            ? new Known(roster, last.givenUp(), last.throughMillis())
+            : look(cluster, roster, now);
+    known.put(cluster, result);
+    return new Situation(roster.instances(), result.givenUp(), health);
+  }
+
+  private Known look(String cluster, Roster roster, long now) {
     Map<String, Long> before = withoutAgent.getOrDefault(cluster, Map.of());
     boolean isManaged = roster.hasAgents();
     Map<String, Long> since = new HashMap<>();
@@ -39,6 +62,12 @@ final class LostInstances {
       }
     }
     withoutAgent.put(cluster, since);
-    return new Situation(roster.instances(), givenUp, health);
+    long nextLoss =
+        since.values().stream()
+            .mapToLong(millis -> millis + PATIENCE_MILLIS)
+            .filter(millis -> millis >= now)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return new Known(roster, ImmutableSortedSet.copyOfSorted(givenUp), nextLoss);
   }
 }

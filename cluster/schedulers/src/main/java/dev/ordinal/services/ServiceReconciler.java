@@ -99,7 +99,6 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     }
     TaskFacts facts = new TaskFacts(seen, new Moment(clock.millis()));
     Health health = new Health(facts.now(), pace.healthyAfter(), facts::checkTime);
-
     SortedSet<String> busy =
         service.get().isDaemon()
             ? facts.busy(seen.instanceStates(cluster), seen.services(cluster).toList())

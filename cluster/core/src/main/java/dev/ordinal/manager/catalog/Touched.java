@@ -10,8 +10,8 @@ import java.util.Set;
  * The names of what a transaction or a {@link CatalogMove} changed. Deleted things are included.
  *
  * @param order its order ID
- * @param everything the local copy was loaded anew, so anything may have changed; the sets are
- *     empty
+ * @param everything the local copy was loaded anew, or a move began in another history, so anything
+ *     may have changed; the sets are empty
  * @param groups those of the tasks that changed, or whose protection did
  * @param instances those whose record or connection changed
  * @param freed instances that may take a task that they could not take before: resources were given

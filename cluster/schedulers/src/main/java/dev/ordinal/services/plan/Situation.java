@@ -1,5 +1,6 @@
 package dev.ordinal.services.plan;
 
+import com.google.common.collect.ImmutableSortedSet;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
@@ -30,7 +31,7 @@ public record Situation(
 
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);
-    givenUp = Collections.unmodifiableSortedSet(new TreeSet<>(givenUp));
+    givenUp = ImmutableSortedSet.copyOfSorted(givenUp);
     busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
   }
 
