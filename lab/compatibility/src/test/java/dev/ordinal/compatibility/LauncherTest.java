@@ -122,6 +122,8 @@ class LauncherTest {
   void onlyAReplicaAboveTheLeastMemoryTouchesItsHeapAtTheStart() throws Exception {
     assertThat(shell("bash ordinal server --memory 2g")).contains("+AlwaysPreTouch");
     assertThat(shell("bash ordinal server --memory 512m")).doesNotContain("PreTouch");
+    assertThat(shell("JAVA_TOOL_OPTIONS=-Xmx8g bash ordinal server --memory 2g"))
+        .doesNotContain("PreTouch");
     assertThat(shell("JAVA_TOOL_OPTIONS=-XX:-AlwaysPreTouch bash ordinal server --memory 2g"))
         .doesNotContain("+AlwaysPreTouch");
   }
