@@ -101,7 +101,7 @@ public final class Feed {
   private synchronized long updateFilter(Selection selection, int added) {
     subscribers.merge(selection, added, (old, _) -> old + added == 0 ? null : old + added);
     List<Selection> distinct = subscribers.keySet().stream().limit(FILTER_RANGES_MAX + 1).toList();
-    int ranges = distinct.stream().mapToInt(each -> each.ranges().size()).sum();
+    int ranges = distinct.stream().mapToInt(each -> Math.max(1, each.ranges().size())).sum();
     long number = filter.number() + 1;
     filter =
         new Tail.Filter(

@@ -59,6 +59,10 @@ final class Tail {
 
   /** Adds the next records, and keeps those that {@code filter} selects. */
   void add(List<JournalRecord> added, Filter filter) {
+    if (added.getFirst().order() != newest + 1) {
+      throw new IllegalStateException(
+          "order ID %d was published after %d".formatted(added.getFirst().order(), newest));
+    }
     for (JournalRecord next : added) {
       if (filter.selects(next)) {
         addGap(next.order() - 1, filter);

@@ -31,6 +31,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -165,6 +168,29 @@ class FeedTest {
         reader.subscription().close();
       }
     }
+  }
+
+  @Test
+  void aSubscriberThatRejoinsDuringCommitsMissesNothing() {
+    int commits = 30_000;
+    List<Long> heard = new ArrayList<>();
+    try (Subscription _ = feed.resume(0, Selection.under(List.of(Key.of("none"))), () -> {});
+        ExecutorService writer = Executors.newSingleThreadExecutor()) {
+      Future<?> writing =
+          writer.submit(() ->
+              IntStream.rangeClosed(1, commits)
+                  .forEach(i -> apply(journal, put(i % 3 == 0 ? "mine" : "other", "value"))));
+      for (boolean isLast = false; !isLast; ) {
+        isLast = writing.isDone();
+        long after = heard.isEmpty() ? 0 : heard.getLast();
+        try (Subscription mine =
+            feed.resume(after, Selection.under(List.of(Key.of("mine"))), () -> {})) {
+          heard.addAll(allOrders(mine));
+        }
+      }
+    }
+    assertThat(heard)
+        .isEqualTo(IntStream.rangeClosed(1, commits / 3).mapToObj(i -> 3L * i).toList());
   }
 
   @Test
