@@ -11,8 +11,9 @@ add_memory_flags() {
   flags+=("-Xms$((mib * 3 / 8))m" "-Xmx$((mib * 5 / 8))m" "-XX:MaxDirectMemorySize=$((mib / 16 > 48 ? mib / 16 : 48))m")
   # The heap grows beyond its first size only for live data, such as leases, sessions and connections at their limits.
   flags+=(-XX:GCTimeRatio=1)
-  # Page faults in untouched heap would double a pause. The smallest replicas, as in `up`, start sooner and smaller without it.
-  if ((mib > 512)); then flags+=(-XX:+AlwaysPreTouch); fi
+  # Page faults would double a pause. So the heap is touched at the start, and keeps room for survivors instead of growing
+  # during a pause. The smallest replicas, as in `up`, have no memory to spare for that.
+  if ((mib > 512)); then flags+=(-XX:+AlwaysPreTouch -XX:G1ReservePercent=25); fi
 }
 
 # Prints the memory for these arguments, in MiB. The server refuses a size that is malformed or too small.
