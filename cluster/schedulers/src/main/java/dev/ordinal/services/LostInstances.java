@@ -1,8 +1,8 @@
 package dev.ordinal.services;
 
 import com.google.common.collect.ImmutableSortedSet;
+import dev.ordinal.manager.catalog.InstanceRoster;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.Roster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.Situation;
@@ -27,8 +27,8 @@ final class LostInstances {
   private final Map<String, Known> known = new HashMap<>();
 
   /** A result that holds while the same instances are unavailable, and no further one is lost. */
-  private record Known(Roster roster, SortedSet<String> givenUp, long throughMillis) {
-    boolean holds(Roster other, long now) {
+  private record Known(InstanceRoster roster, SortedSet<String> givenUp, long throughMillis) {
+    boolean holds(InstanceRoster other, long now) {
       return now <= throughMillis
           && roster.instances().size() == other.instances().size()
           && roster.unavailable().equals(other.unavailable());
@@ -36,7 +36,7 @@ final class LostInstances {
   }
 
   /** Returns the situation of {@code cluster}. It reads only the unavailable instances. */
-  Situation situation(String cluster, Roster roster, Health health) {
+  Situation situation(String cluster, InstanceRoster roster, Health health) {
     long now = health.now().millis();
     Known last = known.get(cluster);
     Known result =
@@ -47,7 +47,7 @@ final class LostInstances {
     return new Situation(roster.instances(), result.givenUp(), health);
   }
 
-  private Known look(String cluster, Roster roster, long now) {
+  private Known look(String cluster, InstanceRoster roster, long now) {
     Map<String, Long> before = withoutAgent.getOrDefault(cluster, Map.of());
     boolean isManaged = roster.hasAgents();
     Map<String, Long> since = new HashMap<>();

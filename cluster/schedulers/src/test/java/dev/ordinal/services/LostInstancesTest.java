@@ -2,8 +2,8 @@ package dev.ordinal.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.catalog.InstanceRoster;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.Roster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.scheduler.chain.Free;
@@ -35,7 +35,8 @@ class LostInstancesTest {
   private SortedSet<String> givenUp(int seconds, boolean firstConnected, boolean secondConnected) {
     return lost.situation(
             "default",
-            Roster.of(List.of(instance("a", firstConnected), instance("b", secondConnected))),
+            InstanceRoster.of(
+                List.of(instance("a", firstConnected), instance("b", secondConnected))),
             new Health(new Moment(seconds * 1_000L), Health.HEALTHY_AFTER))
         .givenUp();
   }

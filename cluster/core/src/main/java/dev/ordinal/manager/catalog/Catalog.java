@@ -173,8 +173,8 @@ public class Catalog {
             .toList());
   }
 
-  public Roster roster(String cluster) {
-    return Roster.of(instanceStates(cluster));
+  public InstanceRoster roster(String cluster) {
+    return InstanceRoster.of(instanceStates(cluster));
   }
 
   /** The room held on a cluster's instances, by holder and instance. */

@@ -158,7 +158,7 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     }
 
     @Override
-    public Roster roster(String cluster) {
+    public InstanceRoster roster(String cluster) {
       return index(cluster).roster();
     }
 

@@ -68,8 +68,8 @@ record ClusterIndex(
         groups);
   }
 
-  Roster roster() {
-    return new Roster(Maps.transformValues(instances, Entry::planned), unavailable);
+  InstanceRoster roster() {
+    return new InstanceRoster(Maps.transformValues(instances, Entry::planned), unavailable);
   }
 
   /** Reuses the parts that have not changed. */

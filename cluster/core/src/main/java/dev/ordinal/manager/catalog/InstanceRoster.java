@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * @param instances by ID, in the form that placement uses
  * @param unavailable those that are not active, or whose agent is not connected
  */
-public record Roster(
+public record InstanceRoster(
     SortedMap<String, Instance> instances, SortedMap<String, InstanceState> unavailable) {
-  public static Roster of(List<InstanceState> states) {
-    Roster roster = new Roster(new TreeMap<>(), new TreeMap<>());
+  public static InstanceRoster of(List<InstanceState> states) {
+    InstanceRoster roster = new InstanceRoster(new TreeMap<>(), new TreeMap<>());
     for (InstanceState state : states) {
       roster.instances.put(state.id(), state.forPlacement());
       if (!state.isAvailable()) {
