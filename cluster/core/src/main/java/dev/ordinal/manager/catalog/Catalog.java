@@ -246,7 +246,8 @@ public class Catalog {
     return group(cluster, group).live().size();
   }
 
-  private Stream<Task> tasks(String cluster, Stream<String> ids) {
+  /** The tasks with these IDs, which must exist. */
+  public Stream<Task> tasks(String cluster, Stream<String> ids) {
     return ids.map(id -> task(cluster, id).orElseThrow().value());
   }
 
@@ -493,7 +494,7 @@ public class Catalog {
     return view.scan(range).map(row -> versioned(row, type));
   }
 
-  private <T> Versioned<T> versioned(Row row, Class<T> type) {
+  <T> Versioned<T> versioned(Row row, Class<T> type) {
     return new Versioned<>(documents.read(row, type), row.modifiedAt().value());
   }
 }

@@ -8,14 +8,10 @@ import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
-import dev.ordinal.manager.model.ContainerInstance;
-import dev.ordinal.scheduler.chain.Fleet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +40,7 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
       Mirror.View view, TreePMap<String, ClusterIndex> clusters, Touched touched) {}
 
   /** The state up to the last event. */
-  Catalog catalog() {
+  IndexedCatalog catalog() {
     return catalog(known.view());
   }
 
@@ -52,22 +48,27 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
    * A state that includes {@code heard}, whose events were all handled here. Its order ID may be
    * higher than that of the last event if nothing changed in between.
    */
-  Catalog catalog(Mirror.View heard) {
+  IndexedCatalog catalog(Mirror.View heard) {
     Known now = known;
     boolean isNewer = now.view().order().isBefore(heard.order());
-    return new Indexed(isNewer ? heard : now.view(), documents, now.clusters());
+    return new IndexedCatalog(isNewer ? heard : now.view(), documents, now.clusters());
   }
 
   /** Derives the state at {@code order} from {@code near}, unless that has another history. */
   CatalogMove move(OrdinalClient client, Catalog near, OrderId order) {
     Catalog now = catalog();
-    if (!(near instanceof Indexed from) || !near.view().history().equals(now.view().history())) {
+    if (!(near instanceof IndexedCatalog from)
+        || !near.view().history().equals(now.view().history())) {
       return new CatalogMove(move(client, now, order).catalog(), Touched.all(order.value()));
     }
     PastView past = PastView.read(client, from.view(), order);
-    IndexUpdate update = update(from.clusters, from.view()::get, past);
-    past.changedKeys().forEach(key -> update.changed(key, past.get(key).orElse(null)));
-    return new CatalogMove(new Indexed(past, documents, update.finish()), update.touched());
+    IndexUpdate update = update(from, past);
+    return new CatalogMove(new IndexedCatalog(past, documents, update.finish()), update.touched());
+  }
+
+  /** The state of {@code past}, which was derived from the view of {@code from}. */
+  IndexedCatalog move(IndexedCatalog from, PastView past) {
+    return new IndexedCatalog(past, documents, update(from, past).finish());
   }
 
   /** What the last event changed. */
@@ -113,58 +114,16 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     return new Known(view, update.finish(), update.touched());
   }
 
+  private IndexUpdate update(IndexedCatalog from, PastView past) {
+    IndexUpdate update = update(from.indexes(), from.view()::get, past);
+    past.changedKeys().forEach(key -> update.changed(key, past.get(key).orElse(null)));
+    return update;
+  }
+
   private IndexUpdate update(
       TreePMap<String, ClusterIndex> clusters,
       Function<Key, Optional<Row>> before,
       Mirror.View after) {
     return new IndexUpdate(clusters, before, new Catalog(after, documents), rankings);
-  }
-
-  /** A catalog that answers from the indexes. */
-  private static final class Indexed extends Catalog {
-    private final TreePMap<String, ClusterIndex> clusters;
-
-    Indexed(Mirror.View view, Documents documents, TreePMap<String, ClusterIndex> clusters) {
-      super(view, documents);
-      this.clusters = clusters;
-    }
-
-    private ClusterIndex index(String cluster) {
-      return clusters.getOrDefault(cluster, ClusterIndex.EMPTY);
-    }
-
-    @Override
-    public Optional<InstanceState> instanceState(String cluster, String instance) {
-      return Optional.ofNullable(index(cluster).instances().get(instance))
-          .map(ClusterIndex.Entry::state);
-    }
-
-    @Override
-    public Optional<ContainerInstance> instance(String cluster, String instance) {
-      return instanceState(cluster, instance)
-          .map(InstanceState::instance)
-          .or(() -> super.instance(cluster, instance));
-    }
-
-    @Override
-    public Stream<InstanceState> instanceStatesFrom(String cluster, String first) {
-      return index(cluster).instances().tailMap(first, true).values().stream()
-          .map(ClusterIndex.Entry::state);
-    }
-
-    @Override
-    public Fleet fleet(String cluster) {
-      return index(cluster).fleet();
-    }
-
-    @Override
-    public InstanceRoster roster(String cluster) {
-      return index(cluster).roster();
-    }
-
-    @Override
-    NavigableMap<String, TaskGroup> taskGroups(String cluster) {
-      return index(cluster).groups();
-    }
   }
 }

@@ -219,6 +219,13 @@ public final class ClusterStore implements AutoCloseable {
     return index.move(client, near, OrderId.of(order));
   }
 
+  /** Starts an index of the past that takes about {@code bytesMax} of heap at most. */
+  public <T> CatalogHistory<T> history(TaskSummarizer<T> summarizer, long bytesMax) {
+    CatalogHistory<T> history = new CatalogHistory<>(client, index, summarizer, bytesMax);
+    mirror.listen(history::record);
+    return history;
+  }
+
   /** Whether the store still has all changes after {@code order}. */
   public boolean hasAllAfter(long order) {
     RetainedRange retained = client.retention().status().range();

@@ -1,12 +1,10 @@
 package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.Iterators;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
@@ -15,7 +13,6 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,9 +32,6 @@ final class PastView implements Mirror.View {
   /** Beyond this distance, reading all rows is cheaper than reading the journal. */
   private static final long RECORDS_MAX = 200_000;
 
-  private static final int KEYS_IN_READ = 500;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-
   private final ReadView mirrored;
   private final OrderId order;
 
@@ -46,7 +40,7 @@ final class PastView implements Mirror.View {
 
   private final List<Key> changedKeys;
 
-  private PastView(ReadView near, OrderId order, Map<Key, Optional<Row>> changes) {
+  PastView(ReadView near, OrderId order, Map<Key, Optional<Row>> changes) {
     this.order = order;
     this.changedKeys = List.copyOf(changes.keySet());
     if (near instanceof PastView past) {
@@ -107,20 +101,18 @@ final class PastView implements Mirror.View {
             existing.add(change.key());
           }
         });
-    Snapshot past = client.snapshot(Consistency.at(after));
-    for (List<Key> keys : Lists.partition(existing, KEYS_IN_READ)) {
-      past.getAll(keys).forEach((key, row) -> changes.put(key, Optional.of(row)));
-    }
+    PastReads.rows(client, after, existing)
+        .forEach((key, row) -> changes.put(key, Optional.of(row)));
     return changes;
   }
 
   private static void forEachChange(
       OrdinalClient client, OrderId after, OrderId through, BiConsumer<Change, OrderId> reader) {
-    new JournalRange(after, through, List.of(Keys.ROOT))
-        .forEach(
-            client,
-            PATIENCE,
-            (record, _) -> record.changes().forEach(each -> reader.accept(each, record.order())));
+    PastReads.records(
+        client,
+        after,
+        through,
+        record -> record.changes().forEach(each -> reader.accept(each, record.order())));
   }
 
   /** The rows of {@code past} that differ from {@code near}. */

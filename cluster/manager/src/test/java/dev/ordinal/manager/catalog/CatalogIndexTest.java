@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import static dev.ordinal.manager.catalog.RandomChanges.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Key;
@@ -7,17 +8,14 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.DirectApi;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,26 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The indexes, which follow each change, say the same as the rows. */
 class CatalogIndexTest {
-  private static final String CLUSTER = "changing";
 
   @TempDir private static Path folder;
   private static TestCluster store;
   private static DirectApi api;
-
-  private final Random random = new Random(39);
-  private final List<String> instances = new ArrayList<>();
 
   @BeforeAll
   static void start() {
     store = TestCluster.start(folder, 1);
     api = new DirectApi(store.addresses());
     api.define("app", 10);
-    api.call(
-        "RegisterTaskDefinition",
-        """
-        {'family': 'web', 'containerDefinitions': [{'name': 'app', 'image': 'any', 'memory': 10,
-          'portMappings': [{'containerPort': 80, 'hostPort': 80}]}]}
-        """);
   }
 
   @AfterAll
@@ -55,10 +43,10 @@ class CatalogIndexTest {
 
   @Test
   void thePresentThePastAndAFreshLoadAgreeWithTheRows() {
-    api.call("CreateCluster", "{'clusterName': '%s'}".formatted(CLUSTER));
+    RandomChanges changes = new RandomChanges(api, 39);
     List<Catalog> history = new ArrayList<>();
     for (int step = 0; step < 64; step++) {
-      change(step < 3 ? 0 : random.nextInt(12));
+      changes.next();
       history.add(api.store().current());
       assertSame(history.getLast(), plain(history.getLast()));
     }
@@ -69,47 +57,6 @@ class CatalogIndexTest {
     }
     try (ClusterStore fresh = new ClusterStore(api.client())) {
       assertSame(fresh.current(), history.getLast());
-    }
-  }
-
-  private void change(int kind) {
-    switch (kind) {
-      case 0 -> instances.add(api.addInstance(CLUSTER, "zone-" + random.nextInt(2), 100));
-      case 1, 2 ->
-          api.run(
-              CLUSTER,
-              "'taskDefinition': '%s', 'count': 3, 'group': 'g%d'"
-                  .formatted(kind == 1 ? "app" : "web", random.nextInt(3)));
-      case 3, 4 -> onTask(id -> api.report(CLUSTER, id, "RUNNING"));
-      case 5 -> onTask(id -> api.report(CLUSTER, id, "STOPPED"));
-      case 6 -> onTask(id -> call("StopTask", "'task': '%s'", id));
-      case 7 -> api.store().forget(new Moment(random.nextBoolean() ? 0 : Long.MAX_VALUE));
-      case 8 -> onInstance(id -> api.presence().gone(CLUSTER, id, "test"));
-      case 9 -> onInstance(id -> api.presence().connected(CLUSTER, id, "test"));
-      case 10 ->
-          onInstance(
-              id -> call("PutAttributes", "'attributes': [{'name': 'new', 'targetId': '%s'}]", id));
-      default ->
-          onInstance(id -> {
-            call("DeregisterContainerInstance", "'containerInstance': '%s', 'force': true", id);
-            instances.remove(id);
-            change(0);
-          });
-    }
-  }
-
-  private static void call(String operation, String fields, String id) {
-    api.call(operation, "{'cluster': '" + CLUSTER + "', " + fields.replace("%s", id) + "}");
-  }
-
-  private void onInstance(Consumer<String> change) {
-    change.accept(instances.get(random.nextInt(instances.size())));
-  }
-
-  private void onTask(Consumer<String> change) {
-    List<String> ids = api.store().current().tasks(CLUSTER).map(task -> task.value().id()).toList();
-    if (!ids.isEmpty()) {
-      change.accept(ids.get(random.nextInt(ids.size())));
     }
   }
 

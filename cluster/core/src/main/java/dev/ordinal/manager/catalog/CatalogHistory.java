@@ -1,0 +1,161 @@
+package dev.ordinal.manager.catalog;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.client.Change;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Timeline;
+import dev.ordinal.client.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An index of the clusters' past, with which a distant moment costs about as much as a near one. It
+ * records what each transaction replaces, and {@link #maintain} extends that back to the store's
+ * floor. At its limit it drops the oldest moments. Thread-safe.
+ *
+ * @param <T> what it keeps of an earlier version of a task; about 150 bytes
+ */
+public final class CatalogHistory<T> {
+  /** The limit of the cache of earlier rows, such as those of services. */
+  private static final int CACHE_BYTES = 16 << 20;
+
+  private static final int CACHED_ROW_BYTES = 300;
+
+  private final OrdinalClient client;
+  private final CatalogIndex index;
+  private final TaskSummarizer<T> summarizer;
+  private final long bytesMax;
+
+  /** The state after the newest transaction of the log. */
+  private IndexedCatalog latest;
+
+  private UndoLog<T> log = UndoLog.startingAt(Long.MAX_VALUE);
+  private Cache<Map.Entry<Key, OrderId>, Row> rows = newCache();
+
+  /** Null once it has reached the floor or the limit. */
+  private @Nullable Backfill<T> backfill;
+
+  /**
+   * What the index covers.
+   *
+   * @param oldest the order ID of its oldest moment
+   * @param growing whether it is still being extended to older ones
+   * @param bytes an estimate of the heap that it takes
+   */
+  public record Coverage(long oldest, boolean growing, long bytes, long bytesMax) {}
+
+  CatalogHistory(
+      OrdinalClient client, CatalogIndex index, TaskSummarizer<T> summarizer, long bytesMax) {
+    if (bytesMax < 0) {
+      throw new IllegalArgumentException("the limit must be 0 bytes or more, not " + bytesMax);
+    }
+    this.client = client;
+    this.index = index;
+    this.summarizer = summarizer;
+    this.bytesMax = bytesMax;
+    this.latest = index.catalog();
+  }
+
+  private static Cache<Map.Entry<Key, OrderId>, Row> newCache() {
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        .maximumWeight(CACHE_BYTES)
+        .<Map.Entry<Key, OrderId>, Row>weigher((_, row) ->
+            CACHED_ROW_BYTES + (row.content() instanceof Value value ? value.size() : 0))
+        .build();
+  }
+
+  /** Records an event that the {@link CatalogIndex} has handled. */
+  synchronized void record(MirrorEvent event) {
+    IndexedCatalog before = latest;
+    latest = index.catalog();
+    UndoLog<T> earlier = log;
+    log = UndoLog.startingAt(latest.order()); // So a failure below leaves no gap.
+    if (event instanceof MirrorEvent.Changed(_, _, List<Change> changes)) {
+      UndoRecord<T> undo =
+          UndoRecord.of(latest.order(), changes, before, before.view()::get, summarizer);
+      log = earlier.with(undo).within(bytesMax);
+    } else {
+      // The mirror has missed transactions, or the store has another history.
+      rows = newCache();
+      backfill = new Backfill<>(client, index, summarizer, latest);
+    }
+  }
+
+  public synchronized Coverage coverage() {
+    return new Coverage(log.oldest(), backfill != null, log.bytes(), bytesMax);
+  }
+
+  /**
+   * The state at {@code order}; empty if the index does not cover it. This does not check whether
+   * the store still retains it.
+   *
+   * @param present a later state of the local copy
+   */
+  public synchronized Optional<RewoundCatalog<T>> at(long order, Catalog present) {
+    if (!(present instanceof IndexedCatalog later)
+        || !later.view().history().equals(latest.view().history())
+        || order < log.oldest()
+        || order > later.order()
+        || later.order() > latest.order()) {
+      return Optional.empty();
+    }
+    RewoundView view =
+        new RewoundView(client, later.view(), OrderId.of(order), log.versions(), rows);
+    return Optional.of(new RewoundCatalog<>(view, later, log));
+  }
+
+  /**
+   * Drops the moments below the store's floor, and indexes one batch of older transactions if the
+   * index is still growing. For one thread.
+   *
+   * @throws OrdinalException if the store does not answer; the next call goes on
+   */
+  public void maintain() {
+    try {
+      Timeline.Span retained = client.timeline().retained();
+      Backfill<T> work = trim(retained);
+      if (work != null) {
+        long from = work.position();
+        extend(work, from, work.next(retained.oldest().order().value()));
+      }
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.INVALID) {
+        throw failure;
+      }
+      endBackfill(); // A store of release 0.2.0 has no timeline.
+    }
+  }
+
+  private synchronized void endBackfill() {
+    backfill = null;
+  }
+
+  /** Returns the backfill if it has more to do. */
+  private synchronized @Nullable Backfill<T> trim(Timeline.Span retained) {
+    if (!retained.history().equals(latest.view().history())) {
+      return null;
+    }
+    long floor = retained.oldest().order().value();
+    log = log.since(floor);
+    if (backfill != null && (log.oldest() == floor || log.oldest() != backfill.position())) {
+      endBackfill();
+    }
+    return backfill;
+  }
+
+  /** A reload or the limit may have moved the start of the log away from the batch. */
+  private synchronized void extend(Backfill<T> work, long from, List<UndoRecord<T>> records) {
+    if (work.equals(backfill) && log.oldest() == from) {
+      log = log.backTo(work.position(), records).within(bytesMax);
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Row;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reduces stored tasks to what a program keeps of each. It skips rows that are not tasks, so that
+ * such a row hides no other.
+ */
+public final class TaskSummarizer<T> {
+  private final Function<Versioned<Task>, T> summary;
+
+  public TaskSummarizer(Function<Versioned<Task>, T> summary) {
+    this.summary = summary;
+  }
+
+  /** The summaries of all tasks of a cluster, by ID. */
+  public Stream<T> all(Catalog catalog, String cluster) {
+    return catalog
+        .view()
+        .scan(Keys.TASKS.under(cluster))
+        .flatMap(row -> of(row, catalog.documents()).stream());
+  }
+
+  public Optional<T> find(Catalog catalog, String cluster, String id) {
+    try {
+      return catalog
+          .view()
+          .get(Keys.TASKS.key(cluster, id))
+          .flatMap(row -> of(row, catalog.documents()));
+    } catch (EcsException invalidId) {
+      return Optional.empty();
+    }
+  }
+
+  Optional<T> of(Row row, Documents documents) {
+    try {
+      Task task = documents.read(row, Task.class);
+      return row.key().equals(Keys.TASKS.key(task.clusterName(), task.id()))
+          ? Optional.of(summary.apply(new Versioned<>(task, row.modifiedAt().value())))
+          : Optional.empty();
+    } catch (RuntimeException malformed) {
+      return Optional.empty();
+    }
+  }
+}

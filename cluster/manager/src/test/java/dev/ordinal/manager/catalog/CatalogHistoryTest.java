@@ -1,0 +1,199 @@
+package dev.ordinal.manager.catalog;
+
+import static dev.ordinal.manager.catalog.RandomChanges.CLUSTER;
+import static dev.ordinal.manager.catalog.RandomChanges.NOTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.testing.DirectApi;
+import dev.ordinal.server.testing.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** At every order ID that it covers, the history index says the same as a snapshot of the store. */
+class CatalogHistoryTest {
+  private static final int BATCHES_MAX = 100;
+
+  private TestCluster store;
+  private DirectApi api;
+  private RandomChanges changes;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    store = TestCluster.start(folder, 1);
+    api = new DirectApi(store.addresses());
+    changes = new RandomChanges(api, 38);
+  }
+
+  @AfterEach
+  void stop() {
+    api.close();
+    store.close();
+  }
+
+  @Test
+  void itCoversWhatItSawAndWhatItReadBackwards() {
+    long start = change(60).order();
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog outdated = change(40);
+    assertThat(history.coverage().oldest()).isEqualTo(start);
+
+    history.maintain();
+    Catalog _ = change(10);
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isZero();
+    assertExact(history, outdated);
+  }
+
+  @Test
+  void atItsLimitItKeepsTheNewestMoments() {
+    Catalog first = change(50);
+    CatalogHistory<Versioned<Task>> history = history(12_000);
+    complete(history);
+    assertThat(history.coverage().oldest()).isStrictlyBetween(0L, first.order());
+    assertExact(history, first);
+
+    Catalog second = change(50);
+
+    assertThat(history.coverage().bytes()).isBetween(1L, 12_000L);
+    assertThat(history.coverage().oldest()).isStrictlyBetween(first.order(), second.order());
+    assertExact(history, second);
+  }
+
+  @Test
+  void aLimitThatIsReachedBeforeTheBackfillLeavesNoGap() {
+    long start = change(10).order();
+    CatalogHistory<Versioned<Task>> history = history(8_000);
+    Catalog present = change(40);
+
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isGreaterThan(start);
+    assertExact(history, present);
+  }
+
+  @Test
+  void itEndsAtTheFloorAndFreesAllWhenThatRises() {
+    long floor = change(15).order();
+    Catalog present = change(15);
+    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    complete(history);
+    assertThat(history.coverage().oldest()).isEqualTo(floor);
+    assertExact(history, present);
+
+    var _ = api.client().retention().moveFloor(OrderId.of(present.order()));
+    history.maintain();
+
+    assertThat(history.coverage())
+        .isEqualTo(new CatalogHistory.Coverage(present.order(), false, 0, Long.MAX_VALUE));
+  }
+
+  @Test
+  void itStartsAgainAfterAReload() {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = change(15);
+    complete(history);
+
+    history.record(new MirrorEvent.Loaded((Mirror.View) present.view()));
+
+    assertThat(history.at(present.order() - 1, present)).isEmpty();
+    complete(history);
+    assertThat(history.coverage().oldest()).isZero();
+    assertExact(history, present);
+  }
+
+  @Test
+  void itReadsPastRecordsThatExceedABatchAndRowsOfOtherForms() {
+    Catalog before = change(10);
+    for (String key : List.of("ecs/", "ecs/free", "ecs/tasks/changing/x", "ecs/instances/x/y")) {
+      put(key, Value.of("?"));
+      put(key, Value.of("{}"));
+    }
+    for (int i = 0; i < 16; i++) {
+      put("ecs/large/row", Value.of(new byte[Value.BYTES_MAX - i]));
+    }
+    Catalog present = api.store().current();
+    CatalogHistory<Versioned<Task>> history = history(100_000);
+
+    history.maintain();
+    assertThat(history.coverage().oldest()).isGreaterThan(present.order() - 16);
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isZero();
+    assertThat(history.at(before.order(), present).orElseThrow().instanceStates(CLUSTER))
+        .isEqualTo(before.instanceStates(CLUSTER));
+  }
+
+  private void put(String key, Value value) {
+    api.client().commit(Transaction.blind().put(Key.of(key), value).build()).orThrow();
+  }
+
+  private Catalog change(int steps) {
+    IntStream.range(0, steps).forEach(_ -> changes.next());
+    Catalog _ = api.store().current();
+    return api.store().latest();
+  }
+
+  private CatalogHistory<Versioned<Task>> history(long bytesMax) {
+    CatalogHistory<Versioned<Task>> history =
+        api.store().history(new TaskSummarizer<>(task -> task), bytesMax);
+    long _ = api.store().awaitWatchers();
+    return history;
+  }
+
+  private static void complete(CatalogHistory<?> history) {
+    for (int batch = 0; batch < BATCHES_MAX && history.coverage().growing(); batch++) {
+      history.maintain();
+    }
+    assertThat(history.coverage().growing()).isFalse();
+  }
+
+  private void assertExact(CatalogHistory<Versioned<Task>> history, Catalog present) {
+    long oldest = history.coverage().oldest();
+    assertThat(history.at(oldest - 1, present)).isEmpty();
+    for (long order = oldest; order <= present.order(); order++) {
+      RewoundCatalog<Versioned<Task>> past = history.at(order, present).orElseThrow();
+      Catalog expected = stored(OrderId.of(order), present.documents());
+      assertThat(contents(past)).as("order ID %d", order).isEqualTo(contents(expected));
+      Stream<Versioned<Task>> unchanged =
+          present.tasks(CLUSTER).filter(task -> task.version() <= past.order());
+      assertThat(Stream.concat(unchanged, past.replacedTasks(CLUSTER).stream()))
+          .containsExactlyInAnyOrderElementsOf(expected.tasks(CLUSTER).toList());
+    }
+  }
+
+  private Catalog stored(OrderId order, Documents documents) {
+    return new Catalog(api.client().snapshot(Consistency.at(order)), documents);
+  }
+
+  private static List<Object> contents(Catalog state) {
+    List<InstanceState> instances = state.instanceStates(CLUSTER);
+    Optional<String> first = instances.stream().findFirst().map(InstanceState::id);
+    return List.of(
+        instances,
+        first.flatMap(id -> state.instanceState(CLUSTER, id)),
+        first.map(id -> state.tasksOn(CLUSTER, id)),
+        state.forPlacement(CLUSTER),
+        state.clusters(),
+        ServiceRecords.find(state, CLUSTER, "shop"),
+        state.definitions("app"),
+        state.all(NOTES),
+        state.count(CLUSTER, ClusterCounter.PENDING));
+  }
+}
