@@ -2,6 +2,7 @@ package dev.ordinal.browser;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Streams;
 import com.google.common.math.Quantiles;
@@ -46,9 +47,12 @@ class ConsoleSpeedTest {
   private static final int STORE_PORT = 17_411;
 
   private static final int WARM_UP_ROUNDS = 3;
+  private static final int STOPPED_AN_INSTANCE = 5;
   private static final int LOADS = 3;
   private static final int EARLIER_REPLACEMENTS = 200;
   private static final long REPLACEMENT_MILLIS = 200;
+  private static final Duration LOAD_WARM_UP = Duration.ofMinutes(1);
+  private static final Duration START_MAX = Duration.ofMinutes(15);
   private static final Duration SETTLING = Duration.ofMillis(500);
 
   private final int instances = Integer.getInteger("ordinal.instances", 0);
@@ -67,6 +71,7 @@ class ConsoleSpeedTest {
         LargeCluster cluster = new LargeCluster(store.addresses(), instances);
         ScheduledExecutorService churn = Executors.newSingleThreadScheduledExecutor()) {
       cluster.fill();
+      cluster.age(Integer.getInteger("ordinal.stopped", STOPPED_AN_INSTANCE * instances));
       IntStream.range(0, EARLIER_REPLACEMENTS).forEach(_ -> cluster.replaceATask());
       Future<?> replacing =
           churn.scheduleWithFixedDelay(
@@ -95,22 +100,45 @@ class ConsoleSpeedTest {
                 "--listen=127.0.0.1:0");
         Chromium browser = new Chromium(console.urlAfter("ready at"));
         CommitLoad load = new CommitLoad(store)) {
-      browser.open("/", "CPU reserved");
+      browser.open("/");
+      awaitPulse(browser, "history != null");
       note("s until a new console has the cluster", (System.nanoTime() - start) / 1e9);
+      awaitPulse(browser, "history.growing === false");
+      note("s until it has indexed the history", (System.nanoTime() - start) / 1e9);
+      note(
+          "MiB of that index",
+          ((Number) pulse(browser, "history.bytes")).doubleValue() / (1 << 20));
       measurePages(browser, cluster);
       assertThat(browser.errors()).isEmpty();
       measureCommits(load, console, browser);
     }
   }
 
+  private static Object pulse(Chromium browser, String field) {
+    return requireNonNull(
+        browser.run(
+            "return fetch('/api/pulse').then((reply) => reply.json()).then((pulse) => pulse."
+                + field
+                + ")"));
+  }
+
+  private static void awaitPulse(Chromium browser, String condition) {
+    await()
+        .atMost(START_MAX)
+        .pollInterval(Duration.ofSeconds(1))
+        .pollInSameThread()
+        .until(() -> (Boolean) pulse(browser, condition));
+  }
+
   private void measurePages(Chromium browser, LargeCluster cluster) throws IOException {
     browser.beforeEachPage(Chromium.resource("stopwatch.js"));
     browser.leave();
     browser.open("/");
-    // The JVMs compile meanwhile. The jump is short, so that the measured one finds no cached
-    // moment nearby.
+    String interactions =
+        "return stopwatch.interactions(%d, %d)".formatted(cluster.orderAt(1), cluster.orderAt(95));
+    // The JVMs compile meanwhile. Each round jumps to other moments, so that none is cached.
     for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-      Object _ = browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(99));
+      Object _ = browser.run(interactions);
     }
     for (String page : List.of("/", "/cluster", "/services", "/tasks")) {
       List<Double> times = new ArrayList<>();
@@ -122,10 +150,7 @@ class ConsoleSpeedTest {
       note("ms to load " + page, times);
       browser.photograph(Path.of("target/pictures/large-%s.png".formatted(page.substring(1))));
     }
-    for (Object each :
-        (List<?>)
-            requireNonNull(
-                browser.run("return stopwatch.interactions(arguments[0])", cluster.orderAt(50)))) {
+    for (Object each : (List<?>) requireNonNull(browser.run(interactions))) {
       Map<?, ?> result = (Map<?, ?>) each;
       List<?> times = (List<?>) requireNonNull(result.get("times"));
       note("ms to " + result.get("name"), times.stream().map(Number.class::cast).toList());
@@ -136,7 +161,7 @@ class ConsoleSpeedTest {
   private void measureCommits(CommitLoad load, OrdinalProcess console, Chromium browser)
       throws Exception {
     browser.open("/cluster", "Instances");
-    double _ = load.rate(window.multipliedBy(3)); // warms up
+    double _ = load.rate(LOAD_WARM_UP);
     List<Double> open = new ArrayList<>();
     List<Double> paused = new ArrayList<>();
     List<ProcessHandle> viewer =

@@ -9,6 +9,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.local.Leaders;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -186,5 +187,39 @@ class ConsoleWalkTest {
     browser.open("/key?name=ecs/definitions/web/0000000001", "DATABASE_PASSWORD", "(hidden)");
     browser.open("/leases");
     check("Ends in", "ecs/");
+  }
+
+  @Test
+  void aLongListOfChangesHasPages() {
+    Transaction.Builder many = Transaction.blind();
+    IntStream.range(100, 350).forEach(i -> many.put(Key.of("paged/" + i), Value.of("x")));
+    long before = cloud.client().snapshot().order().value();
+    cloud.client().commit(many.build()).orThrow();
+
+    browser.open("/data?prefix=paged/&since=" + before, "1–20 of the first 200");
+    browser.clickFirst(".changes + .pager button:last-child");
+
+    check("250 keys changed", "21–40 of the first 200");
+  }
+
+  @Test
+  void aLinkThatIsFollowedRightAfterTypingIsNotUndone() {
+    browser.open("/services", "crash");
+
+    // It runs the timers of the typing between the change of the address and its event.
+    Object address =
+        browser.run(
+            """
+            const [real, timers] = [setTimeout, []];
+            window.setTimeout = (work) => void timers.push(work);
+            document.querySelector('[type=search]').dispatchEvent(new Event('input'));
+            window.setTimeout = real;
+            location.hash = '/jobs';
+            timers.forEach((work) => work());
+            return location.hash;
+            """);
+
+    assertThat(address).isEqualTo("#/jobs");
+    browser.see("nightly");
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
 import dev.ordinal.manager.api.ApiContext;
@@ -34,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -77,17 +80,27 @@ final class LargeCluster implements AutoCloseable {
     countAsRunning();
   }
 
+  /** Replaces tasks on their instances, as deployments do, until so many have stopped. */
+  void age(int stopped) {
+    Catalog now = store.latest();
+    long missing = stopped - now.tasks(NAME).count() + count(ClusterCounter.RUNNING);
+    Stream<Task> running =
+        now.tasks(NAME).map(Versioned::value).filter(Task::isRunning).limit(Math.max(0, missing));
+    Iterators.partition(running.iterator(), IN_TRANSACTION)
+        .forEachRemaining(some -> replace(some, Task::instanceId));
+  }
+
   private int count(ClusterCounter counter) {
     return Math.toIntExact(store.latest().count(NAME, counter));
   }
 
-  /** An order ID at which about this part of the tasks ran. */
+  /** The order ID by which about this part of the tasks had their last change. */
   long orderAt(int percent) {
     Catalog now = store.latest();
     return (long)
         Quantiles.percentiles()
             .index(percent)
-            .compute(now.tasks(NAME).limit(1_000).map(Versioned::version).toList());
+            .compute(now.tasks(NAME).map(Versioned::version).toList());
   }
 
   private void define() {
@@ -194,11 +207,19 @@ final class LargeCluster implements AutoCloseable {
     store.latest().tasksOn(NAME, anyInstance()).forEach(task -> tasks.add(task.value()));
     String next = anyInstance();
     if (!tasks.isEmpty() && store.latest().tasksOn(NAME, next).size() < 2 * TASKS_AN_INSTANCE) {
-      Task old = tasks.getFirst();
-      store.update(draft -> draft.update(old, old.progress().ended("Replaced", now())));
-      start(List.of(new Place(next, old.group().substring("service:".length()))));
-      countAsRunning();
+      replace(tasks.subList(0, 1), _ -> next);
     }
+  }
+
+  private void replace(List<Task> tasks, Function<Task, String> nextInstance) {
+    store.update(
+        draft -> tasks.forEach(old -> draft.update(old, old.progress().ended("Replaced", now()))));
+    start(tasks.stream().map(old -> new Place(nextInstance.apply(old), service(old))).toList());
+    countAsRunning();
+  }
+
+  private static String service(Task task) {
+    return task.group().substring("service:".length());
   }
 
   private String anyInstance() {

@@ -33,6 +33,15 @@
   const slideBy = (transactions) => set(slider(), Number(slider().value) + transactions, 'input');
   const choose = (place, value) => set(find(`.choice:nth-of-type(${place}) select`), value, 'change');
 
+  /** The golden ratio spreads the moments evenly, each far from the one before. */
+  function farMoment() {
+    localStorage.jumps = Number(localStorage.jumps ?? 0) + 1;
+    const [first, last] = stopwatch.span;
+    return Math.round(first + (last - first) * ((localStorage.jumps * 0.618034) % 1));
+  }
+
+  const jump = () => set(slider(), farMoment(), 'input');
+
   /** Tasks are replaced in three transactions each, and the first ones were started 250 at a time. */
   const INTERACTIONS = [
     ['/tasks', 'turn a page of tasks', () => find('.pager button:last-child').click()],
@@ -46,19 +55,29 @@
     ['/cluster?fit=app', 'regroup the map with a fit', (turn) => choose(1, turn % 2 ? 'zone' : 'type')],
     ['/cluster', 'move Cluster back by 60 transactions', () => slideBy(-60)],
     ['/data', 'open a prefix', (turn) => set(find('[type=search]'), turn % 2 ? 'ecs/' : 'ecs/tasks/default/', 'input')],
-    ['/cluster', 'jump to when half of the tasks ran', () => set(slider(), stopwatch.halfway, 'input'), 1],
-    ['', 'step by 250 tasks there', (turn) => slideBy(turn < 3 ? -1 : 1)],
+    ['/cluster', 'jump far on Cluster', jump],
+    ['', 'step by 250 tasks there', () => slideBy(-1)],
+    ['', 'open an instance there', clickCell],
+    ['/cluster?fit=app', 'jump far with a fit', jump],
+    ['/cluster?since=1', 'compare Cluster with a far moment', () => set(find('.since + input'), farMoment(), 'input')],
+    ['/services', 'jump far on Services', jump],
+    ['/services?since=1', 'compare Services with a far moment', () => set(find('.since + input'), farMoment(), 'input')],
+    ['/service?name=app-7', 'jump far on a service', jump],
+    ['/tasks', 'jump far on Tasks', jump],
+    ['', 'search tasks there', (turn) => set(find('[type=search]'), `app-1${turn}`, 'input')],
+    ['/data', 'jump far on Data', jump],
   ];
 
-  async function interactions(halfway) {
-    stopwatch.halfway = halfway;
+  /** `span` has the first and the last order ID to jump to. */
+  async function interactions(...span) {
+    stopwatch.span = span;
     const results = [];
-    for (const [page, name, act, repeats = REPEATS] of INTERACTIONS) {
+    for (const [page, name, act] of INTERACTIONS) {
       if (page) location.hash = page.includes('?') ? page : `${page}?turn=${results.length}`;
       await painted();
       await settled();
       const times = [];
-      for (let turn = 0; turn < repeats; turn++) {
+      for (let turn = 0; turn < REPEATS; turn++) {
         await new Promise((done) => setTimeout(done, PAUSE_MILLIS));
         const start = performance.now();
         await act(turn);

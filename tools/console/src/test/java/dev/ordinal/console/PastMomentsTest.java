@@ -12,6 +12,7 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,6 +105,23 @@ class PastMomentsTest {
     var _ = client.retention().moveFloor(OrderId.of(floor));
 
     assertThat(tasks("&at=" + floor)).isEqualTo(1);
+  }
+
+  @Test
+  void theIndexGrowsBackToTheFloorAndADroppedMomentIsGone() {
+    String _ = run();
+    long dropped = now();
+    String _ = run();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> visitor.view("pulse").at("/history/oldest").asLong(-1) == 0);
+    assertThat(tasks("&at=" + dropped)).isEqualTo(1);
+
+    var _ = client.retention().moveFloor(OrderId.of(now()));
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> visitor.get("/api/fleet?cluster=default&at=" + dropped).statusCode() == 410);
   }
 
   private int tasks(String moment) {

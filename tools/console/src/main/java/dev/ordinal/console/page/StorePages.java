@@ -17,9 +17,11 @@ import dev.ordinal.console.view.FleetTotals;
 import dev.ordinal.console.view.ReplicaLine;
 import dev.ordinal.console.view.StoreSample;
 import dev.ordinal.console.view.Trouble;
+import dev.ordinal.manager.catalog.CatalogHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The state of the store as a whole: its pulse, the overview, moments, and its schedulers. */
@@ -29,6 +31,7 @@ record StorePages(Sources sources) {
    *
    * @param leader 0 for none
    * @param clusters those that the viewer may read
+   * @param history the index of their past; null if they are not loaded
    */
   record Pulse(
       String identity,
@@ -41,6 +44,7 @@ record StorePages(Sources sources) {
       @Nullable When oldest,
       @Nullable When latest,
       List<String> clusters,
+      CatalogHistory.@Nullable Coverage history,
       boolean demo) {}
 
   /** An order ID, and its time in milliseconds since 1970. */
@@ -77,6 +81,7 @@ record StorePages(Sources sources) {
         retained == null ? null : When.of(retained.oldest()),
         retained == null ? null : When.of(retained.latest()),
         clusters(viewer),
+        history(viewer).orElse(null),
         seesDemo(viewer));
   }
 
@@ -84,6 +89,13 @@ record StorePages(Sources sources) {
     return viewer.may(Right.READ, StoreContents.CLUSTERS)
         ? sources.contents().clusters()
         : List.of();
+  }
+
+  private Optional<CatalogHistory.Coverage> history(Viewer viewer) {
+    return sources
+        .clustersIfLoaded()
+        .filter(_ -> !clusters(viewer).isEmpty())
+        .map(mirror -> mirror.history().coverage());
   }
 
   private boolean seesDemo(Viewer viewer) {

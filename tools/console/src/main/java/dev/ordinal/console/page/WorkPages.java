@@ -7,6 +7,7 @@ import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Comparison;
 import dev.ordinal.console.view.JobLine;
 import dev.ordinal.console.view.Paged;
+import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskDetail;
 import dev.ordinal.console.view.TaskIndex;
@@ -22,11 +23,9 @@ record WorkPages(Sources sources) {
 
   Paged<ServiceViews.Line> services(PageRequest request) {
     String cluster = request.readableCluster();
-    String text = request.text("text");
+    SearchText text = new SearchText(request.text("text"));
     return Paged.of(
-        scene(request).services(cluster).stream()
-            .filter(line -> line.name().contains(text))
-            .toList(),
+        scene(request).services(cluster).stream().filter(line -> text.isIn(line.name())).toList(),
         request.offset());
   }
 
@@ -40,7 +39,7 @@ record WorkPages(Sources sources) {
     String cluster = request.readableCluster();
     Scene scene = scene(request);
     ServiceViews.Line line = line(scene, cluster, request.required("name"));
-    return ServiceViews.detail(scene.catalog(), cluster, line);
+    return ServiceViews.detail(scene.catalog(), cluster, line, scene.tasks(cluster));
   }
 
   static ServiceViews.Line line(Scene scene, String cluster, String name) {

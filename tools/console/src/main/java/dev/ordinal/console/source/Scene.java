@@ -6,15 +6,18 @@ import static java.util.stream.Collectors.toList;
 
 import dev.ordinal.console.view.InstanceIndex;
 import dev.ordinal.console.view.ServiceViews;
+import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The clusters at one order ID. It computes each list when it is first needed, once for all
@@ -32,15 +35,34 @@ public final class Scene {
   private final Map<String, List<ServiceViews.Line>> services = new ConcurrentHashMap<>();
   private final Map<String, TaskIndex> tasks = new ConcurrentHashMap<>();
 
+  /** Makes the task index of a cluster that has inherited none. */
+  private final Function<String, TaskIndex> taskReader;
+
   Scene(Catalog catalog) {
+    this(catalog, cluster -> TaskIndex.of(catalog, cluster));
+  }
+
+  private Scene(Catalog catalog, Function<String, TaskIndex> taskReader) {
     this.catalog = catalog;
+    this.taskReader = taskReader;
+  }
+
+  /** The scene of a state that was rewound from this one. No other is derived from it in turn. */
+  Scene rewoundTo(RewoundCatalog<TaskEntry> past) {
+    Scene rewound = new Scene(past, cluster -> tasks(cluster).rewound(past));
+    rewound.inheritInstances(this);
+    return rewound;
+  }
+
+  private void inheritInstances(Scene other) {
+    inheritedInstances.putAll(other.inheritedInstances);
+    inheritedInstances.putAll(other.instances);
   }
 
   /** The scene of an earlier or later state, in which no other tasks differ than these. */
   Scene movedTo(Catalog other, Set<Name> changedTasks) {
     Scene moved = new Scene(other);
-    moved.inheritedInstances.putAll(inheritedInstances);
-    moved.inheritedInstances.putAll(instances);
+    moved.inheritInstances(this);
     Map<String, OutdatedTasks> known = new HashMap<>(inheritedTasks);
     tasks.forEach((cluster, index) -> known.put(cluster, new OutdatedTasks(index)));
     Map<String, List<String>> changed =
@@ -74,8 +96,7 @@ public final class Scene {
 
   public List<ServiceViews.Line> services(String cluster) {
     return exists(cluster)
-        ? services.computeIfAbsent(
-            cluster, _ -> ServiceViews.lines(catalog, cluster, instances(cluster)))
+        ? services.computeIfAbsent(cluster, _ -> ServiceViews.lines(catalog, cluster))
         : List.of();
   }
 
@@ -90,15 +111,7 @@ public final class Scene {
 
   private TaskIndex readTasks(String cluster) {
     OutdatedTasks other = inheritedTasks.get(cluster);
-    if (other != null) {
-      try {
-        return other.update(catalog);
-      } catch (RuntimeException malformed) {
-        // Later scenes must not inherit the failure: the row may be gone by then, or by now.
-        inheritedTasks.remove(cluster);
-      }
-    }
-    return TaskIndex.of(catalog, cluster);
+    return other == null ? taskReader.apply(cluster) : other.update(catalog);
   }
 
   /** Names come from requests, so only those of clusters get an entry. */

@@ -25,8 +25,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
-  private static final Duration TICK = Duration.ofSeconds(1);
-  private static final int TICKS_UNWATCHED = 5;
+
+  /** Each tick makes nine calls to three replicas, and makes every page draw again. */
+  private static final Duration TICK = Duration.ofSeconds(2);
+
+  private static final int TICKS_UNWATCHED = 3;
 
   /** A viewer counts as present this long after a request. */
   private static final Duration WATCHED = Duration.ofSeconds(10);
@@ -43,6 +46,12 @@ public final class Sources implements AutoCloseable {
   private static final Duration REST_MIN = Duration.ofMillis(500);
   private static final Duration REST_MAX = Duration.ofSeconds(10);
 
+  /** The history index takes at most a fifth of the heap. */
+  private static final long HISTORY_BYTES = Runtime.getRuntime().maxMemory() / 5;
+
+  /** How often a complete history index drops the moments below the store's floor. */
+  private static final Duration TRIM_INTERVAL = Duration.ofSeconds(5);
+
   private final OrdinalClient client;
   private final StoreMonitor monitor;
   private final Authors authors;
@@ -51,10 +60,13 @@ public final class Sources implements AutoCloseable {
   private final boolean keepsMirrors;
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
-          3, Thread.ofPlatform().daemon().name("console-", 1).factory());
+          4, Thread.ofPlatform().daemon().name("console-", 1).factory());
   private volatile StoreContents contents = StoreContents.UNKNOWN;
   private volatile long wantedNanos = System.nanoTime() - KEPT.toNanos();
   private long ticks;
+
+  /** Whether the last batch of the history index has succeeded, and another is due. */
+  private boolean isIndexing;
 
   /**
    * @param keepsMirrors whether the mirrors are loaded at the start and kept without viewers
@@ -63,13 +75,15 @@ public final class Sources implements AutoCloseable {
     this.client = OrdinalClient.builder(store).name("console").mirrorDelay(MIRROR_DELAY).build();
     this.monitor = new StoreMonitor(store);
     this.authors = new Authors(client);
-    this.clusters = new OnDemand<>(() -> new ClusterMirror(client), ClusterMirror::close);
+    this.clusters =
+        new OnDemand<>(() -> new ClusterMirror(client, HISTORY_BYTES), ClusterMirror::close);
     this.demo = new OnDemand<>(() -> new DemoMirror(client), DemoMirror::close);
     this.keepsMirrors = keepsMirrors;
     repeat(this::sample, _ -> TICK);
     repeat(this::survey, _ -> TICK);
     repeat(this::refreshClusters, _ -> REST_MIN);
     repeat(this::refreshDemo, Sources::rest);
+    repeat(this::maintainHistory, work -> isIndexing ? work : TRIM_INTERVAL);
   }
 
   /** Notes that a viewer is present. The first one waits until the contents are known. */
@@ -161,6 +175,18 @@ public final class Sources implements AutoCloseable {
 
   private void refreshClusters() {
     clusters.ifLoaded().ifPresent(ClusterMirror::refresh);
+  }
+
+  /** It rests as long as a batch took, which leaves room for pages and for the store's commits. */
+  private void maintainHistory() {
+    isIndexing = false;
+    clusters
+        .ifLoaded()
+        .map(ClusterMirror::history)
+        .ifPresent(history -> {
+          history.maintain();
+          isIndexing = history.coverage().growing();
+        });
   }
 
   private void refreshDemo() {

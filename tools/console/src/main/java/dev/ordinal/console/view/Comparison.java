@@ -1,18 +1,18 @@
 package dev.ordinal.console.view;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Value;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -54,47 +54,56 @@ public record Comparison(int total, List<Entry> entries) {
   /** One fact that differs; null: it is absent at that moment. */
   public record Field(String name, @Nullable String before, @Nullable String after) {}
 
-  /**
-   * Compares two lists. Equal things are not looked at further.
-   *
-   * @param facts what is shown of a thing, by name and in order
-   */
+  /** Something that is shown of a thing; its value is null if the thing has none. */
+  record Fact<T>(String name, Function<T, @Nullable Object> value) {
+    private @Nullable Object of(@Nullable T thing) {
+      return thing == null ? null : value.apply(thing);
+    }
+
+    private boolean differs(@Nullable T before, @Nullable T after) {
+      return !Objects.equals(of(before), of(after));
+    }
+
+    private Field change(@Nullable T before, @Nullable T after) {
+      return new Field(name, Objects.toString(of(before), null), Objects.toString(of(after), null));
+    }
+  }
+
+  /** Compares the facts of the things in two lists, which are sorted by ID. */
   static <T> Comparison of(
       List<T> before,
       List<T> after,
       Function<T, String> id,
       Function<T, String> name,
-      Function<T, Map<String, String>> facts) {
-    Map<String, T> old = before.stream().collect(Collectors.toMap(id, each -> each));
-    Map<String, T> now = after.stream().collect(Collectors.toMap(id, each -> each));
-    Function<Optional<T>, JsonNode> tree =
-        thing ->
-            thing
-                .map(facts)
-                .<JsonNode>map(JsonMapper.shared()::valueToTree)
-                .orElse(MissingNode.getInstance());
-    List<String> differing =
-        Stream.concat(old.keySet().stream(), now.keySet().stream())
-            .filter(each -> !Objects.equals(old.get(each), now.get(each)))
-            .distinct()
-            .filter(each -> !find(old, each).map(facts).equals(find(now, each).map(facts)))
-            .sorted()
-            .toList();
-    return new Comparison(
-        differing.size(),
-        differing.stream()
-            .limit(ENTRIES_MAX)
-            .map(each ->
-                Entry.of(
-                    each,
-                    find(now, each).or(() -> find(old, each)).map(name).orElseThrow(),
-                    tree.apply(find(old, each)),
-                    tree.apply(find(now, each))))
-            .toList());
+      List<Fact<T>> facts) {
+    PeekingIterator<T> earlier = Iterators.peekingIterator(before.iterator());
+    PeekingIterator<T> later = Iterators.peekingIterator(after.iterator());
+    List<Entry> entries = new ArrayList<>();
+    int total = 0;
+    while (earlier.hasNext() || later.hasNext()) {
+      int order = compareNext(earlier, later, id);
+      T thing = order < 0 ? earlier.peek() : later.peek();
+      T old = order <= 0 ? earlier.next() : null;
+      T now = order >= 0 ? later.next() : null;
+      if (Iterables.any(facts, fact -> fact.differs(old, now)) && total++ < ENTRIES_MAX) {
+        Kind kind = order == 0 ? Kind.CHANGED : order < 0 ? Kind.REMOVED : Kind.ADDED;
+        List<Field> fields =
+            facts.stream()
+                .filter(fact -> fact.differs(old, now))
+                .map(fact -> fact.change(old, now))
+                .toList();
+        entries.add(new Entry(id.apply(thing), name.apply(thing), kind, fields, false));
+      }
+    }
+    return new Comparison(total, entries);
   }
 
-  private static <T> Optional<T> find(Map<String, T> things, String id) {
-    return Optional.ofNullable(things.get(id));
+  /** A list that has ended comes last. */
+  private static <T> int compareNext(
+      PeekingIterator<T> one, PeekingIterator<T> other, Function<T, String> id) {
+    return one.hasNext() && other.hasNext()
+        ? id.apply(one.peek()).compareTo(id.apply(other.peek()))
+        : Boolean.compare(other.hasNext(), one.hasNext());
   }
 
   /** Compares the contents of a key; null: it does not exist. */

@@ -74,10 +74,11 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
   public static FleetMap of(List<Tile> tiles, Choice choice, @Nullable DefinitionFit fit) {
     Grouping by = grouping(tiles, choice);
     SortedMap<String, List<Integer>> members = new TreeMap<>();
+    SearchText text = new SearchText(choice.text());
     int matching = 0;
     for (int i = 0; i < tiles.size(); i++) {
       Tile tile = tiles.get(i);
-      if (tile.name().contains(choice.text()) || tile.id().contains(choice.text())) {
+      if (text.isIn(tile.name()) || text.isIn(tile.id())) {
         String name = by == Grouping.ZONE ? tile.zone() : tile.type();
         members.computeIfAbsent(name, _ -> new ArrayList<>()).add(i);
         matching++;

@@ -1,86 +1,66 @@
 package dev.ordinal.console.view;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.Placed;
-import dev.ordinal.manager.model.TaskStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The tiles of a cluster's instances, and the number of tasks on them by group. The index of
- * another moment is derived from this one, and reads only the instances that differ.
+ * The tiles of a cluster's registered instances. The index of another moment is derived from this
+ * one, and reads only what differs.
  */
+@SuppressWarnings("ReferenceEquality") // What has not changed keeps its object.
 public final class InstanceIndex {
-  public static final InstanceIndex EMPTY = new InstanceIndex(List.of(), HashMultiset.create());
+  public static final InstanceIndex EMPTY = new InstanceIndex(List.of(), List.of());
 
-  /** By ID. */
+  /** The instance of each tile. */
   private final List<Entry> entries;
 
   private final List<Tile> tiles;
-  private final Multiset<Kind> tasks;
 
-  /** A deregistered instance has no tile. */
-  private record Entry(InstanceState state, @Nullable Tile tile) {}
+  private record Entry(InstanceState state, TileTemplate template) {}
 
-  private record Kind(String group, TaskStatus status) {}
-
-  private InstanceIndex(List<Entry> entries, Multiset<Kind> tasks) {
+  private InstanceIndex(List<Entry> entries, List<Tile> tiles) {
     this.entries = entries;
-    this.tiles = entries.stream().map(Entry::tile).filter(Objects::nonNull).toList();
-    this.tasks = tasks;
+    this.tiles = tiles;
   }
 
   /**
    * The index of the same cluster in an earlier or later state, whose instances are sorted by ID.
    */
-  @SuppressWarnings("ReferenceEquality") // An unchanged instance keeps its object.
-  public InstanceIndex movedTo(List<InstanceState> states) {
-    List<Entry> moved = new ArrayList<>(states.size());
-    Multiset<Kind> counted = HashMultiset.create(tasks);
+  public InstanceIndex movedTo(List<InstanceState> others) {
+    List<Entry> registered = new ArrayList<>(others.size());
+    List<Tile> moved = new ArrayList<>(others.size());
     int next = 0;
-    for (InstanceState state : states) {
-      while (next < entries.size() && isOutdated(entries.get(next).state(), state)) {
-        forEachTask(entries.get(next++).state(), counted::remove);
+    for (InstanceState state : others) {
+      while (next < entries.size() && isBefore(entries.get(next).state(), state)) {
+        next++;
       }
-      if (next < entries.size() && entries.get(next).state() == state) {
-        moved.add(entries.get(next++));
-      } else {
-        forEachTask(state, counted::add);
-        moved.add(
-            new Entry(state, state.instance().isRegistered() ? InstanceViews.tile(state) : null));
-      }
-    }
-    for (Entry gone : entries.subList(next, entries.size())) {
-      forEachTask(gone.state(), counted::remove);
-    }
-    return new InstanceIndex(moved, counted);
-  }
-
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean isOutdated(InstanceState known, InstanceState next) {
-    return known != next && known.id().compareTo(next.id()) <= 0;
-  }
-
-  private static void forEachTask(InstanceState state, Consumer<Kind> action) {
-    for (Placed task : state.tasks()) {
-      if (task.isToRun()) {
-        action.accept(new Kind(task.group(), task.lastStatus()));
+      if (next < entries.size() && hasSameRecord(entries.get(next).state(), state)) {
+        Entry known = entries.get(next);
+        boolean isSame = known.state() == state;
+        registered.add(isSame ? known : new Entry(state, known.template()));
+        moved.add(isSame ? tiles.get(next) : known.template().tile(state));
+        next++;
+      } else if (state.instance().isRegistered()) {
+        TileTemplate template = TileTemplate.of(state);
+        registered.add(new Entry(state, template));
+        moved.add(template.tile(state));
       }
     }
+    return new InstanceIndex(registered, Collections.unmodifiableList(moved));
   }
 
-  /** Those of the registered instances, by ID. */
+  private static boolean hasSameRecord(InstanceState one, InstanceState other) {
+    return one == other || one.instance() == other.instance();
+  }
+
+  private static boolean isBefore(InstanceState one, InstanceState other) {
+    return !hasSameRecord(one, other) && one.id().compareTo(other.id()) < 0;
+  }
+
+  /** By ID. */
   public List<Tile> tiles() {
     return tiles;
-  }
-
-  /** The number of a group's tasks that have this status, and were not told to stop. */
-  int tasks(String group, TaskStatus status) {
-    return tasks.count(new Kind(group, status));
   }
 }

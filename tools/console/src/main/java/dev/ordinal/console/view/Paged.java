@@ -2,7 +2,7 @@ package dev.ordinal.console.view;
 
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
 
 /**
  * One page of a long list.
@@ -15,18 +15,26 @@ public record Paged<T>(int total, int offset, int size, List<T> items) {
 
   /** The page that begins at {@code offset}; the last one if the list has become too short. */
   public static <T> Paged<T> of(List<T> all, long offset) {
-    return of(all.stream(), all.size(), offset);
+    return of(_ -> all, all.size(), offset);
   }
 
-  /** The same for a stream of {@code total} items, which is read only to the end of the page. */
-  static <T> Paged<T> of(Stream<T> all, int total, long offset) {
+  /**
+   * The same for {@code total} items that are read only to the end of the page.
+   *
+   * @param first returns the items from the start, at least as many as it is asked for
+   */
+  static <T> Paged<T> of(IntFunction<List<T>> first, int total, long offset) {
     int last = Math.max(0, total - 1) / SIZE * SIZE;
     int start = offset < total ? (int) offset : last;
-    return new Paged<>(
-        total, start, SIZE, all.skip(start).limit(Math.min(SIZE, total - start)).toList());
+    int end = Math.min(total, start + SIZE);
+    return new Paged<>(total, start, SIZE, List.copyOf(first.apply(end).subList(start, end)));
   }
 
   <R> Paged<R> map(Function<T, R> shown) {
-    return new Paged<>(total, offset, size, items.stream().map(shown).toList());
+    return with(items.stream().map(shown).toList());
+  }
+
+  <R> Paged<R> with(List<R> shown) {
+    return new Paged<>(total, offset, size, shown);
   }
 }

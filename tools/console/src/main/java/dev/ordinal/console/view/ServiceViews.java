@@ -1,25 +1,33 @@
 package dev.ordinal.console.view;
 
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import dev.ordinal.console.view.Comparison.Fact;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Deployment;
-import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The services of a cluster. */
 public final class ServiceViews {
   private static final int EVENTS_MAX = 30;
+
+  private static final List<Fact<Line>> FACTS =
+      List.of(
+          new Fact<>("state", line -> line.state().name().toLowerCase(Locale.ROOT)),
+          new Fact<>("definition", Line::definition),
+          new Fact<>("desired", Line::desired),
+          new Fact<>("running", Line::running),
+          new Fact<>("pending", Line::pending));
 
   private ServiceViews() {}
 
@@ -56,8 +64,8 @@ public final class ServiceViews {
       boolean primary,
       RolloutStatus status,
       int desired,
-      Map<TaskLine.State, Long> tasks,
-      long unhealthy,
+      Map<TaskLine.State, Integer> tasks,
+      int unhealthy,
       Moment createdAt) {}
 
   /** A service with its deployments, the primary one first, and its latest events. */
@@ -69,19 +77,23 @@ public final class ServiceViews {
       List<Service.Event> events) {}
 
   /** All services that were not deleted, by name. */
-  public static List<Line> lines(Catalog catalog, String cluster, InstanceIndex instances) {
+  public static List<Line> lines(Catalog catalog, String cluster) {
+    InternedCounts<Placed> counts = new InternedCounts<>();
+    catalog.instanceStatesFrom(cluster, "").forEach(state -> state.tasks().forEach(counts::add));
+    Multiset<Placed> placed = counts.toMultiset();
     return catalog
         .services(cluster)
         .filter(service -> service.status() != Service.Status.INACTIVE)
-        .map(service -> line(catalog, service, instances))
+        .map(service -> line(catalog, service, placed))
         .toList();
   }
 
   /** The service of {@code line}. */
-  public static Detail detail(Catalog catalog, String cluster, Line line) {
+  public static Detail detail(Catalog catalog, String cluster, Line line, TaskIndex index) {
     ManagedService managed = ServiceRecords.find(catalog, cluster, line.name()).orElseThrow();
     Service service = managed.service();
-    List<Task> tasks = catalog.tasks(cluster, service.group());
+    Multiset<TaskEntry.Kind> tasks = index.kinds(service.group(), "");
+
     return new Detail(
         line,
         service.group(),
@@ -92,23 +104,13 @@ public final class ServiceViews {
 
   /** The difference between the services of two moments. */
   public static Comparison compare(List<Line> before, List<Line> after) {
-    return Comparison.of(before, after, Line::name, Line::name, ServiceViews::facts);
-  }
-
-  private static Map<String, String> facts(Line line) {
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("state", line.state().name().toLowerCase(Locale.ROOT));
-    values.put("definition", line.definition());
-    values.put("desired", Integer.toString(line.desired()));
-    values.put("running", Integer.toString(line.running()));
-    values.put("pending", Integer.toString(line.pending()));
-    return values;
+    return Comparison.of(before, after, Line::name, Line::name, FACTS);
   }
 
   private static Rollout rollout(
-      ManagedService managed, Deployment deployment, Line line, List<Task> all) {
-    List<Task> tasks =
-        all.stream().filter(task -> deployment.id().equals(task.startedBy())).toList();
+      ManagedService managed, Deployment deployment, Line line, Multiset<TaskEntry.Kind> all) {
+    Multiset<TaskEntry.Kind> tasks =
+        Multisets.filter(all, kind -> kind.deployment().equals(deployment.id()));
     boolean isPrimary = deployment.status() == Deployment.Status.PRIMARY;
     return new Rollout(
         deployment.id(),
@@ -116,16 +118,13 @@ public final class ServiceViews {
         isPrimary,
         RolloutStatus.of(managed, deployment.id()),
         isPrimary ? line.desired() : 0,
-        tasks.stream().collect(Collectors.groupingBy(TaskLine::state, Collectors.counting())),
-        tasks.stream()
-            .filter(task ->
-                task.isRunning() && task.progress().healthStatus() == HealthStatus.UNHEALTHY)
-            .count(),
+        TaskIndex.byState(tasks),
+        Multisets.filter(tasks, TaskEntry.Kind::isUnhealthy).size(),
         deployment.createdAt());
   }
 
-  private static Line line(Catalog catalog, Service service, InstanceIndex instances) {
-    int running = instances.tasks(service.group(), TaskStatus.RUNNING);
+  private static Line line(Catalog catalog, Service service, Multiset<Placed> placed) {
+    int running = placed.count(new Placed(service.group(), TaskStatus.RUNNING, TaskStatus.RUNNING));
     int desired = desired(catalog, service);
     return new Line(
         service.serviceName(),
@@ -134,7 +133,7 @@ public final class ServiceViews {
         state(ServiceRecords.joined(catalog, service), running < desired),
         desired,
         running,
-        instances.tasks(service.group(), TaskStatus.PENDING),
+        placed.count(new Placed(service.group(), TaskStatus.PENDING, TaskStatus.RUNNING)),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());
@@ -157,7 +156,7 @@ public final class ServiceViews {
     } else if (managed.service().deployments().size() > 1) {
       return State.DEPLOYING;
     } else if (!lacksTasks) {
-      return State.STEADY;
+      return managed.latest().isInProgress() ? State.DEPLOYING : State.STEADY;
     }
     if (!managed.latest().isInProgress()) {
       return State.DEGRADED;

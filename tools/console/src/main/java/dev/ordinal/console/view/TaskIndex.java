@@ -1,21 +1,21 @@
 package dev.ordinal.console.view;
 
-import com.google.common.collect.EnumMultiset;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Interner;
-import com.google.common.collect.Interners;
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
+import static dev.ordinal.console.view.TaskEntry.NEWEST_FIRST;
+import static dev.ordinal.console.view.TaskEntry.SUMMARIZER;
+
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import dev.ordinal.console.view.TaskEntry.Kind;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,51 +23,14 @@ import java.util.stream.Stream;
  * of another moment is derived from this one, and reads only the tasks that differ.
  */
 public final class TaskIndex {
-  private static final Comparator<Entry> NEWEST_FIRST =
-      Comparator.comparingLong(Entry::createdMillis).reversed().thenComparing(Entry::id);
-
-  private static final Interner<Kind> KINDS = Interners.newWeakInterner();
-
   private final Catalog catalog;
   private final String cluster;
-  private final List<Entry> all;
 
-  /** The kinds of all entries. Only a search for a text has to read the entries to count them. */
-  private final Multiset<Kind> kinds;
+  /** The newest first. Those with a version after that of the catalog do not count. */
+  private final TaskColumns sorted;
 
-  /** What many tasks share. */
-  private record Kind(String group, String definition, TaskLine.State state) {
-    boolean isIn(String wantedGroup) {
-      return wantedGroup.isEmpty() || wantedGroup.equals(group);
-    }
-  }
-
-  /** {@code idCharacters} rules out most IDs without reading them, which misses the CPU's cache. */
-  private record Entry(String id, long idCharacters, Kind kind, long createdMillis) {
-    static Entry of(Versioned<Task> stored) {
-      Task task = stored.value();
-      Kind kind =
-          new Kind(
-              task.group(), TaskLine.definition(task.taskDefinitionArn()), TaskLine.state(task));
-      return new Entry(
-          task.id(), characters(task.id()), KINDS.intern(kind), task.createdAt().millis());
-    }
-
-    boolean contains(String text, long textCharacters) {
-      return kind.group().contains(text)
-          || kind.definition().contains(text)
-          || ((idCharacters & textCharacters) == textCharacters && id.contains(text));
-    }
-  }
-
-  /** A bit for each character of the text. All but digits and letters share one. */
-  private static long characters(String text) {
-    long bits = 0;
-    for (int i = 0; i < text.length(); i++) {
-      bits |= 1L << (Character.digit(text.charAt(i), Character.MAX_RADIX) + 1);
-    }
-    return bits;
-  }
+  /** The other tasks. Only a {@linkplain #rewound rewound} index has any. */
+  private final TaskColumns unsorted;
 
   /**
    * What to list. An empty text selects all.
@@ -76,8 +39,8 @@ public final class TaskIndex {
    * @param text a part of the ID, the group or the definition
    */
   public record Search(String group, String state, String text, long offset) {
-    private boolean wants(TaskLine.State other) {
-      return state.isEmpty() || state.equals(other.name());
+    private boolean wants(Kind kind) {
+      return kind.isIn(group) && (state.isEmpty() || state.equals(kind.state().name()));
     }
   }
 
@@ -88,87 +51,66 @@ public final class TaskIndex {
    */
   public record Found(Map<TaskLine.State, Integer> counts, Paged<TaskLine> tasks) {}
 
-  private TaskIndex(Catalog catalog, String cluster, List<Entry> all, Multiset<Kind> kinds) {
+  private TaskIndex(Catalog catalog, String cluster, TaskColumns sorted, List<TaskEntry> unsorted) {
     this.catalog = catalog;
     this.cluster = cluster;
-    this.all = all;
-    this.kinds = kinds;
+    this.sorted = sorted;
+    this.unsorted = TaskColumns.of(unsorted);
   }
 
   /** Reads all tasks of the cluster. */
   public static TaskIndex of(Catalog catalog, String cluster) {
-    List<Entry> all = sorted(catalog.tasks(cluster));
-    return new TaskIndex(
-        catalog, cluster, all, HashMultiset.create(Lists.transform(all, Entry::kind)));
+    List<TaskEntry> all = SUMMARIZER.all(catalog, cluster).sorted(NEWEST_FIRST).toList();
+    return new TaskIndex(catalog, cluster, TaskColumns.of(all), List.of());
+  }
+
+  /** The index of a state that was derived from this one. No other is derived from it in turn. */
+  public TaskIndex rewound(RewoundCatalog<TaskEntry> past) {
+    return new TaskIndex(past, cluster, sorted, past.replacedTasks(cluster));
   }
 
   /** The index of the same cluster in a state in which only the tasks with these IDs differ. */
   public TaskIndex movedTo(Catalog other, Set<String> changed) {
-    List<Entry> removed =
-        sorted(changed.stream().flatMap(id -> catalog.task(cluster, id).stream()));
-    List<Entry> added = sorted(changed.stream().flatMap(id -> other.task(cluster, id).stream()));
-    Multiset<Kind> counted = HashMultiset.create(kinds);
-    removed.forEach(entry -> counted.remove(entry.kind()));
-    added.forEach(entry -> counted.add(entry.kind()));
-    return new TaskIndex(other, cluster, merged(without(all, removed), added), counted);
+    TaskColumns moved = sorted.changed(read(catalog, changed), read(other, changed));
+    return new TaskIndex(other, cluster, moved, List.of());
   }
 
-  private static List<Entry> sorted(Stream<Versioned<Task>> tasks) {
-    return tasks.map(Entry::of).sorted(NEWEST_FIRST).toList();
+  private List<TaskEntry> read(Catalog state, Set<String> ids) {
+    return ids.stream().flatMap(id -> SUMMARIZER.find(state, cluster, id).stream()).toList();
   }
 
-  private static List<Entry> without(List<Entry> many, List<Entry> few) {
-    List<Entry> rest = new ArrayList<>(many.size() - few.size());
-    int passed = 0;
-    for (Entry entry : few) {
-      int place = Collections.binarySearch(many, entry, NEWEST_FIRST);
-      rest.addAll(many.subList(passed, place));
-      passed = place + 1;
-    }
-    rest.addAll(many.subList(passed, many.size()));
-    return rest;
+  /** The kinds of the tasks with this group and text, as in a {@link Search}. */
+  Multiset<Kind> kinds(String group, String text) {
+    TaskColumns.Filter filter = filter(kind -> kind.isIn(group), text);
+    return Multisets.sum(sorted.count(filter), unsorted.count(filter));
   }
 
-  private static List<Entry> merged(List<Entry> many, List<Entry> few) {
-    List<Entry> merged = new ArrayList<>(many.size() + few.size());
-    int copied = 0;
-    for (Entry entry : few) {
-      int place = -Collections.binarySearch(many, entry, NEWEST_FIRST) - 1;
-      merged.addAll(many.subList(copied, place));
-      merged.add(entry);
-      copied = place;
-    }
-    merged.addAll(many.subList(copied, many.size()));
-    return merged;
+  static Map<TaskLine.State, Integer> byState(Multiset<Kind> kinds) {
+    Map<TaskLine.State, Integer> counts = new EnumMap<>(TaskLine.State.class);
+    kinds.forEachEntry((kind, count) -> counts.merge(kind.state(), count, Integer::sum));
+    return counts;
   }
 
   public Found find(Search search) {
-    Multiset<TaskLine.State> counts = EnumMultiset.create(TaskLine.State.class);
-    List<Entry> candidates = search.text().isEmpty() ? all : containing(search);
-    if (search.text().isEmpty()) {
-      kinds.forEachEntry(
-          (kind, count) -> counts.add(kind.state(), kind.isIn(search.group()) ? count : 0));
-    } else {
-      candidates.forEach(entry -> counts.add(entry.kind().state()));
-    }
-    int total = counts.elementSet().stream().filter(search::wants).mapToInt(counts::count).sum();
-    Stream<Entry> found =
-        candidates.stream()
-            .filter(each -> each.kind().isIn(search.group()) && search.wants(each.kind().state()));
+    Multiset<Kind> kinds = kinds(search.group(), search.text());
+    int total = Multisets.filter(kinds, search::wants).size();
+    Paged<TaskEntry> page = Paged.of(count -> newest(search, count), total, search.offset());
+    Stream<Task> tasks = catalog.tasks(cluster, page.items().stream().map(TaskEntry::id));
     return new Found(
-        Maps.toMap(counts.elementSet(), counts::count),
-        Paged.of(found, total, search.offset()).map(each -> TaskLine.of(task(each), catalog)));
+        byState(kinds), page.with(tasks.map(task -> TaskLine.of(task, catalog)).toList()));
   }
 
-  private List<Entry> containing(Search search) {
-    long characters = characters(search.text());
-    return all.stream()
-        .filter(
-            each -> each.kind().isIn(search.group()) && each.contains(search.text(), characters))
-        .toList();
+  /** At least the first {@code count} tasks of the search. */
+  private List<TaskEntry> newest(Search search, int count) {
+    TaskColumns.Filter filter = filter(search::wants, search.text());
+    List<TaskEntry> newest = new ArrayList<>(sorted.select(filter).limit(count).toList());
+    if (newest.addAll(unsorted.select(filter).collect(Comparators.least(count, NEWEST_FIRST)))) {
+      newest.sort(NEWEST_FIRST);
+    }
+    return newest;
   }
 
-  private Task task(Entry entry) {
-    return catalog.task(cluster, entry.id()).orElseThrow().value();
+  private TaskColumns.Filter filter(Predicate<Kind> kind, String text) {
+    return new TaskColumns.Filter(catalog.order(), kind, new SearchText(text));
   }
 }

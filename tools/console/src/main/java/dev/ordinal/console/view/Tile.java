@@ -1,9 +1,8 @@
 package dev.ordinal.console.view;
 
-import java.util.LinkedHashMap;
+import dev.ordinal.console.view.Comparison.Fact;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * An instance on the map of a cluster. Each resource has its capacity and the part in use: CPU in
@@ -21,6 +20,14 @@ public record Tile(
     Use memory,
     Use gpu,
     int tasks) {
+  private static final List<Fact<Tile>> FACTS =
+      List.of(
+          new Fact<>("state", tile -> tile.state.name().toLowerCase(Locale.ROOT)),
+          new Fact<>("tasks", Tile::tasks),
+          new Fact<>("CPU", tile -> tile.cpu.percent()),
+          new Fact<>("memory", tile -> tile.memory.percent()),
+          new Fact<>("GPU", tile -> tile.gpu.total() > 0 ? tile.gpu.percent() : null));
+
   /** Whether an instance takes tasks. */
   public enum State {
     ACTIVE,
@@ -51,18 +58,6 @@ public record Tile(
 
   /** The difference between the instances of two moments. */
   public static Comparison compare(List<Tile> before, List<Tile> after) {
-    return Comparison.of(before, after, Tile::id, Tile::name, Tile::facts);
-  }
-
-  private Map<String, String> facts() {
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("state", state.name().toLowerCase(Locale.ROOT));
-    values.put("tasks", Integer.toString(tasks));
-    values.put("CPU", cpu.percent());
-    values.put("memory", memory.percent());
-    if (gpu.total() > 0) {
-      values.put("GPU", gpu.percent());
-    }
-    return values;
+    return Comparison.of(before, after, Tile::id, Tile::name, FACTS);
   }
 }

@@ -6,9 +6,11 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.TaskLine;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
 class SceneTest {
@@ -58,7 +63,7 @@ class SceneTest {
       addInstance();
     }
     client = OrdinalClient.connect(manager.storeAddresses());
-    mirror = new ClusterMirror(client);
+    mirror = new ClusterMirror(client, Long.MAX_VALUE);
   }
 
   @AfterEach
@@ -69,14 +74,20 @@ class SceneTest {
     manager.close();
   }
 
-  @Test
-  void derivedScenesAreExactAlsoIfNobodyLookedAtThoseBetween() {
+  @ParameterizedTest
+  @ValueSource(longs = {20_000, Long.MAX_VALUE})
+  void derivedScenesAreExactWithinAndBeyondTheHistoryIndex(long historyBytes) {
+    mirror.close();
+    mirror = new ClusterMirror(client, historyBytes);
     List<Catalog> history = new ArrayList<>();
     for (int step = 0; step < 60; step++) {
       change(live.isEmpty() ? 0 : chance.nextInt(10));
       history.add(present().catalog());
       checkSometimes(mirror.latest(), history.getLast());
     }
+    Scene oldest = mirror.at(OptionalLong.of(history.getFirst().order()));
+    assertThat(oldest.catalog() instanceof RewoundCatalog)
+        .isEqualTo(historyBytes == Long.MAX_VALUE);
     Collections.shuffle(history, chance);
     history.forEach(then -> checkSometimes(mirror.at(OptionalLong.of(then.order())), then));
   }
@@ -116,7 +127,7 @@ class SceneTest {
     for (TaskIndex.Search search :
         List.of(
             new TaskIndex.Search("service:shop", "PENDING", "", 50),
-            new TaskIndex.Search("", "PENDING", "sho", 999))) {
+            new TaskIndex.Search("", "PENDING", " SHO", 999))) {
       TaskIndex.Found found = index.find(search);
       assertThat(found.counts())
           .isEqualTo(Map.of(TaskLine.State.RUNNING, 1, TaskLine.State.PENDING, 59));
@@ -125,11 +136,53 @@ class SceneTest {
           .hasSize(9)
           .allMatch(task -> task.group().equals("service:shop") && !task.id().equals(running));
     }
-    String part = running.substring(4, 16);
+    String part = running.substring(4, 16).toUpperCase(Locale.ROOT);
     assertThat(index.find(new TaskIndex.Search("", "", part, 0)).tasks().items())
         .extracting(TaskLine::id)
         .containsExactly(running);
     assertThat(index.find(new TaskIndex.Search("service:blog", "", part, 0)).counts()).isEmpty();
+  }
+
+  @Test
+  void thePagesOfAPastListInterleaveReplacedAndUnchangedTasks() {
+    launch("shop", 60);
+    Scene then = present();
+    Collections.shuffle(live, chance);
+    live.subList(0, 30).forEach(task -> report(task, "STOPPED"));
+    launch("shop", 3);
+    Scene _ = present();
+
+    Scene past = mirror.at(OptionalLong.of(then.catalog().order()));
+
+    for (int offset : List.of(0, 25, 50)) {
+      TaskIndex.Search search = new TaskIndex.Search("", "", "shop", offset);
+      assertThat(past.tasks(CLUSTER).find(search)).isEqualTo(then.tasks(CLUSTER).find(search));
+    }
+  }
+
+  @Test
+  void aServiceIsNotSteadyWhileItsDeploymentIsInProgress() {
+    launch("blog", 9);
+    live.forEach(task -> report(task, "RUNNING"));
+    launch("blog", 1);
+    Scene scene = present();
+
+    ServiceViews.Line blog = scene.services(CLUSTER).getFirst();
+
+    assertThat(blog.running()).isEqualTo(blog.desired());
+    assertThat(blog.state()).isEqualTo(ServiceViews.State.DEPLOYING);
+    assertThat(
+            ServiceViews.detail(scene.catalog(), CLUSTER, blog, scene.tasks(CLUSTER)).deployments())
+        .extracting(ServiceViews.Rollout::tasks)
+        .containsExactly(Map.of(TaskLine.State.RUNNING, 9, TaskLine.State.PENDING, 1));
+  }
+
+  @Test
+  void tooManyChangesAreNotKeptForALaterList() {
+    OutdatedTasks outdated = new OutdatedTasks(present().tasks(CLUSTER));
+
+    assertThat(outdated.after(Collections.nCopies(200_000, "a")).orElseThrow().after(List.of("b")))
+        .isEmpty();
   }
 
   @Test
@@ -146,13 +199,14 @@ class SceneTest {
   }
 
   @Test
-  void theTasksAreListedAgainOnceAForeignRowIsDeleted() {
+  void aForeignRowHidesNoTask() {
     launch("shop", 2);
     for (String name : List.of("junk", "x".repeat(400))) {
       present().prepare(CLUSTER);
       Key foreign = Key.of("ecs/tasks/default/" + name);
       var _ = client.commit(Transaction.blind().put(foreign, Value.of("?")).build()).orThrow();
-      Scene _ = present();
+      assertThat(present().tasks(CLUSTER).find(new TaskIndex.Search("", "", "", 0)).tasks().items())
+          .hasSize(2);
       var _ = client.commit(Transaction.blind().delete(foreign).build()).orThrow();
 
       assertThat(present().tasks(CLUSTER).find(new TaskIndex.Search("", "", "", 0)).tasks().items())
@@ -182,8 +236,17 @@ class SceneTest {
 
   private void launch(String service, int count) {
     TaskDefinition web = mirror.store().current().usableDefinition("web");
+    String deployment =
+        mirror
+            .store()
+            .latest()
+            .service(CLUSTER, service)
+            .orElseThrow()
+            .deployments()
+            .getFirst()
+            .id();
     TaskTemplate tasks =
-        TaskTemplate.of(CLUSTER, web, PlacementRules.of("service:" + service, web), "test");
+        TaskTemplate.of(CLUSTER, web, PlacementRules.of("service:" + service, web), deployment);
     List<String> ids =
         Stream.generate(() -> new UUID(chance.nextLong(), 0).toString()).limit(count).toList();
     live.addAll(new TaskLauncher(mirror.store(), manager.realm()).start(tasks, ids, true).tasks());

@@ -89,4 +89,27 @@ class FleetMapTest {
     assertThat(IntStream.of(0, 1, 550, 999, 1_000).map(n -> new Tile.Use(n, 1_000).wholePercent()))
         .containsExactly(0, 1, 55, 99, 100);
   }
+
+  @Test
+  void aComparisonListsWhatCameWentOrVisiblyChanged() {
+    List<Tile> before = List.of(using("a", 0), using("c", 100), using("d", 100), using("e", 0));
+    List<Tile> after = List.of(using("b", 0), using("c", 101), using("d", 500));
+
+    Comparison difference = Tile.compare(before, after);
+
+    assertThat(difference.entries())
+        .extracting(each -> each.id() + " " + each.kind())
+        .containsExactly("a REMOVED", "b ADDED", "d CHANGED", "e REMOVED");
+    assertThat(difference.entries().get(2).fields())
+        .containsExactly(new Comparison.Field("CPU", "10 %", "50 %"));
+    Comparison large =
+        Tile.compare(List.of(), IntStream.range(100, 400).mapToObj(i -> using("" + i, 0)).toList());
+    assertThat(large.total()).isEqualTo(300);
+    assertThat(large.entries()).hasSize(Comparison.ENTRIES_MAX);
+  }
+
+  private static Tile using(String id, long cpu) {
+    Tile.Use none = new Tile.Use(0, 0);
+    return new Tile(id, id, "", "", Tile.State.ACTIVE, new Tile.Use(cpu, 1000), none, none, 0);
+  }
 }

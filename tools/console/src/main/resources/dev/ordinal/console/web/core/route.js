@@ -38,5 +38,7 @@ export function change(params) {
   const { path } = route.get();
   route.set({ path, params: Object.fromEntries(new URLSearchParams(hash.slice(path.length + 1))) });
   clearTimeout(replacing);
-  replacing = setTimeout(() => history.replaceState(null, '', hash), REPLACE_MILLIS);
+  // A link may have been followed just before the timer, with its event still to come.
+  const replaced = location.hash;
+  replacing = setTimeout(() => location.hash === replaced && history.replaceState(null, '', hash), REPLACE_MILLIS);
 }

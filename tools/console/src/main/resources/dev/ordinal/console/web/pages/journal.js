@@ -4,7 +4,7 @@ import { h, tags } from '../core/html.js';
 import { change, link } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { author, labels, orderLink } from '../ui/content.js';
-import { changeList } from '../ui/difference.js';
+import { ChangeList } from '../ui/difference.js';
 import { Heading, card, facts, search } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
 import { table } from '../ui/table.js';
@@ -62,7 +62,7 @@ export function TransactionPage({ params, pulse }) {
       a({ class: 'button', href: link('/data', then) }, 'Data then')),
     loaded(view, ({ by, changes }) => [
       card({}, facts([['Committed', time(by.time)], ['By', author(by)], ['Labels', Object.keys(by.labels).length > 0 && labels(by)]])),
-      card({ title: `${counted(changes.total, 'key')} changed`, flush: true }, changeList(changes, linkOf)),
+      card({ title: `${counted(changes.total, 'key')} changed`, flush: true }, h(ChangeList, { changes, linkOf })),
     ]),
   ];
 }

@@ -44,7 +44,7 @@ export function KeyPage({ params, pulse }) {
   return [
     h(Heading, { title: name.slice(folder.length) || name, parent: [folder || 'All keys', link('/data', { prefix: folder })] },
       a({ class: 'button', href: link('/journal', { key: name }) }, 'Find in the journal')),
-    h(TimeBar, { params, pulse }),
+    h(TimeBar, { params, pulse, ofKeys: true }),
     loaded(view, (key) => (key.content
       ? div({ class: 'grid two' },
         div({ class: 'stack' }, value(key.content),

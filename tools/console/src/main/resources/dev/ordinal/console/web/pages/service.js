@@ -28,8 +28,8 @@ function deployment({ id, definition, primary, status, desired, tasks, unhealthy
     status.rolloutState === 'FAILED' && p({ class: 'note' }, status.rolloutStateReason));
 }
 
-const eventList = (events) => (events.length === 0
-  ? h(Empty, { title: 'No events yet' }, 'If none come, check that `./ordinal scheduler` runs.')
+const eventList = (events, isPast) => (events.length === 0
+  ? h(Empty, { title: 'No events yet' }, isPast ? 'Move the slider to a later moment.' : 'If none come, check that `./ordinal scheduler` runs.')
   : ul({ class: 'events', tabIndex: 0, 'aria-label': 'Events' }, events.map((event) =>
     li({ key: event.id }, span({ class: 'note' }, time(event.createdAt)), span(shortIds(event.message))))));
 
@@ -51,7 +51,7 @@ export function ServicePage(page) {
           title: 'Deployments',
           about: `A deployment keeps ${limits.minimumHealthyPercent}% to ${limits.maximumPercent}% of the desired tasks.`,
         }, div({ class: 'stack' }, deployments.map(deployment))),
-        card({ title: 'Events', flush: true }, eventList(events))),
+        card({ title: 'Events', flush: true }, eventList(events, Boolean(at)))),
       !at && h(Logs, { cluster, name: group, namesTasks: true }),
     ]),
     // Not inside the view above, so that both are read at the same time.

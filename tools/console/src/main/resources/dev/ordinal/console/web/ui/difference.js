@@ -1,12 +1,15 @@
 // What differs between two moments, or what one transaction changed.
+import { useState } from 'preact/hooks';
 import { counted, number } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { useView } from '../core/view.js';
 import { icon } from './icons.js';
 import { badge, card } from './parts.js';
 import { Empty, loaded } from './states.js';
+import { pager } from './table.js';
 
 const { del, div, ins, li, p, span, ul } = tags;
+const PAGE_SIZE = 20;
 
 export function fieldChanges({ kind, fields, more }) {
   if (fields.length === 0) {
@@ -19,11 +22,16 @@ export function fieldChanges({ kind, fields, more }) {
 }
 
 /** `linkOf` makes the link of an entry. */
-export const changeList = ({ total, entries }, linkOf) => [
-  ul({ class: 'changes', tabIndex: 0, 'aria-label': 'Changes' }, entries.map((entry) =>
-    li({ key: entry.id }, div({ class: 'subject' }, badge(entry.kind), linkOf(entry)), fieldChanges(entry)))),
-  total > entries.length && div({ class: 'pager' }, `The first ${number(entries.length)} of ${number(total)}`),
-];
+export function ChangeList({ changes: { total, entries }, linkOf }) {
+  const [wanted, setOffset] = useState(0);
+  const offset = wanted < entries.length ? wanted : 0;
+  return [
+    // The rows have no keys: a slider changes nearly all of them, and reusing their elements is faster.
+    ul({ key: offset, class: 'changes', tabIndex: 0, 'aria-label': 'Changes' }, entries.slice(offset, offset + PAGE_SIZE).map((entry) =>
+      li(div({ class: 'subject' }, badge(entry.kind), linkOf(entry)), fieldChanges(entry)))),
+    pager({ total: entries.length, offset, size: PAGE_SIZE }, setOffset, total),
+  ];
+}
 
 /** The card that the time bar's Compare opens. `thing` names what is compared, such as "key". */
 export function Difference({ view, params, thing, linkOf }) {
@@ -34,5 +42,5 @@ export function Difference({ view, params, thing, linkOf }) {
   const title = total ? `${atMost}${counted(total, thing)} changed` : 'Difference';
   const about = `From order ID ${number(Number(params.since))} to ${params.at ? number(Number(params.at)) : 'now'}`;
   return card({ title, about, flush: true }, loaded(difference, (data) =>
-    (data.total ? changeList(data, linkOf) : h(Empty, { title: `No ${thing} differs` }, 'Move the two sliders further apart.'))));
+    (data.total ? h(ChangeList, { changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, 'Move the two sliders further apart.'))));
 }

@@ -13,7 +13,7 @@ const { a, button, div, header, img, main, nav, option, select, span, strong } =
 function storeState({ state, pulse }) {
   if (state === 'offline') return ['bad', 'Console offline', 'Trying again'];
   if (!pulse.answered) return ['bad', 'Store unreachable', 'Trying again'];
-  const order = `Order ID ${number(pulse.order)}`;
+  const order = `Order ID ${number((pulse.latest ?? pulse).order)}`; // as on the time bar
   return pulse.leader ? ['good', `Replica ${pulse.leader} leads`, order] : ['warn', 'No leader', order];
 }
 

@@ -15,12 +15,18 @@ export const table = (name, columns, rows, idOf = (_, index) => index) =>
       tbody(rows.map((row, index) =>
         tr({ key: idOf(row, index) }, columns.map(([, cell, classes]) => td({ class: classes }, cell(row))))))));
 
-/** The buttons under one page of a long list. */
-export function pager({ total, offset, size }, turn = (next) => change({ offset: next || null })) {
-  if (total <= size) return null;
+/** The buttons under one page of a long list. `all` exceeds its total if the list was cut. */
+export function pager({ total, offset, size }, turn = (next) => change({ offset: next || null }), all = total) {
+  if (total <= size && all === total) return null;
   const end = Math.min(total, offset + size);
+  const turnTo = (next) => (event) => {
+    const list = event.target.parentElement.previousElementSibling;
+    // A keyboard user keeps the focused button in view.
+    if (event.detail > 0 && list.getBoundingClientRect().top < 0) list.scrollIntoView();
+    turn(next);
+  };
   return div({ class: 'pager' },
-    span(`${number(offset + 1)}–${number(end)} of ${number(total)}`),
-    button({ disabled: offset === 0, onClick: () => turn(Math.max(0, offset - size)) }, 'Previous'),
-    button({ disabled: end === total, onClick: () => turn(end) }, 'Next'));
+    span(`${number(offset + 1)}–${number(end)} of ${all > total ? 'the first ' : ''}${number(total)}`),
+    button({ disabled: offset === 0, onClick: turnTo(Math.max(0, offset - size)) }, 'Previous'),
+    button({ disabled: end === total, onClick: turnTo(end) }, 'Next'));
 }

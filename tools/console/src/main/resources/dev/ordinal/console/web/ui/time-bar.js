@@ -1,7 +1,7 @@
 // Chooses the moment that a page shows (`at`), and an earlier one to compare it with (`since`).
 import { useState } from 'preact/hooks';
 import { get } from '../core/api.js';
-import { number, time } from '../core/format.js';
+import { bytes, number, percent, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -53,8 +53,18 @@ function TimeForm({ onDone }) {
     problem && span({ role: 'alert' }, problem));
 }
 
-/** `compares` offers the second moment. */
-export function TimeBar({ params, pulse, compares }) {
+/** Says why a moment of the clusters is slow to read. */
+function indexNote({ history: index, oldest, latest }, order) {
+  if (!index || order >= index.oldest || order < oldest.order) return null;
+  const slow = `Moments before order ID ${number(index.oldest)} can take seconds`;
+  const done = Math.max(0, latest.order - index.oldest) / Math.max(1, latest.order - oldest.order);
+  return span({ class: 'note' }, index.growing
+    ? `${slow}: the console has indexed ${percent(done)} of the history so far.`
+    : `${slow}: the history index is limited to ${bytes(index.bytesMax)}. A console with a larger heap reaches further.`);
+}
+
+/** `compares` offers the second moment. A page `ofKeys` reads the store, and not the history index. */
+export function TimeBar({ params, pulse, compares, ofKeys }) {
   const [asksTime, setAsksTime] = useState(false);
   const { oldest, latest } = pulse;
   if (!oldest) return null;
@@ -74,5 +84,6 @@ export function TimeBar({ params, pulse, compares }) {
       span({ class: 'since' }, 'Since'),
       slider('Moment to compare with', since, pulse, (order) => change({ since: String(order) })),
     ],
+    !ofKeys && indexNote(pulse, Math.min(at ?? Infinity, since ?? Infinity)),
     asksTime && h(TimeForm, { onDone: () => setAsksTime(false) }));
 }

@@ -1,0 +1,67 @@
+package dev.ordinal.console.view;
+
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Resource;
+import java.util.Objects;
+
+/** The part of a tile that comes from the record of its instance, which seldom changes. */
+record TileTemplate(
+    String id,
+    String name,
+    String zone,
+    String type,
+    boolean isActive,
+    long cpu,
+    long memory,
+    long gpus) {
+  private static final String ZONE = "ecs.availability-zone";
+  private static final String TYPE = "ecs.instance-type";
+  private static final double UNITS_IN_CORE = 1024;
+
+  /** A map groups by zone or type, which is faster with few distinct objects. */
+  private static final Interner<String> GROUPS = Interners.newWeakInterner();
+
+  static TileTemplate of(InstanceState state) {
+    ContainerInstance instance = state.instance();
+    return new TileTemplate(
+        state.id(),
+        Objects.requireNonNullElse(instance.ec2InstanceId(), state.id()),
+        GROUPS.intern(attribute(instance, ZONE)),
+        GROUPS.intern(attribute(instance, TYPE)),
+        instance.status() == ContainerInstance.Status.ACTIVE,
+        instance.registered(Resource.CPU),
+        instance.registered(Resource.MEMORY),
+        instance.gpuIds().size());
+  }
+
+  Tile tile(InstanceState state) {
+    Tile.State ifConnected = isActive ? Tile.State.ACTIVE : Tile.State.DRAINING;
+    return new Tile(
+        id,
+        name,
+        zone,
+        type,
+        state.agentConnected() ? ifConnected : Tile.State.DISCONNECTED,
+        new Tile.Use(milliCores(cpu - state.free().cpu()), milliCores(cpu)),
+        new Tile.Use(memory - state.free().memory(), memory),
+        new Tile.Use(1000 * (gpus - state.free().gpus()), 1000 * gpus),
+        state.tasks().size());
+  }
+
+  private static long milliCores(long units) {
+    return Math.round(units * 1000 / UNITS_IN_CORE);
+  }
+
+  private static String attribute(ContainerInstance instance, String name) {
+    for (Attribute attribute : instance.attributes()) {
+      if (attribute.name().equals(name)) {
+        return Objects.requireNonNullElse(attribute.value(), "");
+      }
+    }
+    return "";
+  }
+}
