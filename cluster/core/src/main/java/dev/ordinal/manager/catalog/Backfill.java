@@ -103,6 +103,6 @@ final class Backfill<T> {
             .map(Change::key)
             .filter(key -> UndoKind.of(key).needsRow())
             .toList();
-    return PastReads.rows(client, batch.after(), keys);
+    return PastReads.rows(client, instances.view().history(), batch.after(), keys);
   }
 }

@@ -84,10 +84,14 @@ public final class CatalogHistory<T> {
           UndoRecord.of(latest.order(), changes, before, before.view()::get, summarizer);
       log = earlier.with(undo).within(bytesMax);
     } else {
-      // The mirror has missed transactions, or the store has another history.
-      rows = newCache();
-      backfill = new Backfill<>(client, index, summarizer, latest);
+      restart(); // The mirror has missed transactions, or the store has another history.
     }
+  }
+
+  private synchronized void restart() {
+    log = UndoLog.startingAt(latest.order());
+    rows = newCache();
+    backfill = new Backfill<>(client, index, summarizer, latest);
   }
 
   public synchronized Coverage coverage() {
@@ -117,26 +121,26 @@ public final class CatalogHistory<T> {
    * Drops the moments below the store's floor, and indexes one batch of older transactions if the
    * index is still growing. For one thread.
    *
+   * @return whether it indexed a batch
    * @throws OrdinalException if the store does not answer; the next call goes on
    */
-  public void maintain() {
+  public boolean maintain() {
+    Timeline.Span retained;
     try {
-      Timeline.Span retained = client.timeline().retained();
-      Backfill<T> work = trim(retained);
-      if (work != null) {
-        long from = work.position();
-        extend(work, from, work.next(retained.oldest().order().value()));
-      }
+      retained = client.timeline().retained();
     } catch (OrdinalException failure) {
       if (failure.kind() != OrdinalException.Kind.INVALID) {
         throw failure;
       }
-      endBackfill(); // A store of release 0.2.0 has no timeline.
+      restart(); // A store of release 0.2.0 has no timeline, so the index waits for its upgrade.
+      return false;
     }
-  }
-
-  private synchronized void endBackfill() {
-    backfill = null;
+    Backfill<T> work = trim(retained);
+    if (work != null) {
+      long from = work.position();
+      extend(work, from, work.next(retained.oldest().order().value()));
+    }
+    return work != null;
   }
 
   /** Returns the backfill if it has more to do. */
@@ -147,7 +151,7 @@ public final class CatalogHistory<T> {
     long floor = retained.oldest().order().value();
     log = log.since(floor);
     if (backfill != null && (log.oldest() == floor || log.oldest() != backfill.position())) {
-      endBackfill();
+      backfill = null;
     }
     return backfill;
   }

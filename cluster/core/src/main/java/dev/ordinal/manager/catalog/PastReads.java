@@ -2,9 +2,11 @@ package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.Lists;
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
@@ -14,8 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Reads earlier rows and records of the clusters, or throws {@code OrdinalException}. */
+/** Reads earlier rows and records of the clusters from the store. */
 final class PastReads {
   private static final int KEYS_IN_READ = 500;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -23,11 +26,29 @@ final class PastReads {
   private PastReads() {}
 
   /** The rows of those keys that existed at {@code order}. */
-  static Map<Key, Row> rows(OrdinalClient client, OrderId order, List<Key> keys) {
+  static Map<Key, Row> rows(
+      OrdinalClient client, HistoryId history, OrderId order, List<Key> keys) {
     Snapshot past = client.snapshot(Consistency.at(order));
     Map<Key, Row> rows = new HashMap<>();
     Lists.partition(keys, KEYS_IN_READ).forEach(some -> rows.putAll(past.getAll(some)));
+    if (!keys.isEmpty()) {
+      requireHistory(past, history);
+    }
     return rows;
+  }
+
+  static Stream<Row> scan(OrdinalClient client, HistoryId history, OrderId order, KeyRange range) {
+    Snapshot past = client.snapshot(Consistency.at(order));
+    requireHistory(past, history);
+    return past.scan(range);
+  }
+
+  /** A restored store uses the same order IDs for other states. */
+  private static void requireHistory(Snapshot past, HistoryId history) {
+    if (!past.history().equals(history)) {
+      throw StoreErrors.unavailable(
+          "it has a new history, as after a restore, which is not loaded yet");
+    }
   }
 
   static void records(

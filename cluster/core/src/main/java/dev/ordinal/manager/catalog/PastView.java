@@ -43,13 +43,15 @@ final class PastView implements Mirror.View {
   PastView(ReadView near, OrderId order, Map<Key, Optional<Row>> changes) {
     this.order = order;
     this.changedKeys = List.copyOf(changes.keySet());
-    if (near instanceof PastView past) {
-      this.mirrored = past.mirrored;
-      this.differing = past.differing.plusAll(changes);
-    } else {
-      this.mirrored = near;
-      this.differing = TreePMap.from(changes);
+    this.mirrored = near instanceof PastView past ? past.mirrored : near;
+    TreePMap<Key, Optional<Row>> rows =
+        near instanceof PastView past ? past.differing : TreePMap.empty();
+    for (Map.Entry<Key, Optional<Row>> change : changes.entrySet()) {
+      // A key that neither view has needs no entry. Scans would have to skip each such one.
+      boolean isAbsent = change.getValue().isEmpty() && mirrored.get(change.getKey()).isEmpty();
+      rows = isAbsent ? rows.minus(change.getKey()) : rows.plus(change.getKey(), change.getValue());
     }
+    this.differing = rows;
   }
 
   /**
@@ -66,7 +68,7 @@ final class PastView implements Mirror.View {
         near,
         order,
         order.isBefore(near.order())
-            ? undone(client, order, near.order())
+            ? undone(client, near.history(), order, near.order())
             : replayed(client, near.order(), order));
   }
 
@@ -88,7 +90,7 @@ final class PastView implements Mirror.View {
 
   /** The rows that these transactions replaced. */
   private static Map<Key, Optional<Row>> undone(
-      OrdinalClient client, OrderId after, OrderId through) {
+      OrdinalClient client, HistoryId history, OrderId after, OrderId through) {
     Map<Key, Optional<Row>> changes = new TreeMap<>();
     List<Key> existing = new ArrayList<>();
     forEachChange(
@@ -101,7 +103,7 @@ final class PastView implements Mirror.View {
             existing.add(change.key());
           }
         });
-    PastReads.rows(client, after, existing)
+    PastReads.rows(client, history, after, existing)
         .forEach((key, row) -> changes.put(key, Optional.of(row)));
     return changes;
   }

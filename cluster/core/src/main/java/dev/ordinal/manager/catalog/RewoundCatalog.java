@@ -30,8 +30,8 @@ public final class RewoundCatalog<T> extends Catalog {
   }
 
   /**
-   * Its tasks that are changed or deleted in the later state that it was derived from, unsorted.
-   * Its other tasks are those of that state whose version is at most {@link #order}.
+   * The tasks of this moment that have since changed or been deleted, unsorted. Its other tasks are
+   * the present ones whose version is at most {@link #order}.
    */
   public List<T> replacedTasks(String cluster) {
     return log.tasks().at(cluster, order(), present.order());

@@ -1,7 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import dev.ordinal.client.Consistency;
+import com.google.common.collect.Maps;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of the clusters at an earlier order ID. It takes unchanged rows from a later view of the
@@ -33,6 +32,9 @@ final class RewoundView implements ReadView {
   private final OrderId order;
   private final VersionChains<Key, OrderId> versions;
   private final Cache<Map.Entry<Key, OrderId>, Row> cache;
+
+  /** The rows of the last read-ahead, which a full cache may have rejected. */
+  private volatile Map<Key, Row> ahead = Map.of();
 
   /**
    * @param cache has rows by key and version; the views of one history share it
@@ -74,7 +76,7 @@ final class RewoundView implements ReadView {
   @Override
   public Map<Key, Row> getAll(Collection<Key> keys) {
     List<Key> changed = keys.stream().filter(key -> unchanged(key).isEmpty()).toList();
-    Map<Key, Row> read = PastReads.rows(client, order, changed);
+    Map<Key, Row> read = PastReads.rows(client, history(), order, changed);
     Map<Key, Row> rows = new LinkedHashMap<>();
     for (Key key : keys) {
       Optional.ofNullable(read.get(key))
@@ -91,13 +93,13 @@ final class RewoundView implements ReadView {
   @Override
   public Stream<Row> scan(KeyRange range) {
     if (UndoKind.of(range.start()) != UndoKind.VERSION) {
-      return client.snapshot(Consistency.at(order)).scan(range);
+      return PastReads.scan(client, history(), order, range);
     }
     SortedMap<Key, Row> rows = new TreeMap<>();
     present.scan(range).forEach(row -> rows.put(row.key(), row));
-    for (Map.Entry<Key, OrderId> version : changedIn(range)) {
-      rows.compute(version.getKey(), (_, _) -> replaced(version).orElse(null));
-    }
+    List<Map.Entry<Key, OrderId>> changed = changedIn(range);
+    changed.forEach(version -> rows.remove(version.getKey()));
+    rows.putAll(read(changed.stream().filter(RewoundView::exists).toList()));
     return rows.values().stream();
   }
 
@@ -105,27 +107,42 @@ final class RewoundView implements ReadView {
     return versions.at(order.value(), range.start(), Objects.requireNonNull(range.end()));
   }
 
-  private Optional<Row> replaced(Map.Entry<Key, OrderId> version) {
-    if (version.getValue().equals(OrderId.NONE)) {
-      return Optional.empty();
-    }
-    Row cached = cache.getIfPresent(version);
-    return Optional.ofNullable(cached != null ? cached : readAhead(version.getKey()));
+  private static boolean exists(Map.Entry<Key, OrderId> version) {
+    return !version.getValue().equals(OrderId.NONE);
   }
 
-  /** Also caches the next replaced rows of the kind, as a list asks for them one by one. */
-  private @Nullable Row readAhead(Key first) {
+  private Optional<Row> replaced(Map.Entry<Key, OrderId> version) {
+    Key key = version.getKey();
+    return exists(version)
+        ? Optional.ofNullable(cache.getIfPresent(version))
+            .or(() -> Optional.ofNullable(ahead.get(key)))
+            .or(() -> Optional.ofNullable(readAhead(key).get(key)))
+        : Optional.empty();
+  }
+
+  /** Also reads the next replaced rows of the kind, as a list asks for them one by one. */
+  private Map<Key, Row> readAhead(Key first) {
     KeyRange kind = KeyRange.prefix(Keys.ROOT.text() + Keys.parts(first).get(1) + "/");
-    Stream<Key> next =
-        changedIn(new KeyRange(first, kind.end())).stream()
-            .skip(1)
-            .filter(
-                each -> !each.getValue().equals(OrderId.NONE) && !cache.asMap().containsKey(each))
-            .map(Map.Entry::getKey);
     Map<Key, Row> rows =
-        PastReads.rows(
-            client, order, Stream.concat(Stream.of(first), next).limit(READ_AHEAD).toList());
-    rows.forEach((key, row) -> cache.put(Map.entry(key, row.modifiedAt()), row));
-    return rows.get(first);
+        read(
+            changedIn(new KeyRange(first, kind.end())).stream()
+                .filter(RewoundView::exists)
+                .limit(READ_AHEAD)
+                .toList());
+    ahead = rows;
+    return rows;
+  }
+
+  private Map<Key, Row> read(List<Map.Entry<Key, OrderId>> wanted) {
+    Map<Map.Entry<Key, OrderId>, Row> rows =
+        cache.getAll(
+            wanted,
+            missing -> {
+              List<Key> keys = missing.stream().map(Map.Entry::getKey).toList();
+              return Maps.uniqueIndex(
+                  PastReads.rows(client, history(), order, keys).values(),
+                  row -> Map.entry(row.key(), row.modifiedAt()));
+            });
+    return Maps.uniqueIndex(rows.values(), Row::key);
   }
 }

@@ -1,18 +1,25 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.client.Printable;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reduces stored tasks to what a program keeps of each. It skips rows that are not tasks, so that
  * such a row hides no other.
  */
 public final class TaskSummarizer<T> {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskSummarizer.class);
+
   private final Function<Versioned<Task>, T> summary;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   public TaskSummarizer(Function<Versioned<Task>, T> summary) {
     this.summary = summary;
@@ -44,6 +51,13 @@ public final class TaskSummarizer<T> {
           ? Optional.of(summary.apply(new Versioned<>(task, row.modifiedAt().value())))
           : Optional.empty();
     } catch (RuntimeException malformed) {
+      if (!hasWarned.getAndSet(true)) {
+        LOG.atWarn()
+            .addKeyValue("key", Printable.of(row.key().text()))
+            .addKeyValue("failure", malformed.getClass().getName())
+            .log(
+                "a row is not a task; it and any further ones are left out until they are corrected");
+      }
       return Optional.empty();
     }
   }

@@ -3,12 +3,15 @@ package dev.ordinal.manager.catalog;
 import static dev.ordinal.manager.catalog.RandomChanges.CLUSTER;
 import static dev.ordinal.manager.catalog.RandomChanges.NOTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.Task;
@@ -49,10 +52,11 @@ class CatalogHistoryTest {
   void itCoversWhatItSawAndWhatItReadBackwards() {
     long start = change(60).order();
     CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    changeAnotherCluster();
     Catalog outdated = change(40);
     assertThat(history.coverage().oldest()).isEqualTo(start);
 
-    history.maintain();
+    assertThat(history.maintain()).isTrue();
     Catalog _ = change(10);
     complete(history);
 
@@ -98,7 +102,7 @@ class CatalogHistoryTest {
     assertExact(history, present);
 
     var _ = api.client().retention().moveFloor(OrderId.of(present.order()));
-    history.maintain();
+    assertThat(history.maintain()).isFalse();
 
     assertThat(history.coverage())
         .isEqualTo(new CatalogHistory.Coverage(present.order(), false, 0, Long.MAX_VALUE));
@@ -138,6 +142,53 @@ class CatalogHistoryTest {
     assertThat(history.coverage().oldest()).isZero();
     assertThat(history.at(before.order(), present).orElseThrow().instanceStates(CLUSTER))
         .isEqualTo(before.instanceStates(CLUSTER));
+  }
+
+  @Test
+  void itDoesNotMixTwoHistories(@TempDir Path folder) {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = change(15);
+    complete(history);
+    try (TestCluster other = TestCluster.start(folder, 1);
+        DirectApi ofOther = new DirectApi(other.addresses())) {
+      ofOther.define("app", 1);
+      Catalog foreign = ofOther.store().current();
+      List<Key> keys = List.of(Keys.FAMILIES.key("app"));
+
+      assertThat(history.at(foreign.order(), present)).isPresent();
+      assertThat(history.at(foreign.order(), foreign)).isEmpty();
+      assertThatThrownBy(() ->
+              PastReads.rows(
+                  ofOther.client(), present.view().history(), foreign.view().order(), keys))
+          .hasMessageContaining("new history");
+    }
+  }
+
+  @Test
+  void itReadsMoreReplacedRowsThanItsCacheHolds() {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    List<String> keys = IntStream.range(10, 23).mapToObj(i -> "ecs/large/" + i).toList();
+    keys.forEach(key -> put(key, Value.of(new byte[Value.BYTES_MAX])));
+    long then = api.store().current().order();
+    keys.forEach(key -> put(key, Value.of("small")));
+
+    ReadView past = history.at(then, api.store().current()).orElseThrow().view();
+
+    assertThat(
+            Stream.concat(
+                past.scan(KeyRange.prefix("ecs/large/")),
+                keys.stream().map(key -> past.get(Key.of(key)).orElseThrow())))
+        .extracting(row -> row.value().size())
+        .hasSize(26)
+        .containsOnly(Value.BYTES_MAX);
+  }
+
+  /** Its name begins with that of the first one. */
+  private void changeAnotherCluster() {
+    String other = CLUSTER + "-2";
+    api.call("CreateCluster", "{'clusterName': '%s'}".formatted(other));
+    String _ = api.addInstance(other, "a", 100);
+    api.report(other, api.run(other, "'taskDefinition': 'app'").getFirst(), "STOPPED");
   }
 
   private void put(String key, Value value) {
