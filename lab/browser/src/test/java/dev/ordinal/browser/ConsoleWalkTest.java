@@ -216,7 +216,7 @@ class ConsoleWalkTest {
             window.setTimeout = real;
             location.hash = '/jobs';
             timers.forEach((work) => work());
-            return location.hash;
+            return timers.length > 0 && location.hash;
             """);
 
     assertThat(address).isEqualTo("#/jobs");

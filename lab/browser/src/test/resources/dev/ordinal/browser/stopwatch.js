@@ -47,7 +47,7 @@
     ['/tasks', 'turn a page of tasks', () => find('.pager button:last-child').click()],
     ['/tasks', 'search tasks', (turn) => set(find('[type=search]'), `app-1${turn}`, 'input')],
     ['/tasks', 'move Tasks back by 60 transactions', () => slideBy(-60)],
-    ['/services', 'open a service, or go back', (turn) => follow(find(turn % 2 ? '.parent' : `tbody tr:nth-child(${turn + 1}) a`))],
+    ['/services', 'open a service', (turn) => follow(find(`tbody tr:nth-child(${turn + 1}) a`)), () => follow(find('.parent'))],
     ['/services', 'move Services back by 60 transactions', () => slideBy(-60)],
     ['/cluster', 'open an instance', clickCell],
     ['/cluster', 'regroup the map', (turn) => choose(1, turn % 2 ? 'zone' : 'type')],
@@ -65,14 +65,15 @@
     ['/service?name=app-7', 'jump far on a service', jump],
     ['/tasks', 'jump far on Tasks', jump],
     ['', 'search tasks there', (turn) => set(find('[type=search]'), `app-1${turn}`, 'input')],
-    ['/data', 'jump far on Data', jump],
+    ['/data?prefix=ecs/tasks/default/', 'jump far on Data', jump],
+    ['', 'move Data to before the first task', (turn) => set(slider(), Number(slider().min) + turn, 'input')],
   ];
 
   /** `span` has the first and the last order ID to jump to. */
   async function interactions(...span) {
     stopwatch.span = span;
     const results = [];
-    for (const [page, name, act] of INTERACTIONS) {
+    for (const [page, name, act, undo] of INTERACTIONS) {
       if (page) location.hash = page.includes('?') ? page : `${page}?turn=${results.length}`;
       await painted();
       await settled();
@@ -83,6 +84,7 @@
         await act(turn);
         await settled();
         times.push(performance.now() - start);
+        await undo?.().then(settled);
       }
       results.push({ name, times });
     }

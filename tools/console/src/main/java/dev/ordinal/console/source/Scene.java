@@ -96,7 +96,8 @@ public final class Scene {
 
   public List<ServiceViews.Line> services(String cluster) {
     return exists(cluster)
-        ? services.computeIfAbsent(cluster, _ -> ServiceViews.lines(catalog, cluster))
+        ? services.computeIfAbsent(
+            cluster, _ -> ServiceViews.lines(catalog, cluster, tasks(cluster)))
         : List.of();
   }
 

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Sources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
 
-  /** Each tick makes nine calls to three replicas, and makes every page draw again. */
+  /** Each tick calls every replica, and makes every page draw again. */
   private static final Duration TICK = Duration.ofSeconds(2);
 
   private static final int TICKS_UNWATCHED = 3;
@@ -46,7 +46,7 @@ public final class Sources implements AutoCloseable {
   private static final Duration REST_MIN = Duration.ofMillis(500);
   private static final Duration REST_MAX = Duration.ofSeconds(10);
 
-  /** The history index takes at most a fifth of the heap. */
+  /** The history index takes up to a fifth of the heap. */
   private static final long HISTORY_BYTES = Runtime.getRuntime().maxMemory() / 5;
 
   /** How often a complete history index drops the moments below the store's floor. */
@@ -65,7 +65,7 @@ public final class Sources implements AutoCloseable {
   private volatile long wantedNanos = System.nanoTime() - KEPT.toNanos();
   private long ticks;
 
-  /** Whether the last batch of the history index has succeeded, and another is due. */
+  /** Whether the history index has just grown by a batch. */
   private boolean isIndexing;
 
   /**
@@ -179,14 +179,8 @@ public final class Sources implements AutoCloseable {
 
   /** It rests as long as a batch took, which leaves room for pages and for the store's commits. */
   private void maintainHistory() {
-    isIndexing = false;
-    clusters
-        .ifLoaded()
-        .map(ClusterMirror::history)
-        .ifPresent(history -> {
-          history.maintain();
-          isIndexing = history.coverage().growing();
-        });
+    isIndexing = false; // It stays so after a failure.
+    isIndexing = clusters.ifLoaded().map(mirror -> mirror.history().maintain()).orElse(false);
   }
 
   private void refreshDemo() {

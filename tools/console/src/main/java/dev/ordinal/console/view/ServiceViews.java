@@ -1,17 +1,16 @@
 package dev.ordinal.console.view;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import dev.ordinal.console.view.Comparison.Fact;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
 import java.util.Locale;
@@ -76,15 +75,18 @@ public final class ServiceViews {
       List<Rollout> deployments,
       List<Service.Event> events) {}
 
+  private record Tasks(String group, TaskLine.State state) {}
+
   /** All services that were not deleted, by name. */
-  public static List<Line> lines(Catalog catalog, String cluster) {
-    InternedCounts<Placed> counts = new InternedCounts<>();
-    catalog.instanceStatesFrom(cluster, "").forEach(state -> state.tasks().forEach(counts::add));
-    Multiset<Placed> placed = counts.toMultiset();
+  public static List<Line> lines(Catalog catalog, String cluster, TaskIndex index) {
+    Multiset<Tasks> tasks = HashMultiset.create();
+    index
+        .kinds("", "")
+        .forEachEntry((kind, count) -> tasks.add(new Tasks(kind.group(), kind.state()), count));
     return catalog
         .services(cluster)
         .filter(service -> service.status() != Service.Status.INACTIVE)
-        .map(service -> line(catalog, service, placed))
+        .map(service -> line(catalog, service, tasks))
         .toList();
   }
 
@@ -123,8 +125,8 @@ public final class ServiceViews {
         deployment.createdAt());
   }
 
-  private static Line line(Catalog catalog, Service service, Multiset<Placed> placed) {
-    int running = placed.count(new Placed(service.group(), TaskStatus.RUNNING, TaskStatus.RUNNING));
+  private static Line line(Catalog catalog, Service service, Multiset<Tasks> tasks) {
+    int running = tasks.count(new Tasks(service.group(), TaskLine.State.RUNNING));
     int desired = desired(catalog, service);
     return new Line(
         service.serviceName(),
@@ -133,7 +135,7 @@ public final class ServiceViews {
         state(ServiceRecords.joined(catalog, service), running < desired),
         desired,
         running,
-        placed.count(new Placed(service.group(), TaskStatus.PENDING, TaskStatus.RUNNING)),
+        tasks.count(new Tasks(service.group(), TaskLine.State.PENDING)),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());

@@ -1,5 +1,6 @@
 package dev.ordinal.console.view;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ordinal.console.view.TaskEntry.Kind;
 import java.util.Arrays;
@@ -86,66 +87,61 @@ final class TaskColumns {
 
   /** The kinds of the selected tasks. */
   Multiset<Kind> count(Filter filter) {
-    InternedCounts<Kind> counts = new InternedCounts<>();
     Scan scan = new Scan(filter);
-    for (int place = scan.next(0); place < size; place = scan.next(place + 1)) {
-      counts.add(kinds[place]);
+    for (int place = 0; place < size; place++) {
+      boolean _ = scan.selects(place);
     }
-    return counts.toMultiset();
+    Multiset<Kind> counts = HashMultiset.create();
+    scan.tallies.forEach((kind, tally) -> counts.add(kind, tally.selected));
+    return counts;
   }
 
   Stream<TaskEntry> select(Filter filter) {
-    Scan scan = new Scan(filter);
-    return IntStream.iterate(scan.next(0), place -> place < size, place -> scan.next(place + 1))
+    return IntStream.range(0, size)
+        .filter(new Scan(filter)::selects)
         .mapToObj(place -> entries[place]);
   }
 
-  /** Which tasks of a kind are selected. */
-  private enum Selected {
-    ALL,
-    BY_ID,
-    NONE
+  /** What a scan knows of one kind. */
+  private static final class KindTally {
+    private final boolean isWanted;
+    private final boolean hasText;
+    private int selected;
+
+    KindTally(Kind kind, Filter filter) {
+      this.isWanted = filter.kind().test(kind);
+      this.hasText = filter.text().isIn(kind.group()) || filter.text().isIn(kind.definition());
+    }
   }
 
-  /** Applies a filter, and tests each kind only once. */
+  /** Applies a filter, and counts what it selects. Kinds are interned, so it tests each once. */
   private final class Scan {
     private final Filter filter;
     private final long characters;
-    private final IdentityHashMap<Kind, Selected> tested = new IdentityHashMap<>();
+    private final IdentityHashMap<Kind, KindTally> tallies = new IdentityHashMap<>();
 
     Scan(Filter filter) {
       this.filter = filter;
       this.characters = TaskEntry.characters(filter.text().lowerCase());
     }
 
-    /** The first selected place from {@code start} on, or else the size. */
-    int next(int start) {
-      int place = start;
-      while (place < size && (versions[place] > filter.order() || !matches(place))) {
-        place++;
+    boolean selects(int place) {
+      if (versions[place] > filter.order()) {
+        return false;
       }
-      return place;
+      KindTally tally = tallies.get(kinds[place]);
+      if (tally == null) {
+        tally = new KindTally(kinds[place], filter);
+        tallies.put(kinds[place], tally);
+      }
+      boolean isSelected = tally.isWanted && (tally.hasText || hasTextInId(place));
+      tally.selected += isSelected ? 1 : 0;
+      return isSelected;
     }
 
-    private boolean matches(int place) {
-      Selected known = tested.get(kinds[place]);
-      return switch (known != null ? known : tested.computeIfAbsent(kinds[place], this::test)) {
-        case ALL -> true;
-        case BY_ID ->
-            (idCharacters[place] & characters) == characters
-                && filter.text().isIn(entries[place].id());
-        case NONE -> false;
-      };
-    }
-
-    private Selected test(Kind kind) {
-      if (!filter.kind().test(kind)) {
-        return Selected.NONE;
-      }
-      SearchText text = filter.text();
-      return text.isIn(kind.group()) || text.isIn(kind.definition())
-          ? Selected.ALL
-          : Selected.BY_ID;
+    private boolean hasTextInId(int place) {
+      return (idCharacters[place] & characters) == characters
+          && filter.text().isIn(entries[place].id());
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.console.view;
 import static dev.ordinal.console.view.TaskEntry.NEWEST_FIRST;
 import static dev.ordinal.console.view.TaskEntry.SUMMARIZER;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,8 @@ public final class TaskIndex {
 
   /** The other tasks. Only a {@linkplain #rewound rewound} index has any. */
   private final TaskColumns unsorted;
+
+  private final Supplier<Multiset<Kind>> allKinds = Suppliers.memoize(() -> count(""));
 
   /**
    * What to list. An empty text selects all.
@@ -81,7 +85,12 @@ public final class TaskIndex {
 
   /** The kinds of the tasks with this group and text, as in a {@link Search}. */
   Multiset<Kind> kinds(String group, String text) {
-    TaskColumns.Filter filter = filter(kind -> kind.isIn(group), text);
+    return Multisets.filter(
+        text.isEmpty() ? allKinds.get() : count(text), kind -> kind.isIn(group));
+  }
+
+  private Multiset<Kind> count(String text) {
+    TaskColumns.Filter filter = filter(_ -> true, text);
     return Multisets.sum(sorted.count(filter), unsorted.count(filter));
   }
 

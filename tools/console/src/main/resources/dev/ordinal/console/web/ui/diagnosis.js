@@ -1,13 +1,20 @@
-import { tags } from '../core/html.js';
+import { useEffect, useState } from 'preact/hooks';
+import { h, tags } from '../core/html.js';
 import { useView } from '../core/view.js';
 import { notice } from './states.js';
 
 const { span } = tags;
 
-/** Why a service or a task does not run as it should; nothing if it does. */
-export function Diagnosis({ cluster, name }) {
+function Cause({ cluster, name }) {
   const { data } = useView('diagnosis', { cluster, name }, 'beat');
   if (!data?.problem) return null;
   const [first, ...rest] = data.sentences;
   return notice('warn', first, rest.length > 0 && rest.map((sentence) => span({ class: 'sentence' }, sentence)));
+}
+
+/** Why a service or a task does not run as it should; nothing if it does. That is costly, so the page draws first. */
+export function Diagnosis(subject) {
+  const [isDrawn, setDrawn] = useState(false);
+  useEffect(() => setDrawn(true), []);
+  return isDrawn && h(Cause, subject);
 }

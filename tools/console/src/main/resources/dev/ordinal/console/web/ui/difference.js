@@ -25,6 +25,7 @@ export function fieldChanges({ kind, fields, more }) {
 export function ChangeList({ changes: { total, entries }, linkOf }) {
   const [wanted, setOffset] = useState(0);
   const offset = wanted < entries.length ? wanted : 0;
+  if (offset !== wanted) setOffset(offset);
   return [
     // The rows have no keys: a slider changes nearly all of them, and reusing their elements is faster.
     ul({ key: offset, class: 'changes', tabIndex: 0, 'aria-label': 'Changes' }, entries.slice(offset, offset + PAGE_SIZE).map((entry) =>
@@ -42,5 +43,5 @@ export function Difference({ view, params, thing, linkOf }) {
   const title = total ? `${atMost}${counted(total, thing)} changed` : 'Difference';
   const about = `From order ID ${number(Number(params.since))} to ${params.at ? number(Number(params.at)) : 'now'}`;
   return card({ title, about, flush: true }, loaded(difference, (data) =>
-    (data.total ? h(ChangeList, { changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, 'Move the two sliders further apart.'))));
+    (data.total ? h(ChangeList, { key: params.prefix, changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, 'Move the two sliders further apart.'))));
 }
