@@ -55,8 +55,7 @@ public final class TaskSummarizer<T> {
         LOG.atWarn()
             .addKeyValue("key", Printable.of(row.key().text()))
             .addKeyValue("failure", malformed.getClass().getName())
-            .log(
-                "a row is not a task; it and any further ones are left out until they are corrected");
+            .log("a row is not a task; all such rows are left out until they are corrected");
       }
       return Optional.empty();
     }

@@ -151,7 +151,7 @@ class CatalogHistoryTest {
     complete(history);
     try (TestCluster other = TestCluster.start(folder, 1);
         DirectApi ofOther = new DirectApi(other.addresses())) {
-      ofOther.define("app", 1);
+      ofOther.define("app", 10);
       Catalog foreign = ofOther.store().current();
       List<Key> keys = List.of(Keys.FAMILIES.key("app"));
 
