@@ -40,6 +40,8 @@ public final class CatalogHistory<T> {
   private UndoLog<T> log = UndoLog.startingAt(Long.MAX_VALUE);
   private Cache<Map.Entry<Key, OrderId>, Row> rows = newCache();
 
+  private long floor;
+
   /** Null once it has reached the floor or the limit. */
   private @Nullable Backfill<T> backfill;
 
@@ -91,7 +93,13 @@ public final class CatalogHistory<T> {
   private synchronized void restart() {
     log = UndoLog.startingAt(latest.order());
     rows = newCache();
+    floor = 0;
     backfill = new Backfill<>(client, index, summarizer, latest);
+  }
+
+  /** The floor of the store, as {@link #maintain} last saw it. */
+  public synchronized long floor() {
+    return floor;
   }
 
   public synchronized Coverage coverage() {
@@ -148,7 +156,7 @@ public final class CatalogHistory<T> {
     if (!retained.history().equals(latest.view().history())) {
       return null;
     }
-    long floor = retained.oldest().order().value();
+    floor = retained.oldest().order().value();
     log = log.since(floor);
     if (backfill != null && (log.oldest() == floor || log.oldest() != backfill.position())) {
       backfill = null;

@@ -54,6 +54,7 @@ final class PastScenes {
   }
 
   private Scene unindexed(long order, Scene present) {
+    read.asMap().keySet().removeIf(each -> each < history.floor());
     Scene known = read.getIfPresent(order);
     if (known != null) {
       return known;

@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,7 @@ public final class ServiceViews {
     DEPLOYING,
     /** It has fewer running tasks than it should. */
     DEGRADED,
-    /** The same, because the tasks of its deployment keep failing. */
+    /** The tasks of its deployment keep failing. */
     CRASHING,
     /** Its deployment has failed, and was not rolled back. */
     FAILED,
@@ -127,15 +128,16 @@ public final class ServiceViews {
 
   private static Line line(Catalog catalog, Service service, Multiset<Tasks> tasks) {
     int running = tasks.count(new Tasks(service.group(), TaskLine.State.RUNNING));
+    int pending = tasks.count(new Tasks(service.group(), TaskLine.State.PENDING));
     int desired = desired(catalog, service);
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        state(ServiceRecords.joined(catalog, service), running < desired),
+        state(ServiceRecords.joined(catalog, service), desired - running, pending),
         desired,
         running,
-        tasks.count(new Tasks(service.group(), TaskLine.State.PENDING)),
+        pending,
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());
@@ -150,19 +152,30 @@ public final class ServiceViews {
         .size();
   }
 
-  private static State state(ManagedService managed, boolean lacksTasks) {
-    if (!managed.service().isActive()) {
+  private static State state(ManagedService managed, int lacking, int pending) {
+    Service service = managed.service();
+    if (!service.isActive()) {
       return State.DRAINING;
     } else if (managed.isHalted()) {
       return State.FAILED;
-    } else if (managed.service().deployments().size() > 1) {
-      return State.DEPLOYING;
-    } else if (!lacksTasks) {
-      return managed.latest().isInProgress() ? State.DEPLOYING : State.STEADY;
-    }
-    if (!managed.latest().isInProgress()) {
+    } else if (lacking > pending && hasFoundNoPlace(service)) {
       return State.DEGRADED;
+    } else if (service.deployments().size() > 1) {
+      return State.DEPLOYING;
+    } else if (!managed.latest().isInProgress()) {
+      return lacking > 0 ? State.DEGRADED : State.STEADY;
     }
-    return managed.latest().failures().consecutive() > 0 ? State.CRASHING : State.DEPLOYING;
+    // The tasks of a crash loop also run for a moment.
+    int failuresMax = lacking > 0 ? 0 : 1;
+    return managed.latest().failures().consecutive() > failuresMax
+        ? State.CRASHING
+        : State.DEPLOYING;
+  }
+
+  private static boolean hasFoundNoPlace(Service service) {
+    return service
+        .eventsSinceSteady()
+        .flatMap(event -> ServiceAction.of(event).stream())
+        .anyMatch(ServiceAction.UNPLACED::equals);
   }
 }

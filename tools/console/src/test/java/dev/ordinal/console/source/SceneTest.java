@@ -1,9 +1,11 @@
 package dev.ordinal.console.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.console.view.ServiceViews;
@@ -14,6 +16,8 @@ import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.testing.EcsClient;
@@ -175,6 +179,48 @@ class SceneTest {
             ServiceViews.detail(scene.catalog(), CLUSTER, blog, scene.tasks(CLUSTER)).deployments())
         .extracting(ServiceViews.Rollout::tasks)
         .containsExactly(Map.of(TaskLine.State.RUNNING, 9, TaskLine.State.PENDING, 1));
+  }
+
+  @Test
+  void aNewServiceThatFindsNoPlaceLacksTasks() {
+    Service blog = present().catalog().service(CLUSTER, "blog").orElseThrow();
+    String unplaced = "(service blog) " + ServiceAction.UNPLACED.text() + "No room.";
+
+    mirror
+        .store()
+        .update(draft -> draft.put(CLUSTER, blog.telling("1", blog.createdAt(), unplaced)));
+
+    assertThat(present().services(CLUSTER))
+        .extracting(ServiceViews.Line::state)
+        .containsExactly(ServiceViews.State.DEGRADED, ServiceViews.State.DEPLOYING);
+  }
+
+  @Test
+  void aCrashLoopShowsAlsoWhileItsTasksRun() {
+    launch("blog", 9);
+    live.forEach(task -> report(task, "RUNNING"));
+    Key details = Key.of("ecs/service-details/default/blog");
+    String stored = client.snapshot().get(details).orElseThrow().value().text();
+    Value failing = Value.of(stored.replace("\"consecutive\":0", "\"consecutive\":2"));
+
+    var _ = client.commit(Transaction.blind().put(details, failing).build()).orThrow();
+
+    assertThat(present().services(CLUSTER).getFirst().state())
+        .isEqualTo(ServiceViews.State.CRASHING);
+  }
+
+  @Test
+  void aMomentThatWasReadFromTheJournalIsGoneBelowTheFloor() {
+    OptionalLong early = OptionalLong.of(mirror.history().coverage().oldest() - 2);
+    assertThat(mirror.at(early).catalog()).isNotInstanceOf(RewoundCatalog.class);
+
+    var _ = client.retention().moveFloor(client.snapshot().order());
+    boolean _ = mirror.history().maintain();
+
+    assertThatThrownBy(() -> mirror.at(early))
+        .isInstanceOfSatisfying(
+            OrdinalException.class,
+            gone -> assertThat(gone.kind()).isEqualTo(OrdinalException.Kind.OUT_OF_RANGE));
   }
 
   @Test

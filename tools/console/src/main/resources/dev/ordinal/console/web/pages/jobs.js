@@ -14,7 +14,7 @@ const { a, div, span } = tags;
 const progress = ({ succeeded, running, count }) =>
   div({ class: 'meter' },
     span(`${number(succeeded)} of ${number(count)} done`),
-    span({ class: 'note' }, running > 0 && `${number(running)} running`),
+    span({ class: 'note' }, running > 0 && `${number(running)} running or pending`),
     bar([['good', succeeded], ['busy', running]], count));
 
 const COLUMNS = [

@@ -1,7 +1,7 @@
 // Chooses the moment that a page shows (`at`), and an earlier one to compare it with (`since`).
 import { useState } from 'preact/hooks';
 import { get } from '../core/api.js';
-import { bytes, number, percent, time } from '../core/format.js';
+import { bytes, counted, number, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -54,12 +54,11 @@ function TimeForm({ onDone }) {
 }
 
 /** Says why a moment of the clusters is slow to read. */
-function indexNote({ history: index, oldest, latest }, order) {
+function indexNote({ history: index, oldest }, order) {
   if (!index || order >= index.oldest || order < oldest.order) return null;
-  const slow = `Moments before order ID ${number(index.oldest)} can take seconds`;
-  const done = Math.max(0, latest.order - index.oldest) / Math.max(1, latest.order - oldest.order);
+  const slow = `Moments before order ID ${number(index.oldest)} can take seconds to load`;
   return span({ class: 'note' }, index.growing
-    ? `${slow}: the console has indexed ${percent(done)} of the history so far.`
+    ? `${slow}: the console has ${counted(index.oldest - oldest.order, 'transaction')} left to index.`
     : `${slow}: the history index is limited to ${bytes(index.bytesMax)}. A console with a larger heap reaches further.`);
 }
 
