@@ -118,6 +118,12 @@ class ConsoleWalkTest {
     check("desired 23");
     browser.open("/service?name=web&at=" + before, "2 of 2 running");
     assertThat(browser.text()).doesNotContain("Scale…");
+    await()
+        .atMost(Chromium.PATIENCE)
+        .pollInSameThread()
+        .until(
+            () -> browser.run("return document.querySelector('[type=range]').max > " + before),
+            Boolean.TRUE::equals);
     browser.press("input[type=range]", Keys.END);
     browser.see("3 of 3 running", "Scale…");
   }

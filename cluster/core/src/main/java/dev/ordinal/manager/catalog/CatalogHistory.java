@@ -11,6 +11,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Timeline;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,7 @@ public final class CatalogHistory<T> {
    *
    * @return whether it indexed a batch
    * @throws OrdinalException if the store does not answer; the next call goes on
+   * @throws EcsException if it was restored meanwhile
    */
   public boolean maintain() {
     Timeline.Span retained;

@@ -2,6 +2,7 @@ package dev.ordinal.manager.model;
 
 import dev.ordinal.manager.model.Service.Event;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,8 @@ public enum ServiceAction {
   PROTECTED("was unable to scale in due to (reason tasks under protection)."),
   UNREGISTERED("was unable to register ");
 
+  private static final Pattern SERVICE = Pattern.compile("^\\(service [^)]*\\) ");
+
   private final String text;
 
   ServiceAction(String text) {
@@ -41,6 +44,6 @@ public enum ServiceAction {
 
   /** The message without its leading {@code (service NAME)}. */
   public static String withoutService(Event event) {
-    return event.message().replaceFirst("^\\(service [^)]*\\) ", "");
+    return SERVICE.matcher(event.message()).replaceFirst("");
   }
 }

@@ -12,6 +12,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
+import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
 import java.util.Locale;
@@ -158,18 +159,19 @@ public final class ServiceViews {
       return State.DRAINING;
     } else if (managed.isHalted()) {
       return State.FAILED;
+    } else if (isCrashing(managed.latest(), lacking > 0)) {
+      return State.CRASHING;
     } else if (lacking > pending && hasFoundNoPlace(service)) {
       return State.DEGRADED;
-    } else if (service.deployments().size() > 1) {
+    } else if (service.deployments().size() > 1 || managed.latest().isInProgress()) {
       return State.DEPLOYING;
-    } else if (!managed.latest().isInProgress()) {
-      return lacking > 0 ? State.DEGRADED : State.STEADY;
     }
-    // The tasks of a crash loop also run for a moment.
-    int failuresMax = lacking > 0 ? 0 : 1;
-    return managed.latest().failures().consecutive() > failuresMax
-        ? State.CRASHING
-        : State.DEPLOYING;
+    return lacking > 0 ? State.DEGRADED : State.STEADY;
+  }
+
+  /** A crash loop need not lack tasks: its own run for a moment, and older ones may still run. */
+  private static boolean isCrashing(ServiceDeployment latest, boolean lacksTasks) {
+    return latest.isInProgress() && latest.failures().consecutive() > (lacksTasks ? 0 : 1);
   }
 
   private static boolean hasFoundNoPlace(Service service) {

@@ -195,10 +195,14 @@ class SceneTest {
         .containsExactly(ServiceViews.State.DEGRADED, ServiceViews.State.DEPLOYING);
   }
 
-  @Test
-  void aCrashLoopShowsAlsoWhileItsTasksRun() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCrashLoopShowsAlsoWhileEnoughTasksRun(boolean isUpdate) {
     launch("blog", 9);
     live.forEach(task -> report(task, "RUNNING"));
+    if (isUpdate) {
+      ecs.call("UpdateService", "{'service': 'blog', 'forceNewDeployment': true}");
+    }
     Key details = Key.of("ecs/service-details/default/blog");
     String stored = client.snapshot().get(details).orElseThrow().value().text();
     Value failing = Value.of(stored.replace("\"consecutive\":0", "\"consecutive\":2"));
