@@ -4,7 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ordinal.console.view.TaskEntry.Kind;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,11 +114,11 @@ final class TaskColumns {
     }
   }
 
-  /** Applies a filter, and counts what it selects. Kinds are interned, so it tests each once. */
+  /** Applies a filter, and counts what it selects. It tests each kind once. */
   private final class Scan {
     private final Filter filter;
     private final long characters;
-    private final IdentityHashMap<Kind, KindTally> tallies = new IdentityHashMap<>();
+    private final Map<Kind, KindTally> tallies = new HashMap<>();
 
     Scan(Filter filter) {
       this.filter = filter;
