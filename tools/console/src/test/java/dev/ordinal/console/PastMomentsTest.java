@@ -93,21 +93,6 @@ class PastMomentsTest {
   }
 
   @Test
-  void aRetainedMomentShowsAlthoughItsNearestSceneIsNoLongerRetained() {
-    long oldest = now();
-    String _ = pagesAt(oldest);
-    String _ = run();
-    long floor = now();
-    for (int i = 0; i < 10; i++) {
-      String _ = run();
-    }
-    await().until(() -> tasks("") == 11);
-    var _ = client.retention().moveFloor(OrderId.of(floor));
-
-    assertThat(tasks("&at=" + floor)).isEqualTo(1);
-  }
-
-  @Test
   void theIndexGrowsBackToTheFloorAndADroppedMomentIsGone() {
     String _ = run();
     long dropped = now();

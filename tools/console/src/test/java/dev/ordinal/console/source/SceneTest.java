@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Transaction;
@@ -225,6 +226,25 @@ class SceneTest {
         .isInstanceOfSatisfying(
             OrdinalException.class,
             gone -> assertThat(gone.kind()).isEqualTo(OrdinalException.Kind.OUT_OF_RANGE));
+  }
+
+  @Test
+  void anUnindexedMomentShowsAlthoughItsNearestSceneIsNoLongerRetained() {
+    mirror.close();
+    mirror = new ClusterMirror(client, 0);
+    long oldest = present().catalog().order();
+    launch("shop", 1);
+    Scene atFloor = present();
+    for (int i = 0; i < 10; i++) {
+      launch("shop", 1);
+    }
+    Scene _ = present();
+    Scene _ = mirror.at(OptionalLong.of(oldest));
+    long floor = atFloor.catalog().order();
+
+    var _ = client.retention().moveFloor(OrderId.of(floor));
+
+    assertThat(mirror.at(OptionalLong.of(floor)).tiles(CLUSTER)).isEqualTo(atFloor.tiles(CLUSTER));
   }
 
   @Test
