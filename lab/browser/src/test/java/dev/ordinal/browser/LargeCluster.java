@@ -82,6 +82,7 @@ final class LargeCluster implements AutoCloseable {
 
   /** Replaces tasks on their instances, as deployments do, until so many have stopped. */
   void age(int stopped) {
+    assertThat(stopped).as("-Dordinal.stopped").isBetween(0, instances * TASKS_AN_INSTANCE);
     Catalog now = store.latest();
     long missing = stopped - now.tasks(NAME).count() + count(ClusterCounter.RUNNING);
     Stream<Task> running =
