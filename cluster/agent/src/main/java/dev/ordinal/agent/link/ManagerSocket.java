@@ -35,7 +35,6 @@ public final class ManagerSocket implements AutoCloseable {
   private static final int LOOK_SECONDS = 5;
 
   private final Receiver receiver;
-  private final WebSocket socket;
 
   ManagerSocket(
       WebSocket.Builder builder,
@@ -44,7 +43,12 @@ public final class ManagerSocket implements AutoCloseable {
       Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
     this.receiver = new Receiver(tasks, services);
-    this.socket = builder.buildAsync(uri, receiver).get();
+    try {
+      WebSocket _ = builder.buildAsync(uri, receiver).get();
+    } catch (InterruptedException e) {
+      close(); // The handshake goes on, and may still succeed.
+      throw e;
+    }
   }
 
   /** The URL from which an instance receives its tasks. */
@@ -79,7 +83,6 @@ public final class ManagerSocket implements AutoCloseable {
   /** Closes the connection; {@link #awaitEnd} returns. */
   @Override
   public void close() {
-    socket.abort();
     receiver.end.complete(null);
     receiver.channels.lost("The connection to the manager is lost.");
   }
@@ -109,6 +112,7 @@ public final class ManagerSocket implements AutoCloseable {
 
     @Override
     public void onOpen(WebSocket socket) {
+      var _ = end.whenComplete((_, _) -> socket.abort());
       sender.open(socket);
       socket.request(1);
     }
