@@ -71,6 +71,9 @@ public final class Agent implements AutoCloseable {
   /** Whether its tasks use more than the machine has now, as it had more before. */
   private volatile boolean isOverbooked;
 
+  /** Whether a task has ended since the last registration was sent. */
+  private volatile boolean hasFreedRoom;
+
   /**
    * @param identity a file that makes it the same instance after a restart; empty: always a new one
    */
@@ -197,12 +200,14 @@ public final class Agent implements AutoCloseable {
       try (ManagerSocket socket =
           manager.open(endpoint, machine.cluster(), instance, this::take, services)) {
         connection = socket;
+        reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
         socket.awaitEnd();
       } catch (ExecutionException lost) {
         LOG.atDebug().setCause(lost).log("connection to the manager lost");
       }
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       if (isOverbooked) {
+        hasFreedRoom = false;
         instance = known(insist(REGISTER, registration()));
       }
     }
@@ -278,9 +283,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Reconnects after a task of an overbooked machine has ended, to register its real size. */
-  private void registerAgain() {
+  private void reconnectIfShrinkable() {
     ManagerSocket present = connection;
-    if (isOverbooked && present != null) {
+    if (isOverbooked && hasFreedRoom && present != null) {
       present.close();
     }
   }
@@ -308,7 +313,8 @@ public final class Agent implements AutoCloseable {
   private void run(String arn, TaskRun task) {
     try {
       task.run();
-      registerAgain();
+      hasFreedRoom = true;
+      reconnectIfShrinkable();
       TimeUnit.MILLISECONDS.sleep(REMEMBERED_MILLIS);
       tasks.remove(arn);
       runtime.forget(arn);
