@@ -116,6 +116,8 @@ class ConsoleWalkTest {
 
     browser.open("/services?since=" + before);
     check("desired 23");
+    browser.type("[type=search]", "nothing");
+    browser.see("No service differs", "Clear the search, or move");
     browser.open("/service?name=web&at=" + before, "2 of 2 running");
     assertThat(browser.text()).doesNotContain("Scale…");
     await()
@@ -161,7 +163,10 @@ class ConsoleWalkTest {
 
   @Test
   void jobsAndSchedulersShowTheirWork() {
-    browser.open("/jobs");
+    browser.open("/jobs", "nightly");
+    browser.type("[type=search]", "weekly");
+    browser.see("No job matches");
+    browser.type("[type=search]", "NIGHT");
     check("nightly", "Succeeded", "2 of 2 done");
     browser.click("nightly");
     check("report:1", "finished");

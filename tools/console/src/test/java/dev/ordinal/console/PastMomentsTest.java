@@ -109,6 +109,28 @@ class PastMomentsTest {
         .until(() -> visitor.get("/api/fleet?cluster=default&at=" + dropped).statusCode() == 410);
   }
 
+  @Test
+  void aSearchAlsoNarrowsAComparison() {
+    long before = now();
+    String _ = run();
+    for (String name : List.of("shop", "blog")) {
+      ecs.call(
+          "CreateService",
+          "{'serviceName': '%s', 'taskDefinition': 'web', 'desiredCount': 0}".formatted(name));
+    }
+    String query = "-difference?cluster=default&since=%d&at=%d&text=".formatted(before, now());
+    String id = instance.arn().substring(instance.arn().lastIndexOf('/') + 1);
+
+    assertThat(differing("services" + query)).containsExactly("blog", "shop");
+    assertThat(differing("services" + query + "SHO")).containsExactly("shop");
+    assertThat(differing("fleet" + query + id)).containsExactly(id);
+    assertThat(differing("fleet" + query + "nothing")).isEmpty();
+  }
+
+  private List<String> differing(String view) {
+    return visitor.view(view).path("entries").findValuesAsString("id");
+  }
+
   private int tasks(String moment) {
     return visitor.view("fleet?cluster=default" + moment).at("/map/totals/tasks").asInt();
   }

@@ -10,6 +10,7 @@ import dev.ordinal.console.view.DefinitionFit;
 import dev.ordinal.console.view.DemoNodes;
 import dev.ordinal.console.view.FleetMap;
 import dev.ordinal.console.view.InstanceViews;
+import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ShortIds;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
@@ -47,7 +48,12 @@ record FleetPages(Sources sources) {
   }
 
   Comparison difference(PageRequest request) {
-    return Tile.compare(tiles(request, request.since()), tiles(request, request.at()));
+    return Tile.compare(matching(request, request.since()), matching(request, request.at()));
+  }
+
+  private List<Tile> matching(PageRequest request, OptionalLong order) {
+    SearchText text = new SearchText(request.text("text"));
+    return tiles(request, order).stream().filter(tile -> tile.matches(text)).toList();
   }
 
   Object instance(PageRequest request) {

@@ -15,6 +15,7 @@ import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Services, tasks and jobs. */
 record WorkPages(Sources sources) {
@@ -22,17 +23,20 @@ record WorkPages(Sources sources) {
   record Why(String cause, boolean problem, List<String> sentences) {}
 
   Paged<ServiceViews.Line> services(PageRequest request) {
-    String cluster = request.readableCluster();
-    SearchText text = new SearchText(request.text("text"));
-    return Paged.of(
-        scene(request).services(cluster).stream().filter(line -> text.isIn(line.name())).toList(),
-        request.offset());
+    return Paged.of(matching(request, request.at()), request.offset());
   }
 
   Comparison difference(PageRequest request) {
-    String cluster = request.readableCluster();
     return ServiceViews.compare(
-        sources.clusters().at(request.since()).services(cluster), scene(request).services(cluster));
+        matching(request, request.since()), matching(request, request.at()));
+  }
+
+  private List<ServiceViews.Line> matching(PageRequest request, OptionalLong order) {
+    String cluster = request.readableCluster();
+    SearchText text = new SearchText(request.text("text"));
+    return sources.clusters().at(order).services(cluster).stream()
+        .filter(line -> text.isIn(line.name()))
+        .toList();
   }
 
   ServiceViews.Detail service(PageRequest request) {
@@ -70,7 +74,8 @@ record WorkPages(Sources sources) {
 
   Paged<JobLine> jobs(PageRequest request) {
     String cluster = request.readableCluster();
-    return JobLine.all(scene(request).catalog(), cluster, request.offset());
+    SearchText text = new SearchText(request.text("text"));
+    return JobLine.find(scene(request).catalog(), cluster, text, request.offset());
   }
 
   JobLine job(PageRequest request) {

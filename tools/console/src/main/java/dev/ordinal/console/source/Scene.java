@@ -103,7 +103,7 @@ public final class Scene {
 
   public TaskIndex tasks(String cluster) {
     if (!exists(cluster)) {
-      return TaskIndex.of(catalog, cluster);
+      return TaskIndex.empty(catalog, cluster);
     }
     TaskIndex index = tasks.computeIfAbsent(cluster, this::readTasks);
     inheritedTasks.remove(cluster);

@@ -78,7 +78,7 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
     int matching = 0;
     for (int i = 0; i < tiles.size(); i++) {
       Tile tile = tiles.get(i);
-      if (text.isIn(tile.name()) || text.isIn(tile.id())) {
+      if (tile.matches(text)) {
         String name = by == Grouping.ZONE ? tile.zone() : tile.type();
         members.computeIfAbsent(name, _ -> new ArrayList<>()).add(i);
         matching++;

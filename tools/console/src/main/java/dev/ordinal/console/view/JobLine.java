@@ -28,11 +28,11 @@ public record JobLine(
     boolean gang,
     Moment submittedAt,
     @Nullable End end) {
-  /** The jobs of a cluster, the newest first. */
-  public static Paged<JobLine> all(Catalog catalog, String cluster, long offset) {
+  /** The jobs of a cluster with this text in their names, the newest first. */
+  public static Paged<JobLine> find(Catalog catalog, String cluster, SearchText text, long offset) {
     List<Job> jobs =
         catalog.all(Job.SHELF).stream()
-            .filter(job -> job.wish().cluster().equals(cluster))
+            .filter(job -> job.wish().cluster().equals(cluster) && text.isIn(job.name()))
             .sorted(Comparator.comparingLong((Job job) -> job.submittedAt().millis()).reversed())
             .toList();
     return Paged.of(jobs, offset).map(JobLine::of);

@@ -37,6 +37,8 @@ public final class ServiceViews {
     STEADY,
     /** A deployment is in progress. */
     DEPLOYING,
+    /** Its deployment finds no place for new tasks, or its limits allow none to be replaced. */
+    BLOCKED,
     /** It has fewer running tasks than it should. */
     DEGRADED,
     /** The tasks of its deployment keep failing. */
@@ -164,7 +166,7 @@ public final class ServiceViews {
     } else if (lacking > pending && hasFoundNoPlace(service)) {
       return State.DEGRADED;
     } else if (service.deployments().size() > 1 || managed.latest().isInProgress()) {
-      return State.DEPLOYING;
+      return pending == 0 && isBlocked(service) ? State.BLOCKED : State.DEPLOYING;
     }
     return lacking > 0 ? State.DEGRADED : State.STEADY;
   }
@@ -179,5 +181,15 @@ public final class ServiceViews {
         .eventsSinceSteady()
         .flatMap(event -> ServiceAction.of(event).stream())
         .anyMatch(ServiceAction.UNPLACED::equals);
+  }
+
+  /** Only the last event counts, because a start or a stop after it is progress. */
+  private static boolean isBlocked(Service service) {
+    return service
+        .eventsSinceSteady()
+        .findFirst()
+        .flatMap(ServiceAction::of)
+        .filter(action -> action == ServiceAction.UNPLACED || action == ServiceAction.STUCK)
+        .isPresent();
   }
 }

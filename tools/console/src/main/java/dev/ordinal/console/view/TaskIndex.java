@@ -62,6 +62,11 @@ public final class TaskIndex {
     this.unsorted = TaskColumns.of(unsorted);
   }
 
+  /** The index of a cluster that does not exist. */
+  public static TaskIndex empty(Catalog catalog, String cluster) {
+    return new TaskIndex(catalog, cluster, TaskColumns.of(List.of()), List.of());
+  }
+
   /** Reads all tasks of the cluster. */
   public static TaskIndex of(Catalog catalog, String cluster) {
     List<TaskEntry> all = SUMMARIZER.all(catalog, cluster).sorted(NEWEST_FIRST).toList();

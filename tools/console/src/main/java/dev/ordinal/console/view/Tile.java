@@ -56,6 +56,11 @@ public record Tile(
     }
   }
 
+  /** Whether a search finds it, by its name or its ID. */
+  public boolean matches(SearchText text) {
+    return text.isIn(name) || text.isIn(id);
+  }
+
   /** The difference between the instances of two moments. */
   public static Comparison compare(List<Tile> before, List<Tile> after) {
     return Comparison.of(before, after, Tile::id, Tile::name, FACTS);

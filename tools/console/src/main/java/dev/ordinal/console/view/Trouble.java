@@ -129,6 +129,9 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
           case CRASHING ->
               Optional.of(
                   "The tasks of service %s keep failing: %s".formatted(service.name(), count));
+          case BLOCKED ->
+              Optional.of(
+                  "The deployment of service %s is blocked: %s".formatted(service.name(), count));
           case DEGRADED ->
               Optional.of("Service %s lacks tasks: %s".formatted(service.name(), count));
           case STEADY, DEPLOYING, DRAINING -> Optional.empty();

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
@@ -184,16 +185,29 @@ class SceneTest {
 
   @Test
   void aNewServiceThatFindsNoPlaceLacksTasks() {
+    assertThat(stateAfter(ServiceAction.UNPLACED)).isEqualTo(ServiceViews.State.DEGRADED);
+    assertThat(present().services(CLUSTER).getLast().state())
+        .isEqualTo(ServiceViews.State.DEPLOYING);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNPLACED", "STUCK"})
+  void anUpdateThatCannotGoOnIsBlockedUntilItMakesProgress(ServiceAction obstacle) {
+    launch("blog", 9);
+    live.forEach(task -> report(task, "RUNNING"));
+    ecs.call("UpdateService", "{'service': 'blog', 'forceNewDeployment': true}");
+
+    assertThat(stateAfter(obstacle)).isEqualTo(ServiceViews.State.BLOCKED);
+    assertThat(stateAfter(ServiceAction.TASKS_STOPPED)).isEqualTo(ServiceViews.State.DEPLOYING);
+  }
+
+  /** Adds an event to the service "blog", and returns its state. */
+  private ServiceViews.State stateAfter(ServiceAction action) {
     Service blog = present().catalog().service(CLUSTER, "blog").orElseThrow();
-    String unplaced = "(service blog) " + ServiceAction.UNPLACED.text() + "No room.";
-
-    mirror
-        .store()
-        .update(draft -> draft.put(CLUSTER, blog.telling("1", blog.createdAt(), unplaced)));
-
-    assertThat(present().services(CLUSTER))
-        .extracting(ServiceViews.Line::state)
-        .containsExactly(ServiceViews.State.DEGRADED, ServiceViews.State.DEPLOYING);
+    Moment time = blog.deployments().getFirst().updatedAt();
+    Service told = blog.telling(action.name(), time, "(service blog) " + action.text());
+    mirror.store().update(draft -> draft.put(CLUSTER, told));
+    return present().services(CLUSTER).getFirst().state();
   }
 
   @ParameterizedTest
@@ -245,6 +259,20 @@ class SceneTest {
     var _ = client.retention().moveFloor(OrderId.of(floor));
 
     assertThat(mirror.at(OptionalLong.of(floor)).tiles(CLUSTER)).isEqualTo(atFloor.tiles(CLUSTER));
+  }
+
+  @Test
+  void aClusterHasNoTasksBeforeItExistsWithoutAskingTheStore() {
+    long before = present().catalog().order();
+    ecs.call("CreateCluster", "{'clusterName': 'later'}");
+    Scene _ = present();
+    Scene past = mirror.at(OptionalLong.of(before));
+
+    // From here on, the store refuses a scan at that moment.
+    var _ = client.retention().moveFloor(client.snapshot().order());
+
+    assertThat(past.tasks("later").find(new TaskIndex.Search("", "", "", 0)).tasks().items())
+        .isEmpty();
   }
 
   @Test

@@ -103,7 +103,7 @@ export function ClusterPage(page) {
     h(Heading, { title: 'Cluster', about: `The instances of the ${cluster ? `cluster “${cluster}”` : 'demo'}, and how full they are.` },
       search('text', 'Search instances', params)),
     h(TimeBar, { params, pulse, compares: true }),
-    since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since }, thing: 'instance', linkOf }),
+    since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since, text }, thing: 'instance', linkOf }),
     loaded(view, (fleet) => (fleet.map.totals.instances > 0
       ? h(Fleet, { fleet, page })
       : card({}, h(Empty, { title: at ? 'No instances at this moment' : 'No instances' },

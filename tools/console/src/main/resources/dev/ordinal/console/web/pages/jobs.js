@@ -3,7 +3,7 @@ import { h, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { Logs } from '../ui/logs.js';
-import { Heading, badge, bar, card, facts } from '../ui/parts.js';
+import { Heading, badge, bar, card, facts, search } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
 import { TaskList } from '../ui/task-list.js';
@@ -28,13 +28,16 @@ const COLUMNS = [
 ];
 
 export function JobsPage({ cluster, params, pulse }) {
-  const view = useView('jobs', { cluster, at: params.at, offset: params.offset });
+  const { at, text, offset } = params;
+  const view = useView('jobs', { cluster, at, text, offset });
+  const none = text
+    ? h(Empty, { title: 'No job matches' }, 'Clear the search.')
+    : h(Empty, { title: at ? 'No jobs at this moment' : 'No jobs' }, 'Submit one with `./ordinal batch submit`.');
   return [
-    h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster “${cluster}”.` }),
+    h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster “${cluster}”.` }, search('text', 'Search jobs', params)),
     h(TimeBar, { params, pulse }),
-    card({ flush: true }, loaded(view, (jobs) => (jobs.total
-      ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)]
-      : h(Empty, { title: 'No jobs' }, 'Submit one with `./ordinal batch submit`.')))),
+    card({ flush: true }, loaded(view, (jobs) =>
+      (jobs.total ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)] : none))),
   ];
 }
 

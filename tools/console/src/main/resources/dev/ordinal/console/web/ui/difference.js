@@ -42,6 +42,7 @@ export function Difference({ view, params, thing, linkOf }) {
   const atMost = thing === 'key' && total > difference.data?.entries.length ? 'Up to ' : '';
   const title = total ? `${atMost}${counted(total, thing)} changed` : 'Difference';
   const about = `From order ID ${number(Number(params.since))} to ${params.at ? number(Number(params.at)) : 'now'}`;
+  const advice = params.text ? 'Clear the search, or move the two sliders further apart.' : 'Move the two sliders further apart.';
   return card({ title, about, flush: true }, loaded(difference, (data) =>
-    (data.total ? h(ChangeList, { key: params.prefix, changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, 'Move the two sliders further apart.'))));
+    (data.total ? h(ChangeList, { key: params.prefix ?? params.text, changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, advice))));
 }
