@@ -42,6 +42,8 @@
 
   const jump = () => set(slider(), farMoment(), 'input');
 
+  const toStart = (turn) => set(slider(), Number(slider().min) + turn, 'input');
+
   /** Tasks are replaced in three transactions each, and the first ones were started 250 at a time. */
   const INTERACTIONS = [
     ['/tasks', 'turn a page of tasks', () => find('.pager button:last-child').click()],
@@ -66,7 +68,10 @@
     ['/tasks', 'jump far on Tasks', jump],
     ['', 'search tasks there', (turn) => set(find('[type=search]'), `app-1${turn}`, 'input')],
     ['/data?prefix=ecs/tasks/default/', 'jump far on Data', jump],
-    ['', 'move Data to before the first task', (turn) => set(slider(), Number(slider().min) + turn, 'input')],
+    ['', 'move Data to before the first task', toStart],
+    ['/data?prefix=ecs/', 'move all kinds of Data to the start', toStart],
+    ['/data', 'jump far at the root of Data', jump],
+    ['/tasks', 'move Tasks to the start', toStart],
   ];
 
   /** `span` has the first and the last order ID to jump to. */

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,34 @@ class PastMomentsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> visitor.get("/api/fleet?cluster=default&at=" + dropped).statusCode() == 410);
+  }
+
+  @Test
+  void pastKeysAreListedAsTheyWereInsideAndAroundTheIndex() {
+    List<String> names =
+        new ArrayList<>(
+            List.of("a", "a/b", "ecs", "ecs/", "ecs0", "ecs0/a", "z/z", "y".repeat(Key.BYTES_MAX)));
+    IntStream.range(100, 170).forEach(i -> names.add("ecs/many/" + i));
+    Transaction.Builder creation = Transaction.blind();
+    names.forEach(name -> creation.put(Key.of(name), Value.of(name)));
+    long then = client.commit(creation.build()).orThrow().order().value();
+    List<String> shown = listings("");
+    Transaction.Builder change = Transaction.blind();
+    names.forEach(name -> change.delete(Key.of(name)));
+    Stream.of("b", "ecs/later/a", "ecs/many/0", "zz")
+        .forEach(name -> change.put(Key.of(name), Value.of(name)));
+    var _ = client.commit(change.build()).orThrow();
+    assertThat(tasks("&at=" + now())).isZero(); // The mirror has the change now.
+    await().until(() -> visitor.view("pulse").at("/history/oldest").asLong(-1) == 0);
+
+    assertThat(listings("&at=" + then)).isEqualTo(shown);
+    assertThat(shown.getFirst()).contains("\"a/\"", "\"ecs\"", "\"ecs/\"", "\"ecs0/\"", "\"z/\"");
+  }
+
+  private List<String> listings(String moment) {
+    return Stream.of("", "ec", "ecs/", "ecs/many/", "ecs/many/&first=ecs/many/150", "ecs/later/")
+        .map(prefix -> visitor.view("data?prefix=" + prefix + moment).toString())
+        .toList();
   }
 
   @Test

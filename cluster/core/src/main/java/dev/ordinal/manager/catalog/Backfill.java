@@ -43,8 +43,11 @@ final class Backfill<T> {
     return position.value();
   }
 
-  /** Does the next batch, and returns its records, the newest first. A failure changes nothing. */
-  List<UndoRecord<T>> next(long floor) {
+  /** The transactions of a batch and what they replaced, both the newest first. */
+  record Step<T>(List<JournalRecord> transactions, List<UndoRecord<T>> undone) {}
+
+  /** Does the next batch. A failure changes nothing. */
+  Step<T> next(long floor) {
     BackwardReader.Batch batch = journal.read(floor, position);
     List<Map<Key, Optional<Row>>> replaced = replacedRows(batch);
     List<UndoRecord<T>> undone = new ArrayList<>();
@@ -63,7 +66,7 @@ final class Backfill<T> {
     }
     instances = before;
     position = batch.after();
-    return undone;
+    return new Step<>(batch.records().reversed(), undone);
   }
 
   private IndexedCatalog withInstanceRows(

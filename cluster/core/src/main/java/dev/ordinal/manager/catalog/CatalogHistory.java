@@ -3,18 +3,23 @@ package dev.ordinal.manager.catalog;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.Change;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Timeline;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +35,15 @@ public final class CatalogHistory<T> {
 
   private static final int CACHED_ROW_BYTES = 300;
 
+  private static final KeyRange INDEXED = KeyRange.prefix(Keys.ROOT);
+
   private final OrdinalClient client;
   private final CatalogIndex index;
   private final TaskSummarizer<T> summarizer;
   private final long bytesMax;
+
+  /** Covers the same moments as the log. */
+  private final KeyLifetimes lifetimes = new KeyLifetimes();
 
   /** The state after the newest transaction of the log. */
   private IndexedCatalog latest;
@@ -51,7 +61,7 @@ public final class CatalogHistory<T> {
    *
    * @param oldest the order ID of its oldest moment
    * @param growing whether it is still being extended to older ones
-   * @param bytes an estimate of the heap that it takes
+   * @param bytes an estimate of the heap that its past takes; the present keys do not count
    */
   public record Coverage(long oldest, boolean growing, long bytes, long bytesMax) {}
 
@@ -83,16 +93,24 @@ public final class CatalogHistory<T> {
     UndoLog<T> earlier = log;
     log = UndoLog.startingAt(latest.order()); // So a failure below leaves no gap.
     if (event instanceof MirrorEvent.Changed(_, _, List<Change> changes)) {
+      lifetimes.append(latest.order(), changes);
       UndoRecord<T> undo =
           UndoRecord.of(latest.order(), changes, before, before.view()::get, summarizer);
-      log = earlier.with(undo).within(bytesMax);
+      keep(earlier.with(undo));
     } else {
-      restart(); // The mirror has missed transactions, or the store has another history.
+      // The mirror has missed transactions, or the store has another history.
+      lifetimes.reset(latest.view().scan(INDEXED).map(Row::key));
+      restart();
     }
   }
 
+  private synchronized void keep(UndoLog<T> next) {
+    log = next.within(bytesMax);
+    lifetimes.dropBefore(log.oldest());
+  }
+
   private synchronized void restart() {
-    log = UndoLog.startingAt(latest.order());
+    keep(UndoLog.startingAt(latest.order()));
     rows = newCache();
     floor = 0;
     backfill = new Backfill<>(client, index, summarizer, latest);
@@ -115,8 +133,7 @@ public final class CatalogHistory<T> {
    */
   public synchronized Optional<RewoundCatalog<T>> at(long order, Catalog present) {
     if (!(present instanceof IndexedCatalog later)
-        || !later.view().history().equals(latest.view().history())
-        || order < log.oldest()
+        || !covers(later.view().history(), order)
         || order > later.order()
         || later.order() > latest.order()) {
       return Optional.empty();
@@ -124,6 +141,37 @@ public final class CatalogHistory<T> {
     RewoundView view =
         new RewoundView(client, later.view(), OrderId.of(order), log.versions(), rows);
     return Optional.of(new RewoundCatalog<>(view, later, log));
+  }
+
+  private synchronized boolean covers(HistoryId history, long order) {
+    return history.equals(latest.view().history())
+        && log.oldest() <= order
+        && order <= latest.order();
+  }
+
+  /**
+   * The first key of a range in a snapshot of the store.
+   *
+   * @param stored finds it in a part of the range that the index does not cover
+   */
+  public Optional<Key> firstKey(
+      ReadView snapshot, KeyRange range, Function<KeyRange, Optional<Key>> stored) {
+    for (Key edge : List.of(INDEXED.start(), Objects.requireNonNull(INDEXED.end()))) {
+      if (range.contains(edge) && !range.start().equals(edge)) {
+        return firstKey(snapshot, new KeyRange(range.start(), edge), stored)
+            .or(() -> firstKey(snapshot, new KeyRange(edge, range.end()), stored));
+      }
+    }
+    if (INDEXED.contains(range.start())) {
+      HistoryId history = snapshot.history(); // It may ask the store, so it is outside the lock.
+      long order = snapshot.order().value();
+      synchronized (this) {
+        if (covers(history, order)) {
+          return lifetimes.first(range, order);
+        }
+      }
+    }
+    return stored.apply(range);
   }
 
   /**
@@ -159,7 +207,7 @@ public final class CatalogHistory<T> {
       return null;
     }
     floor = retained.oldest().order().value();
-    log = log.since(floor);
+    keep(log.since(floor));
     if (backfill != null && (log.oldest() == floor || log.oldest() != backfill.position())) {
       backfill = null;
     }
@@ -167,9 +215,10 @@ public final class CatalogHistory<T> {
   }
 
   /** A reload or the limit may have moved the start of the log away from the batch. */
-  private synchronized void extend(Backfill<T> work, long from, List<UndoRecord<T>> records) {
+  private synchronized void extend(Backfill<T> work, long from, Backfill.Step<T> step) {
     if (work.equals(backfill) && log.oldest() == from) {
-      log = log.backTo(work.position(), records).within(bytesMax);
+      step.transactions().forEach(each -> lifetimes.prepend(each.order().value(), each.changes()));
+      keep(log.backTo(work.position(), step.undone()));
     }
   }
 }

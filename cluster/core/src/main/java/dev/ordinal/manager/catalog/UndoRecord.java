@@ -19,7 +19,8 @@ import java.util.function.Function;
  *
  * @param instances an empty value: the instance did not exist
  * @param versions {@link OrderId#NONE}: the key did not exist
- * @param bytes an estimate of the heap that it takes in an {@link UndoLog}
+ * @param bytes an estimate of the heap that it takes in an {@link UndoLog}, and that its deleted
+ *     keys take in {@link KeyLifetimes}
  */
 record UndoRecord<T>(
     long order,
@@ -30,6 +31,7 @@ record UndoRecord<T>(
   private static final int RECORD_BYTES = 200;
   private static final int TASK_BYTES = 200;
   private static final int VERSION_BYTES = 250;
+  private static final int DELETED_KEY_BYTES = 130;
   private static final int INSTANCE_BYTES = 450;
   private static final int BYTES_A_PLACED_TASK = 12;
   private static final int BYTES_A_PORT = 30;
@@ -60,6 +62,7 @@ record UndoRecord<T>(
     for (Change change : changes) {
       Key key = change.key();
       long since = change.priorOrder().value();
+      bytes += change.isDeletion() ? DELETED_KEY_BYTES + key.toBytes().length : 0;
       switch (UndoKind.of(key)) {
         case INSTANCE -> {
           instances.computeIfAbsent(instance(key), name -> InstanceVersion.find(before, name));
@@ -105,7 +108,8 @@ record UndoRecord<T>(
         + BYTES_A_PORT * state.free().takenPorts().size();
   }
 
+  /** Whether the index keeps nothing for it. */
   boolean isEmpty() {
-    return instances.isEmpty() && tasks.isEmpty() && versions.isEmpty();
+    return bytes == RECORD_BYTES;
   }
 }

@@ -12,6 +12,7 @@ import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.Task;
@@ -20,6 +21,7 @@ import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +159,7 @@ class CatalogHistoryTest {
 
       assertThat(history.at(foreign.order(), present)).isPresent();
       assertThat(history.at(foreign.order(), foreign)).isEmpty();
+      assertThat(indexedKeys(history, foreign.view())).isEmpty();
       assertThatThrownBy(() ->
               PastReads.rows(
                   ofOther.client(), present.view().history(), foreign.view().order(), keys))
@@ -181,6 +184,41 @@ class CatalogHistoryTest {
         .extracting(row -> row.value().size())
         .hasSize(26)
         .containsOnly(Value.BYTES_MAX);
+  }
+
+  @Test
+  void aKeyThatComesAndGoesHasAllItsLifetimes() {
+    Catalog _ = createAndDelete(3);
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = createAndDelete(3);
+
+    complete(history);
+
+    assertExact(history, present);
+  }
+
+  @Test
+  void deletedKeysCountTowardsTheLimit() {
+    CatalogHistory<Versioned<Task>> history = history(2_000);
+    Catalog early = createAndDelete(1);
+    assertThat(indexedKeys(history, early.view())).isNotEmpty();
+
+    Catalog present = createAndDelete(10);
+
+    assertThat(indexedKeys(history, early.view())).isEmpty();
+    assertExact(history, present);
+  }
+
+  /** Uses a key of which the undo log keeps nothing, and also deletes it while it is absent. */
+  private Catalog createAndDelete(int times) {
+    Key key = Keys.POSTED.key("flapping");
+    for (int i = 0; i < times; i++) {
+      put(key.text(), Value.of("new"));
+      put(key.text(), Value.of("changed"));
+      api.client().commit(Transaction.blind().delete(key).build()).orThrow();
+      api.client().commit(Transaction.blind().delete(key).build()).orThrow();
+    }
+    return change(0);
   }
 
   /** Its name begins with that of the first one. */
@@ -226,7 +264,22 @@ class CatalogHistoryTest {
           present.tasks(CLUSTER).filter(task -> task.version() <= past.order());
       assertThat(Stream.concat(unchanged, past.replacedTasks(CLUSTER).stream()))
           .containsExactlyInAnyOrderElementsOf(expected.tasks(CLUSTER).toList());
+      assertThat(indexedKeys(history, expected.view()))
+          .as("order ID %d", order)
+          .isEqualTo(expected.view().scan(KeyRange.prefix(Keys.ROOT)).map(Row::key).toList());
     }
+  }
+
+  /** The keys that the index finds without the store. */
+  private static List<Key> indexedKeys(CatalogHistory<?> history, ReadView snapshot) {
+    Function<KeyRange, Optional<Key>> first =
+        range -> history.firstKey(snapshot, range, _ -> Optional.empty());
+    return Stream.iterate(
+            first.apply(KeyRange.all()),
+            Optional::isPresent,
+            last -> first.apply(KeyRange.from(Key.of(last.orElseThrow().text() + "\0"))))
+        .map(Optional::orElseThrow)
+        .toList();
   }
 
   private Catalog stored(OrderId order, Documents documents) {

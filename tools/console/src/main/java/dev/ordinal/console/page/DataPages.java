@@ -12,12 +12,14 @@ import dev.ordinal.client.Snapshot;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Authors;
+import dev.ordinal.console.source.ClusterMirror;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Authorship;
 import dev.ordinal.console.view.Comparison;
 import dev.ordinal.console.view.KeyListing;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.ShownContent;
+import dev.ordinal.manager.catalog.CatalogHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,8 +61,12 @@ record DataPages(Sources sources) {
 
   KeyListing listing(PageRequest request) {
     Optional<Key> prefix = request.key("prefix");
+    Optional<CatalogHistory<?>> index =
+        request.at().isEmpty()
+            ? Optional.empty()
+            : sources.clustersIfLoaded().map(ClusterMirror::history);
     return request.viewer().may(Right.READ, prefix)
-        ? KeyListing.of(sources.snapshot(request.at()), prefix, request.key("first"))
+        ? KeyListing.of(sources.snapshot(request.at()), prefix, request.key("first"), index)
         : KeyListing.ofFolders(request.viewer().partsOf(Right.READ, prefix));
   }
 

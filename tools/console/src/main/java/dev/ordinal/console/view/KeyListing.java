@@ -4,12 +4,14 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.manager.catalog.CatalogHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyListing(List<Entry> entries, @Nullable String next) {
   private static final int ENTRIES_MAX = 50;
-
-  /** After this many rows of one folder, a new scan behind it is cheaper than reading on. */
-  private static final int SKIPPED_MAX = 32;
-
-  /** A listing skips most rows of large folders, so it fetches few at a time. */
-  private static final int PAGE_ROWS = 64;
 
   /**
    * A key or a folder.
@@ -43,34 +39,47 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
    *
    * @param prefix empty: all keys
    * @param first the {@link #next} of the page before
+   * @param index finds the keys of the clusters at an earlier moment faster than the store
    */
-  public static KeyListing of(Snapshot view, Optional<Key> prefix, Optional<Key> first) {
+  public static KeyListing of(
+      Snapshot view, Optional<Key> prefix, Optional<Key> first, Optional<CatalogHistory<?>> index) {
     KeyRange all = prefix.map(KeyRange::prefix).orElseGet(KeyRange::all);
     int depth = prefix.map(key -> key.toBytes().length).orElse(0);
-    Iterator<Row> rows = scan(view, all, first.filter(all::contains).orElseGet(all::start));
-    List<Entry> entries = new ArrayList<>();
-    Key folder = null;
-    int skipped = 0;
-    while (rows.hasNext()) {
-      Row row = rows.next();
-      if (folder != null && row.key().startsWith(folder)) {
-        skipped++;
-        rows = skipped < SKIPPED_MAX ? rows : scan(view, all, KeyRange.prefix(folder).end());
-      } else if (entries.size() == ENTRIES_MAX) {
-        return new KeyListing(entries, KeyNames.of(row.key()));
+    ScanCursor cursor = new ScanCursor(view);
+    Function<KeyRange, Optional<Key>> finder =
+        index.isEmpty() ? cursor::first : range -> index.get().firstKey(view, range, cursor::first);
+    SortedMap<Key, Entry> entries = new TreeMap<>();
+    List<Key> unread = new ArrayList<>();
+    Optional<Key> next =
+        rest(all, first.filter(all::contains).orElseGet(all::start)).flatMap(finder);
+    for (int count = 0; count < ENTRIES_MAX && next.isPresent(); count++) {
+      Key key = next.get();
+      Key folder = folderOf(key, depth);
+      if (folder == null) {
+        cursor.row(key).ifPresentOrElse(row -> entries.put(key, entry(row)), () -> unread.add(key));
       } else {
-        folder = folderOf(row.key(), depth);
-        skipped = 0;
-        entries.add(folder == null ? entry(row) : folder(folder));
+        entries.put(folder, folder(folder));
       }
+      next =
+          rest(all, folder == null ? successor(key) : KeyRange.prefix(folder).end())
+              .flatMap(finder);
     }
-    return new KeyListing(entries, null);
+    view.getAll(unread).forEach((key, row) -> entries.put(key, entry(row)));
+    return new KeyListing(List.copyOf(entries.values()), next.map(KeyNames::of).orElse(null));
   }
 
-  private static Iterator<Row> scan(Snapshot view, KeyRange all, @Nullable Key start) {
-    return start == null || !all.contains(start)
-        ? Collections.emptyIterator()
-        : view.scan(new KeyRange(start, all.end()), PAGE_ROWS).iterator();
+  private static Optional<KeyRange> rest(KeyRange all, @Nullable Key start) {
+    return Optional.ofNullable(start)
+        .filter(all::contains)
+        .map(key -> new KeyRange(key, all.end()));
+  }
+
+  /** The least key after this one; null: there is none. */
+  private static @Nullable Key successor(Key key) {
+    byte[] bytes = key.toBytes();
+    return bytes.length < Key.BYTES_MAX
+        ? Key.of(Arrays.copyOf(bytes, bytes.length + 1))
+        : KeyRange.prefix(key).end();
   }
 
   private static @Nullable Key folderOf(Key key, int depth) {
