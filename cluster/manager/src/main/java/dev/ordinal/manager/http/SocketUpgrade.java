@@ -30,6 +30,9 @@ final class SocketUpgrade {
       ChannelHandler handler,
       int frameBytesMax) {
     try {
+      if (!context.channel().isActive()) {
+        return true; // A handler that is added now would never learn that the connection has ended.
+      }
       String url = "ws://" + message.headers().get("Host", "") + message.uri();
       WebSocketServerHandshaker hands =
           new WebSocketServerHandshakerFactory(url, null, true, frameBytesMax)
