@@ -85,7 +85,7 @@ final class KeyLifetimes {
     }
   }
 
-  /** The first key of a range with an end that existed at {@code order}. */
+  /** The first key that existed at {@code order}. The range must have an end. */
   Optional<Key> first(KeyRange range, long order) {
     Lifetime start = new Lifetime(range.start(), 0);
     Lifetime end = new Lifetime(Objects.requireNonNull(range.end()), 0);

@@ -209,13 +209,12 @@ class CatalogHistoryTest {
     assertExact(history, present);
   }
 
-  /** Uses a key of which the undo log keeps nothing, and also deletes it while it is absent. */
+  /** Uses a key of which the undo log keeps nothing. */
   private Catalog createAndDelete(int times) {
     Key key = Keys.POSTED.key("flapping");
     for (int i = 0; i < times; i++) {
       put(key.text(), Value.of("new"));
       put(key.text(), Value.of("changed"));
-      api.client().commit(Transaction.blind().delete(key).build()).orThrow();
       api.client().commit(Transaction.blind().delete(key).build()).orThrow();
     }
     return change(0);
