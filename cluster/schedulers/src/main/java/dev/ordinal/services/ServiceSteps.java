@@ -37,7 +37,8 @@ record ServiceSteps(ServiceEvents events) {
   void started(ServiceTasks.Result starts) {
     List<String> ids = starts.tasks();
     if (!ids.isEmpty()) {
-      events.tell("has started %d tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
+      events.tell(
+          Service.STARTED + "%d tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
       reportIgnoredFields(ids);
     }
     if (!starts.obstacle().isEmpty()) {

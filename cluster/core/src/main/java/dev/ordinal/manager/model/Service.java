@@ -39,6 +39,9 @@ public record Service(
   /** How the event ends that reports a steady state. */
   public static final String STEADY = "has reached a steady state.";
 
+  /** How an event about new tasks begins, after the name of the service. */
+  public static final String STARTED = "has started ";
+
   /** The name under which service schedulers publish their figures. */
   public static final String SCHEDULER = "services";
 

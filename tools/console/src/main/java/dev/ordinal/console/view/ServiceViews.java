@@ -132,12 +132,13 @@ public final class ServiceViews {
   private static Line line(Catalog catalog, Service service, Multiset<Tasks> tasks) {
     int running = tasks.count(new Tasks(service.group(), TaskLine.State.RUNNING));
     int pending = tasks.count(new Tasks(service.group(), TaskLine.State.PENDING));
+    int stopping = tasks.count(new Tasks(service.group(), TaskLine.State.STOPPING));
     int desired = desired(catalog, service);
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        state(ServiceRecords.joined(catalog, service), desired - running, pending),
+        state(ServiceRecords.joined(catalog, service), desired - running, pending, stopping),
         desired,
         running,
         pending,
@@ -155,7 +156,7 @@ public final class ServiceViews {
         .size();
   }
 
-  private static State state(ManagedService managed, int lacking, int pending) {
+  private static State state(ManagedService managed, int lacking, int pending, int stopping) {
     Service service = managed.service();
     if (!service.isActive()) {
       return State.DRAINING;
@@ -166,7 +167,7 @@ public final class ServiceViews {
     } else if (lacking > pending && hasFoundNoPlace(service)) {
       return State.DEGRADED;
     } else if (service.deployments().size() > 1 || managed.latest().isInProgress()) {
-      return pending == 0 && isBlocked(service) ? State.BLOCKED : State.DEPLOYING;
+      return pending + stopping == 0 && isBlocked(service) ? State.BLOCKED : State.DEPLOYING;
     }
     return lacking > 0 ? State.DEGRADED : State.STEADY;
   }
@@ -183,13 +184,22 @@ public final class ServiceViews {
         .anyMatch(ServiceAction.UNPLACED::equals);
   }
 
-  /** Only the last event counts, because a start or a stop after it is progress. */
+  /**
+   * The scheduler reports an obstacle only once, even if it gets past it for a while. So the last
+   * step decides: after a start it waits for health, and after a stop it would start a task at
+   * once.
+   */
   private static boolean isBlocked(Service service) {
-    return service
-        .eventsSinceSteady()
-        .findFirst()
-        .flatMap(ServiceAction::of)
-        .filter(action -> action == ServiceAction.UNPLACED || action == ServiceAction.STUCK)
-        .isPresent();
+    for (Service.Event event : service.eventsSinceSteady().toList()) {
+      ServiceAction action = ServiceAction.of(event).orElse(null);
+      if (action == ServiceAction.STUCK) {
+        return true;
+      } else if (ServiceAction.withoutService(event).startsWith(Service.STARTED)) {
+        return false;
+      } else if (action == ServiceAction.TASKS_STOPPED) {
+        break;
+      }
+    }
+    return hasFoundNoPlace(service);
   }
 }

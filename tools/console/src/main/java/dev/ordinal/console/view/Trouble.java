@@ -131,7 +131,8 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
                   "The tasks of service %s keep failing: %s".formatted(service.name(), count));
           case BLOCKED ->
               Optional.of(
-                  "The deployment of service %s is blocked: %s".formatted(service.name(), count));
+                  "The deployment of service %s cannot replace its tasks"
+                      .formatted(service.name()));
           case DEGRADED ->
               Optional.of("Service %s lacks tasks: %s".formatted(service.name(), count));
           case STEADY, DEPLOYING, DRAINING -> Optional.empty();

@@ -185,28 +185,55 @@ class SceneTest {
 
   @Test
   void aNewServiceThatFindsNoPlaceLacksTasks() {
-    assertThat(stateAfter(ServiceAction.UNPLACED)).isEqualTo(ServiceViews.State.DEGRADED);
+    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEGRADED);
     assertThat(present().services(CLUSTER).getLast().state())
         .isEqualTo(ServiceViews.State.DEPLOYING);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateThatCannotGoOnIsBlockedUntilItMakesProgress(ServiceAction obstacle) {
+  void anUpdateThatCannotGoOnIsBlockedUntilItStartsATask(ServiceAction obstacle) {
+    updateBlog();
+
+    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
+    launch("blog", 1);
+    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.DEPLOYING);
+    report(live.getLast(), "RUNNING");
+    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
+  }
+
+  @Test
+  void anUpdateThatFitsOnlyOnceIsBlockedWhenTheReplacedTaskHasStopped() {
+    updateBlog();
+    launch("blog", 1);
+    report(live.getLast(), "RUNNING");
+    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
+    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEPLOYING);
+    ecs.call("StopTask", "{'task': '%s'}".formatted(live.getFirst()));
+    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
+        .isEqualTo(ServiceViews.State.DEPLOYING);
+
+    report(live.getFirst(), "STOPPED");
+
+    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.BLOCKED);
+  }
+
+  private void updateBlog() {
     launch("blog", 9);
     live.forEach(task -> report(task, "RUNNING"));
     ecs.call("UpdateService", "{'service': 'blog', 'forceNewDeployment': true}");
-
-    assertThat(stateAfter(obstacle)).isEqualTo(ServiceViews.State.BLOCKED);
-    assertThat(stateAfter(ServiceAction.TASKS_STOPPED)).isEqualTo(ServiceViews.State.DEPLOYING);
   }
 
   /** Adds an event to the service "blog", and returns its state. */
-  private ServiceViews.State stateAfter(ServiceAction action) {
+  private ServiceViews.State stateAfter(String event) {
     Service blog = present().catalog().service(CLUSTER, "blog").orElseThrow();
     Moment time = blog.deployments().getFirst().updatedAt();
-    Service told = blog.telling(action.name(), time, "(service blog) " + action.text());
+    Service told = blog.telling(event, time, "(service blog) " + event);
     mirror.store().update(draft -> draft.put(CLUSTER, told));
+    return stateOfBlog();
+  }
+
+  private ServiceViews.State stateOfBlog() {
     return present().services(CLUSTER).getFirst().state();
   }
 

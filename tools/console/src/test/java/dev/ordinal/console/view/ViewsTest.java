@@ -110,6 +110,7 @@ class ViewsTest {
         .extracting(Trouble::title)
         .containsExactly(
             "1 of 3 instances of c have no connected agent",
+            "The deployment of service s cannot replace its tasks",
             "Service s lacks tasks: 1 of 2 running",
             "The tasks of service s keep failing: 1 of 2 running",
             "The deployment of service s has failed: 1 of 2 running");
