@@ -35,6 +35,9 @@ public final class CatalogHistory<T> {
 
   private static final int CACHED_ROW_BYTES = 300;
 
+  /** A full index is freed in so many steps, because the mirror and all readers wait for each. */
+  private static final int TRIM_STEPS = 100;
+
   private static final KeyRange INDEXED = KeyRange.prefix(Keys.ROOT);
 
   private final OrdinalClient client;
@@ -122,7 +125,11 @@ public final class CatalogHistory<T> {
   }
 
   public synchronized Coverage coverage() {
-    return new Coverage(log.oldest(), backfill != null, log.bytes(), bytesMax);
+    return new Coverage(oldest(), backfill != null, log.bytes(), bytesMax);
+  }
+
+  private synchronized long oldest() {
+    return Math.max(log.oldest(), floor);
   }
 
   /**
@@ -144,9 +151,7 @@ public final class CatalogHistory<T> {
   }
 
   private synchronized boolean covers(HistoryId history, long order) {
-    return history.equals(latest.view().history())
-        && log.oldest() <= order
-        && order <= latest.order();
+    return history.equals(latest.view().history()) && oldest() <= order && order <= latest.order();
   }
 
   /**
@@ -175,10 +180,10 @@ public final class CatalogHistory<T> {
   }
 
   /**
-   * Drops the moments below the store's floor, and indexes one batch of older transactions if the
-   * index is still growing. For one thread.
+   * Frees one batch of the moments below the store's floor, or indexes one batch of older
+   * transactions if the index is still growing. For one thread.
    *
-   * @return whether it indexed a batch
+   * @return whether more work may be left
    * @throws OrdinalException if the store does not answer; the next call goes on
    * @throws EcsException if it was restored meanwhile
    */
@@ -198,7 +203,11 @@ public final class CatalogHistory<T> {
       long from = work.position();
       extend(work, from, work.next(retained.oldest().order().value()));
     }
-    return work != null;
+    return work != null || holdsMomentsBelowFloor();
+  }
+
+  private synchronized boolean holdsMomentsBelowFloor() {
+    return log.oldest() < floor;
   }
 
   /** Returns the backfill if it has more to do. */
@@ -207,8 +216,8 @@ public final class CatalogHistory<T> {
       return null;
     }
     floor = retained.oldest().order().value();
-    keep(log.since(floor));
-    if (backfill != null && (log.oldest() == floor || log.oldest() != backfill.position())) {
+    keep(log.since(floor, bytesMax / TRIM_STEPS));
+    if (backfill != null && (log.oldest() <= floor || log.oldest() != backfill.position())) {
       backfill = null;
     }
     return backfill;

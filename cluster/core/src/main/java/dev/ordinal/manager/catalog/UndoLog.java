@@ -55,10 +55,13 @@ record UndoLog<T>(
     return log;
   }
 
-  /** Drops the moments before {@code order}. */
-  UndoLog<T> since(long order) {
+  /** Drops the moments before {@code order}, but stops when it has freed over {@code stepBytes}. */
+  UndoLog<T> since(long order, long stepBytes) {
     UndoLog<T> log = this;
     while (log.records.floorKey(order) != null) {
+      if (bytes - log.bytes > stepBytes) {
+        return log;
+      }
       log = log.withoutFirst();
     }
     return log.withOldest(Math.max(oldest, order));

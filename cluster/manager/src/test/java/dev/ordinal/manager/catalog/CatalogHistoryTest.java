@@ -111,6 +111,24 @@ class CatalogHistoryTest {
   }
 
   @Test
+  void aLeapOfTheFloorTakesEffectAtOnceAndFreesMemoryInSteps() {
+    CatalogHistory<Versioned<Task>> history = history(200_000);
+    long floor = change(40).order();
+    Catalog present = change(5);
+    complete(history);
+    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+
+    assertThat(history.maintain()).isTrue();
+
+    CatalogHistory.Coverage afterOneStep = history.coverage();
+    assertThat(afterOneStep.oldest()).isEqualTo(floor);
+    assertExact(history, present);
+    assertThat(IntStream.range(0, BATCHES_MAX).anyMatch(_ -> !history.maintain())).isTrue();
+    assertThat(history.coverage().bytes()).isLessThan(afterOneStep.bytes());
+    assertExact(history, present);
+  }
+
+  @Test
   void itStartsAgainAfterAReload() {
     CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
     Catalog present = change(15);
