@@ -1,6 +1,7 @@
 package dev.ordinal.console.view;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import dev.ordinal.console.view.Comparison.Fact;
@@ -11,9 +12,8 @@ import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
-import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.placement.ServiceDemand;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,18 +79,18 @@ public final class ServiceViews {
       List<Rollout> deployments,
       List<Service.Event> events) {}
 
-  private record Tasks(String group, TaskLine.State state) {}
-
   /** All services that were not deleted, by name. */
   public static List<Line> lines(Catalog catalog, String cluster, TaskIndex index) {
-    Multiset<Tasks> tasks = HashMultiset.create();
+    Map<String, Multiset<TaskEntry.Kind>> byGroup = new HashMap<>();
     index
         .kinds("", "")
-        .forEachEntry((kind, count) -> tasks.add(new Tasks(kind.group(), kind.state()), count));
+        .forEachEntry((kind, count) ->
+            byGroup.computeIfAbsent(kind.group(), _ -> HashMultiset.create()).add(kind, count));
     return catalog
         .services(cluster)
         .filter(service -> service.status() != Service.Status.INACTIVE)
-        .map(service -> line(catalog, service, tasks))
+        .map(service ->
+            line(catalog, service, byGroup.getOrDefault(service.group(), ImmutableMultiset.of())))
         .toList();
   }
 
@@ -115,8 +115,7 @@ public final class ServiceViews {
 
   private static Rollout rollout(
       ManagedService managed, Deployment deployment, Line line, Multiset<TaskEntry.Kind> all) {
-    Multiset<TaskEntry.Kind> tasks =
-        Multisets.filter(all, kind -> kind.deployment().equals(deployment.id()));
+    Multiset<TaskEntry.Kind> tasks = ServiceStanding.tasksOf(deployment, all);
     boolean isPrimary = deployment.status() == Deployment.Status.PRIMARY;
     return new Rollout(
         deployment.id(),
@@ -129,19 +128,18 @@ public final class ServiceViews {
         deployment.createdAt());
   }
 
-  private static Line line(Catalog catalog, Service service, Multiset<Tasks> tasks) {
-    int running = tasks.count(new Tasks(service.group(), TaskLine.State.RUNNING));
-    int pending = tasks.count(new Tasks(service.group(), TaskLine.State.PENDING));
-    int stopping = tasks.count(new Tasks(service.group(), TaskLine.State.STOPPING));
-    int desired = desired(catalog, service);
+  private static Line line(Catalog catalog, Service service, Multiset<TaskEntry.Kind> tasks) {
+    ServiceStanding standing =
+        new ServiceStanding(
+            ServiceRecords.joined(catalog, service), desired(catalog, service), tasks);
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        state(ServiceRecords.joined(catalog, service), desired - running, pending, stopping),
-        desired,
-        running,
-        pending,
+        standing.state(),
+        standing.desired(),
+        standing.count(TaskLine.State.RUNNING),
+        standing.count(TaskLine.State.PENDING),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());
@@ -154,52 +152,5 @@ public final class ServiceViews {
     return ServiceDemand.ofAll(service, catalog::definition)
         .daemonPlaces(catalog.forPlacement(service.clusterName()))
         .size();
-  }
-
-  private static State state(ManagedService managed, int lacking, int pending, int stopping) {
-    Service service = managed.service();
-    if (!service.isActive()) {
-      return State.DRAINING;
-    } else if (managed.isHalted()) {
-      return State.FAILED;
-    } else if (isCrashing(managed.latest(), lacking > 0)) {
-      return State.CRASHING;
-    } else if (lacking > pending && hasFoundNoPlace(service)) {
-      return State.DEGRADED;
-    } else if (service.deployments().size() > 1 || managed.latest().isInProgress()) {
-      return pending + stopping == 0 && isBlocked(service) ? State.BLOCKED : State.DEPLOYING;
-    }
-    return lacking > 0 ? State.DEGRADED : State.STEADY;
-  }
-
-  /** A crash loop need not lack tasks: its own run for a moment, and older ones may still run. */
-  private static boolean isCrashing(ServiceDeployment latest, boolean lacksTasks) {
-    return latest.isInProgress() && latest.failures().consecutive() > (lacksTasks ? 0 : 1);
-  }
-
-  private static boolean hasFoundNoPlace(Service service) {
-    return service
-        .eventsSinceSteady()
-        .flatMap(event -> ServiceAction.of(event).stream())
-        .anyMatch(ServiceAction.UNPLACED::equals);
-  }
-
-  /**
-   * The scheduler reports an obstacle only once, even if it gets past it for a while. So the last
-   * step decides: after a start it waits for health, and after a stop it would start a task at
-   * once.
-   */
-  private static boolean isBlocked(Service service) {
-    for (Service.Event event : service.eventsSinceSteady().toList()) {
-      ServiceAction action = ServiceAction.of(event).orElse(null);
-      if (action == ServiceAction.STUCK) {
-        return true;
-      } else if (ServiceAction.withoutService(event).startsWith(Service.STARTED)) {
-        return false;
-      } else if (action == ServiceAction.TASKS_STOPPED) {
-        break;
-      }
-    }
-    return hasFoundNoPlace(service);
   }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
@@ -191,15 +191,30 @@ class SceneTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateThatCannotGoOnIsBlockedUntilItStartsATask(ServiceAction obstacle) {
+  @CsvSource({"UNPLACED, DEPLOYING", "STUCK, BLOCKED"})
+  void aStartEndsALackOfRoomButNotTheDeploymentLimits(
+      ServiceAction obstacle, ServiceViews.State afterStart) {
     updateBlog();
 
     assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
     launch("blog", 1);
     assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.DEPLOYING);
     report(live.getLast(), "RUNNING");
+    assertThat(stateAfter(Service.STARTED)).isEqualTo(afterStart);
+  }
+
+  @Test
+  void anUpdateThatHasFoundRoomForAllTasksIsNotBlockedAfterAStop() {
+    updateBlog();
+    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.BLOCKED);
+    launch("blog", 9);
+    live.subList(9, 18).forEach(task -> report(task, "RUNNING"));
     assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
+
+    report(live.getFirst(), "STOPPED");
+
+    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
+        .isEqualTo(ServiceViews.State.DEPLOYING);
   }
 
   @Test
