@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks up who committed a transaction, and who won a conflict. Both never change. */
+/**
+ * Looks up who committed a transaction, and who won a conflict. Within one history, neither
+ * changes.
+ */
 public final class Authors {
   /** How long a read of the journal may take. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);

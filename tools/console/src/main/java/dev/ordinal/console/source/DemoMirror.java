@@ -3,6 +3,7 @@ package dev.ordinal.console.source;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.OrderId;
@@ -12,6 +13,7 @@ import dev.ordinal.console.view.DemoNodes;
 import dev.ordinal.scheduler.stored.SchedulerRecord;
 import dev.ordinal.scheduler.stored.StoreLayout;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,7 +29,8 @@ public final class DemoMirror implements AutoCloseable {
 
   private final OrdinalClient client;
   private final Mirror mirror;
-  private final Cache<Long, DemoNodes> past = Caffeine.newBuilder().maximumSize(PAST_MAX).build();
+  private final Cache<Map.Entry<HistoryId, Long>, DemoNodes> past =
+      Caffeine.newBuilder().maximumSize(PAST_MAX).build();
   private final AtomicBoolean changed = new AtomicBoolean();
   private volatile DemoNodes latest;
 
@@ -53,8 +56,8 @@ public final class DemoMirror implements AutoCloseable {
     return order.isEmpty()
         ? latest
         : past.get(
-            order.getAsLong(),
-            at -> new DemoNodes(client.snapshot(Consistency.at(OrderId.of(at)))));
+            Map.entry(view().history(), order.getAsLong()),
+            at -> new DemoNodes(client.snapshot(Consistency.at(OrderId.of(at.getValue())))));
   }
 
   /** Prepares the latest nodes, if anything has changed. */

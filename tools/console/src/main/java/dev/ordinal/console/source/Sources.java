@@ -54,7 +54,6 @@ public final class Sources implements AutoCloseable {
 
   private final OrdinalClient client;
   private final StoreMonitor monitor;
-  private final Authors authors;
   private final OnDemand<ClusterMirror> clusters;
   private final OnDemand<DemoMirror> demo;
   private final boolean keepsMirrors;
@@ -62,10 +61,11 @@ public final class Sources implements AutoCloseable {
       Executors.newScheduledThreadPool(
           4, Thread.ofPlatform().daemon().name("console-", 1).factory());
   private volatile StoreContents contents = StoreContents.UNKNOWN;
+  private volatile Authors authors;
   private volatile long wantedNanos = System.nanoTime() - KEPT.toNanos();
   private long ticks;
 
-  /** Whether the history index has just grown by a batch. */
+  /** Whether the history index has more to read or to free. */
   private boolean isIndexing;
 
   /**
@@ -163,7 +163,11 @@ public final class Sources implements AutoCloseable {
 
   private void survey() {
     if (isWantedWithin(WATCHED) || (keepsMirrors && clusters.ifLoaded().isEmpty())) {
+      StoreContents before = contents;
       contents = StoreContents.read(client);
+      if (!contents.history().equals(before.history())) {
+        authors = new Authors(client); // A restored store uses the same order IDs again.
+      }
       if (!contents.clusters().isEmpty()) {
         var _ = clusters.load();
       }

@@ -1,6 +1,7 @@
 package dev.ordinal.console.source;
 
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -30,6 +31,10 @@ public record StoreContents(List<String> clusters, boolean demo, Timeline.@Nulla
   static final StoreContents UNKNOWN = new StoreContents(List.of(), false, null);
 
   private static final int CLUSTERS_MAX = 1_000;
+
+  Optional<HistoryId> history() {
+    return Optional.ofNullable(retained).map(Timeline.Span::history);
+  }
 
   /** Needs no leader. What the console itself may not read counts as absent. */
   static StoreContents read(OrdinalClient client) {
