@@ -43,6 +43,10 @@ export function Difference({ view, params, thing, linkOf }) {
   const title = total ? `${atMost}${counted(total, thing)} changed` : 'Difference';
   const about = `From order ID ${number(Number(params.since))} to ${params.at ? number(Number(params.at)) : 'now'}`;
   const advice = params.text ? 'Clear the search, or move the two sliders further apart.' : 'Move the two sliders further apart.';
-  return card({ title, about, flush: true }, loaded(difference, (data) =>
-    (data.total ? h(ChangeList, { key: params.prefix ?? params.text, changes: data, linkOf }) : h(Empty, { title: `No ${thing} differs` }, advice))));
+  return card({ title, about, flush: true }, loaded(difference, (data) => {
+    if (data.entries.length > 0) return h(ChangeList, { key: params.prefix ?? params.text, changes: data, linkOf });
+    return data.total
+      ? h(Empty, { title: 'The first written keys have the same values again' }, 'Choose a longer prefix to compare the others.')
+      : h(Empty, { title: `No ${thing} differs` }, advice);
+  }));
 }
