@@ -84,12 +84,14 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
         matching++;
       }
     }
+    List<String> ids = matching > CARDS_MAX ? ShortIds.of(tiles) : List.of();
     List<Group> groups = new ArrayList<>();
     for (Map.Entry<String, List<Integer>> each : members.entrySet()) {
       List<Integer> places = each.getValue();
       groups.add(
           matching > CARDS_MAX
-              ? new Group(each.getKey(), places.size(), null, cells(tiles, places, choice, fit))
+              ? new Group(
+                  each.getKey(), places.size(), null, cells(tiles, ids, places, choice, fit))
               : new Group(each.getKey(), places.size(), cards(tiles, places, fit), null));
     }
     return new FleetMap(FleetTotals.of(tiles), by, matching, groups);
@@ -111,13 +113,17 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
   }
 
   private static Cells cells(
-      List<Tile> tiles, List<Integer> places, Choice choice, @Nullable DefinitionFit fit) {
+      List<Tile> tiles,
+      List<String> shortIds,
+      List<Integer> places,
+      Choice choice,
+      @Nullable DefinitionFit fit) {
     List<String> ids = new ArrayList<>(places.size());
     List<Integer> percents = new ArrayList<>(places.size());
     StringBuilder marks = new StringBuilder(places.size());
     for (int place : places) {
       Tile tile = tiles.get(place);
-      ids.add(ShortIds.of(tiles, place));
+      ids.add(shortIds.get(place));
       percents.add(choice.filling().percent(tile));
       marks.append(mark(tile, fit));
     }

@@ -1,5 +1,6 @@
 package dev.ordinal.console.view;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,21 +12,24 @@ public final class ShortIds {
   private ShortIds() {}
 
   /**
-   * The ID of one instance. It is abbreviated if no other one begins the same.
+   * The ID of each instance. It is abbreviated if no other one begins the same.
    *
    * @param tiles sorted by ID
    */
-  static String of(List<Tile> tiles, int place) {
-    String id = tiles.get(place).id();
-    if (id.length() < GENERATED_LENGTH_MIN) {
-      return id;
+  static List<String> of(List<Tile> tiles) {
+    List<String> ids = new ArrayList<>(tiles.size());
+    String startBefore = null;
+    for (Tile tile : tiles) {
+      String id = tile.id();
+      String start = id.substring(0, Math.min(LENGTH, id.length()));
+      boolean isShared = start.equals(startBefore);
+      if (isShared) {
+        ids.set(ids.size() - 1, tiles.get(ids.size() - 1).id());
+      }
+      ids.add(isShared || id.length() < GENERATED_LENGTH_MIN ? id : start);
+      startBefore = start;
     }
-    String start = id.substring(0, LENGTH);
-    return begins(tiles, place - 1, start) || begins(tiles, place + 1, start) ? id : start;
-  }
-
-  private static boolean begins(List<Tile> tiles, int place, String start) {
-    return place >= 0 && place < tiles.size() && tiles.get(place).id().startsWith(start);
+    return ids;
   }
 
   /** The whole ID for an abbreviation; empty if it fits no instance, or several. */

@@ -4,7 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ordinal.console.view.TaskEntry.Kind;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +20,18 @@ import java.util.stream.Stream;
  */
 final class TaskColumns {
   private final TaskEntry[] entries;
-  private final Kind[] kinds;
+  private final int[] kindNumbers;
   private final long[] versions;
   private final long[] idCharacters;
 
-  /** Grows only while the list is built. */
+  /** The number of each kind that occurs. Like the size, it grows only while the list is built. */
+  private final Map<Kind, Integer> kinds = new LinkedHashMap<>();
+
   private int size;
 
   private TaskColumns(int capacity) {
     this.entries = new TaskEntry[capacity];
-    this.kinds = new Kind[capacity];
+    this.kindNumbers = new int[capacity];
     this.versions = new long[capacity];
     this.idCharacters = new long[capacity];
   }
@@ -42,18 +44,40 @@ final class TaskColumns {
 
   private void append(TaskEntry task) {
     entries[size] = task;
-    kinds[size] = task.kind();
+    kindNumbers[size] = numberOf(task.kind());
     versions[size] = task.version();
     idCharacters[size] = task.idCharacters();
     size++;
   }
 
-  private void append(TaskColumns other, int start, int end) {
-    System.arraycopy(other.entries, start, entries, size, end - start);
-    System.arraycopy(other.kinds, start, kinds, size, end - start);
-    System.arraycopy(other.versions, start, versions, size, end - start);
-    System.arraycopy(other.idCharacters, start, idCharacters, size, end - start);
-    size += end - start;
+  private int numberOf(Kind kind) {
+    return kinds.computeIfAbsent(kind, _ -> kinds.size());
+  }
+
+  /** Appends parts of this list to another, which gets only the kinds of the copied tasks. */
+  private final class Copier {
+    private static final int UNKNOWN = -1;
+
+    private final TaskColumns target;
+    private final int[] numbersInTarget = new int[kinds.size()];
+
+    Copier(TaskColumns target) {
+      this.target = target;
+      Arrays.fill(numbersInTarget, UNKNOWN);
+    }
+
+    void copy(int start, int end) {
+      System.arraycopy(entries, start, target.entries, target.size, end - start);
+      System.arraycopy(versions, start, target.versions, target.size, end - start);
+      System.arraycopy(idCharacters, start, target.idCharacters, target.size, end - start);
+      for (int place = start; place < end; place++) {
+        int number = kindNumbers[place];
+        if (numbersInTarget[number] == UNKNOWN) {
+          numbersInTarget[number] = target.numberOf(entries[place].kind());
+        }
+        target.kindNumbers[target.size++] = numbersInTarget[number];
+      }
+    }
   }
 
   /** Removes and adds a few tasks. This list and the result have the newest first. */
@@ -65,15 +89,16 @@ final class TaskColumns {
     removed.forEach(task -> changes.put(task, Optional.empty()));
     added.forEach(task -> changes.put(task, Optional.of(task)));
     TaskColumns result = new TaskColumns(size - removed.size() + added.size());
+    Copier unchanged = new Copier(result);
     int passed = 0;
     for (Map.Entry<TaskEntry, Optional<TaskEntry>> change : changes.entrySet()) {
       int found = Arrays.binarySearch(entries, change.getKey(), TaskEntry.NEWEST_FIRST);
       int place = found < 0 ? -found - 1 : found;
-      result.append(this, passed, place);
+      unchanged.copy(passed, place);
       change.getValue().ifPresent(result::append);
       passed = found < 0 ? place : place + 1;
     }
-    result.append(this, passed, size);
+    unchanged.copy(passed, size);
     return result;
   }
 
@@ -88,11 +113,12 @@ final class TaskColumns {
   /** The kinds of the selected tasks. */
   Multiset<Kind> count(Filter filter) {
     Scan scan = new Scan(filter);
+    int[] selected = new int[kinds.size()];
     for (int place = 0; place < size; place++) {
-      boolean _ = scan.selects(place);
+      selected[kindNumbers[place]] += scan.selects(place) ? 1 : 0;
     }
     Multiset<Kind> counts = HashMultiset.create();
-    scan.tallies.forEach((kind, tally) -> counts.add(kind, tally.selected));
+    kinds.forEach((kind, number) -> counts.add(kind, selected[number]));
     return counts;
   }
 
@@ -102,41 +128,27 @@ final class TaskColumns {
         .mapToObj(place -> entries[place]);
   }
 
-  /** What a scan knows of one kind. */
-  private static final class KindTally {
-    private final boolean isWanted;
-    private final boolean hasText;
-    private int selected;
-
-    KindTally(Kind kind, Filter filter) {
-      this.isWanted = filter.kind().test(kind);
-      this.hasText = filter.text().isIn(kind.group()) || filter.text().isIn(kind.definition());
-    }
-  }
-
-  /** Applies a filter, and counts what it selects. It tests each kind once. */
+  /** Applies a filter. It tests each kind once. */
   private final class Scan {
     private final Filter filter;
     private final long characters;
-    private final Map<Kind, KindTally> tallies = new HashMap<>();
+    private final boolean[] isWanted = new boolean[kinds.size()];
+    private final boolean[] hasText = new boolean[kinds.size()];
 
     Scan(Filter filter) {
       this.filter = filter;
       this.characters = TaskEntry.characters(filter.text().lowerCase());
+      kinds.forEach((kind, number) -> {
+        isWanted[number] = filter.kind().test(kind);
+        hasText[number] = filter.text().isIn(kind.group()) || filter.text().isIn(kind.definition());
+      });
     }
 
     boolean selects(int place) {
-      if (versions[place] > filter.order()) {
-        return false;
-      }
-      KindTally tally = tallies.get(kinds[place]);
-      if (tally == null) {
-        tally = new KindTally(kinds[place], filter);
-        tallies.put(kinds[place], tally);
-      }
-      boolean isSelected = tally.isWanted && (tally.hasText || hasTextInId(place));
-      tally.selected += isSelected ? 1 : 0;
-      return isSelected;
+      int kind = kindNumbers[place];
+      return isWanted[kind]
+          && versions[place] <= filter.order()
+          && (hasText[kind] || hasTextInId(place));
     }
 
     private boolean hasTextInId(int place) {

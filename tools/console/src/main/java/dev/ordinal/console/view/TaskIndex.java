@@ -96,7 +96,9 @@ public final class TaskIndex {
 
   private Multiset<Kind> count(String text) {
     TaskColumns.Filter filter = filter(_ -> true, text);
-    return Multisets.sum(sorted.count(filter), unsorted.count(filter));
+    Multiset<Kind> kinds = sorted.count(filter);
+    kinds.addAll(unsorted.count(filter));
+    return kinds;
   }
 
   static Map<TaskLine.State, Integer> byState(Multiset<Kind> kinds) {

@@ -78,7 +78,7 @@ class FleetMapTest {
             tile(new UUID(0, 2).toString(), 2),
             tile(new UUID(-1, 0).toString(), 3));
 
-    assertThat(IntStream.range(0, 3).mapToObj(place -> ShortIds.of(tiles, place)))
+    assertThat(ShortIds.of(tiles))
         .containsExactly(tiles.get(0).id(), tiles.get(1).id(), "ffffffff");
     assertThat(ShortIds.expand(tiles, "ffffffff")).contains(tiles.get(2).id());
     assertThat(ShortIds.expand(tiles, "00000000")).isEmpty();
