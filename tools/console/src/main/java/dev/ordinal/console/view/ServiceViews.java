@@ -115,7 +115,7 @@ public final class ServiceViews {
 
   private static Rollout rollout(
       ManagedService managed, Deployment deployment, Line line, Multiset<TaskEntry.Kind> all) {
-    Multiset<TaskEntry.Kind> tasks = ServiceStanding.tasksOf(deployment, all);
+    Multiset<TaskEntry.Kind> tasks = ServiceProgress.tasksOf(deployment, all);
     boolean isPrimary = deployment.status() == Deployment.Status.PRIMARY;
     return new Rollout(
         deployment.id(),
@@ -129,17 +129,17 @@ public final class ServiceViews {
   }
 
   private static Line line(Catalog catalog, Service service, Multiset<TaskEntry.Kind> tasks) {
-    ServiceStanding standing =
-        new ServiceStanding(
+    ServiceProgress progress =
+        new ServiceProgress(
             ServiceRecords.joined(catalog, service), desired(catalog, service), tasks);
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        standing.state(),
-        standing.desired(),
-        standing.count(TaskLine.State.RUNNING),
-        standing.count(TaskLine.State.PENDING),
+        progress.state(),
+        progress.desired(),
+        progress.count(TaskLine.State.RUNNING),
+        progress.count(TaskLine.State.PENDING),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
@@ -191,16 +191,27 @@ class SceneTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UNPLACED, DEPLOYING", "STUCK, BLOCKED"})
-  void aStartEndsALackOfRoomButNotTheDeploymentLimits(
-      ServiceAction obstacle, ServiceViews.State afterStart) {
+  @EnumSource(names = {"UNPLACED", "STUCK"})
+  void anUpdateIsBlockedUntilAStartLetsItStopATask(ServiceAction obstacle) {
     updateBlog();
 
     assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
     launch("blog", 1);
     assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.DEPLOYING);
     report(live.getLast(), "RUNNING");
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(afterStart);
+    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNPLACED", "STUCK"})
+  void anUpdateStaysBlockedAfterAStartThatOnlyFillsAGap(ServiceAction obstacle) {
+    updateBlog();
+    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
+    report(live.getFirst(), "STOPPED");
+    launch("blog", 1);
+    report(live.getLast(), "RUNNING");
+
+    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.BLOCKED);
   }
 
   @Test

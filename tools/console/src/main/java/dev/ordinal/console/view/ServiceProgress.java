@@ -14,7 +14,7 @@ import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDeployment;
 
 /** Derives the state of a service from its records and the counts of its tasks. */
-record ServiceStanding(ManagedService managed, int desired, Multiset<TaskEntry.Kind> tasks) {
+record ServiceProgress(ManagedService managed, int desired, Multiset<TaskEntry.Kind> tasks) {
   static Multiset<TaskEntry.Kind> tasksOf(Deployment deployment, Multiset<TaskEntry.Kind> all) {
     return Multisets.filter(all, kind -> kind.deployment().equals(deployment.id()));
   }
@@ -54,16 +54,17 @@ record ServiceStanding(ManagedService managed, int desired, Multiset<TaskEntry.K
   }
 
   /**
-   * The scheduler reports an obstacle only once, and never its end. Deployment limits last until
-   * the service is changed, but a lack of room may have ended.
+   * The scheduler reports an obstacle only once, and never its end, so the tasks must confirm it.
    */
   private boolean isBlocked() {
-    int started = count(tasksOf(service().deployments().getFirst(), tasks), RUNNING);
-    if (started >= desired || count(PENDING) + count(STOPPING) > 0) {
+    int runningOfPrimary = count(tasksOf(service().deployments().getFirst(), tasks), RUNNING);
+    if (runningOfPrimary >= desired || count(PENDING) + count(STOPPING) > 0) {
       return false;
     }
-    return hasReported(ServiceAction.STUCK)
-        || (hasReported(ServiceAction.UNPLACED) && !isLastStepAStart());
+    boolean mayStopATask = count(RUNNING) > service().deploymentConfiguration().least(desired);
+    return mayStopATask
+        ? hasReported(ServiceAction.UNPLACED) && !isLastStepAStart()
+        : hasReported(ServiceAction.UNPLACED) || hasReported(ServiceAction.STUCK);
   }
 
   private boolean hasReported(ServiceAction action) {
