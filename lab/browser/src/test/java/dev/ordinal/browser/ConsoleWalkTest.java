@@ -211,6 +211,10 @@ class ConsoleWalkTest {
     browser.clickFirst(".changes + .pager button:last-child");
 
     check("250 keys changed", "21–40 of the first 200");
+
+    long written = cloud.client().snapshot().order().value();
+    cloud.client().commit(many.build()).orThrow();
+    browser.open("/data?prefix=paged/&since=" + written, "have the same values again");
   }
 
   @Test
