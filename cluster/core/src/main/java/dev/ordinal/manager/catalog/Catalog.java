@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
@@ -54,6 +55,11 @@ public class Catalog {
 
   ReadView view() {
     return view;
+  }
+
+  /** The history of the store that its order ID belongs to. */
+  public HistoryId history() {
+    return view.history();
   }
 
   Documents documents() {

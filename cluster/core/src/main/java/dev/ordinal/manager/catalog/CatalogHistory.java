@@ -140,7 +140,7 @@ public final class CatalogHistory<T> {
    */
   public synchronized Optional<RewoundCatalog<T>> at(long order, Catalog present) {
     if (!(present instanceof IndexedCatalog later)
-        || !covers(later.view().history(), order)
+        || !covers(later.history(), order)
         || order > later.order()
         || later.order() > latest.order()) {
       return Optional.empty();
@@ -151,7 +151,7 @@ public final class CatalogHistory<T> {
   }
 
   private synchronized boolean covers(HistoryId history, long order) {
-    return history.equals(latest.view().history()) && oldest() <= order && order <= latest.order();
+    return history.equals(latest.history()) && oldest() <= order && order <= latest.order();
   }
 
   /**
@@ -203,16 +203,16 @@ public final class CatalogHistory<T> {
       long from = work.position();
       extend(work, from, work.next(retained.oldest().order().value()));
     }
-    return work != null || holdsMomentsBelowFloor();
+    return work != null || hasMoreToFree(retained.history());
   }
 
-  private synchronized boolean holdsMomentsBelowFloor() {
-    return log.oldest() < floor;
+  private synchronized boolean hasMoreToFree(HistoryId ofStore) {
+    return ofStore.equals(latest.history()) && log.oldest() < floor;
   }
 
   /** Returns the backfill if it has more to do. */
   private synchronized @Nullable Backfill<T> trim(Timeline.Span retained) {
-    if (!retained.history().equals(latest.view().history())) {
+    if (!retained.history().equals(latest.history())) {
       return null;
     }
     floor = retained.oldest().order().value();

@@ -43,7 +43,7 @@ final class PastReads {
     return past.scan(range);
   }
 
-  /** A restored store uses the same order IDs for other states. */
+  /** A new history, as after {@code unsafe-recover}, may use the same order IDs again. */
   private static void requireHistory(Snapshot past, HistoryId history) {
     if (!past.history().equals(history)) {
       throw StoreErrors.unavailable(

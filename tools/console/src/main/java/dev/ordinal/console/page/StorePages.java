@@ -30,6 +30,7 @@ record StorePages(Sources sources) {
    * What the frame of every page shows. A page reads its view again when this changes.
    *
    * @param leader 0 for none
+   * @param historyId when it changes, all that a page has read is void
    * @param clusters those that the viewer may read
    * @param history the index of their past; null if they are not loaded
    */
@@ -39,6 +40,7 @@ record StorePages(Sources sources) {
       boolean changesClusters,
       boolean answered,
       int leader,
+      String historyId,
       long order,
       int version,
       @Nullable When oldest,
@@ -76,6 +78,7 @@ record StorePages(Sources sources) {
         viewer.may(Right.WRITE, StoreContents.CLUSTERS),
         sample.isAnswered(),
         sample.leader().map(ReplicaLine::node).orElse(0),
+        sources.history().toString(),
         sample.order(),
         sources.version(),
         retained == null ? null : When.of(retained.oldest()),

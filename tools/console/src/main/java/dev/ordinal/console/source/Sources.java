@@ -1,6 +1,7 @@
 package dev.ordinal.console.source;
 
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -16,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +63,10 @@ public final class Sources implements AutoCloseable {
       Executors.newScheduledThreadPool(
           4, Thread.ofPlatform().daemon().name("console-", 1).factory());
   private volatile StoreContents contents = StoreContents.UNKNOWN;
+
+  /** Replaced for a new history, which may use the same order IDs for other transactions. */
   private volatile Authors authors;
+
   private volatile long wantedNanos = System.nanoTime() - KEPT.toNanos();
   private long ticks;
 
@@ -151,6 +156,16 @@ public final class Sources implements AutoCloseable {
         demo.ifLoaded().map(mirror -> mirror.at(OptionalLong.empty())));
   }
 
+  /** The history of the store; {@link HistoryId#ANY} while a mirror still has another one. */
+  public HistoryId history() {
+    HistoryId ofStore = contents.history();
+    Stream<HistoryId> ofMirrors =
+        Stream.concat(
+            clusters.ifLoaded().map(mirror -> mirror.latest().catalog().history()).stream(),
+            demo.ifLoaded().map(mirror -> mirror.view().history()).stream());
+    return ofMirrors.allMatch(ofStore::equals) ? ofStore : HistoryId.ANY;
+  }
+
   private boolean isWantedWithin(Duration time) {
     return System.nanoTime() - wantedNanos < time.toNanos();
   }
@@ -163,11 +178,11 @@ public final class Sources implements AutoCloseable {
 
   private void survey() {
     if (isWantedWithin(WATCHED) || (keepsMirrors && clusters.ifLoaded().isEmpty())) {
-      StoreContents before = contents;
-      contents = StoreContents.read(client);
-      if (!contents.history().equals(before.history())) {
-        authors = new Authors(client); // A restored store uses the same order IDs again.
+      StoreContents next = StoreContents.read(client);
+      if (!next.history().equals(contents.history())) {
+        authors = new Authors(client);
       }
+      contents = next;
       if (!contents.clusters().isEmpty()) {
         var _ = clusters.load();
       }

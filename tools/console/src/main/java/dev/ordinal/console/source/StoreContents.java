@@ -20,26 +20,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a store holds, which decides the pages that apply.
  *
+ * @param history {@link HistoryId#ANY} if the store has not told it
  * @param clusters the names of the active clusters of a cluster manager
  * @param demo whether it has the nodes of {@code ordinal demo}
  * @param retained null if the store has not told it
  */
-public record StoreContents(List<String> clusters, boolean demo, Timeline.@Nullable Span retained) {
+public record StoreContents(
+    HistoryId history, List<String> clusters, boolean demo, Timeline.@Nullable Span retained) {
   /** The prefix of all that a cluster manager keeps. */
   public static final Key CLUSTERS = Key.of("ecs/");
 
-  static final StoreContents UNKNOWN = new StoreContents(List.of(), false, null);
+  static final StoreContents UNKNOWN = new StoreContents(HistoryId.ANY, List.of(), false, null);
 
   private static final int CLUSTERS_MAX = 1_000;
-
-  Optional<HistoryId> history() {
-    return Optional.ofNullable(retained).map(Timeline.Span::history);
-  }
 
   /** Needs no leader. What the console itself may not read counts as absent. */
   static StoreContents read(OrdinalClient client) {
     Snapshot now = client.snapshot(Consistency.latest());
     return new StoreContents(
+        unlessRefused(now::history, HistoryId.ANY),
         unlessRefused(() -> clusters(now), List.of()),
         unlessRefused(() -> isDemo(now), false),
         unlessRefused(

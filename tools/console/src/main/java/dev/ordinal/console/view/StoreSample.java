@@ -1,6 +1,7 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.client.CommitTimes;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import java.util.Comparator;
@@ -45,6 +46,15 @@ public record StoreSample(long millis, List<ReplicaLine> replicas) {
     return replicas.stream().anyMatch(replica -> replica.status() != null);
   }
 
+  /** The history that {@link #order} belongs to; empty if no replica has answered. */
+  private Optional<HistoryId> history() {
+    return replicas.stream()
+        .map(ReplicaLine::status)
+        .filter(Objects::nonNull)
+        .max(Comparator.comparing(ReplicaStatus::current))
+        .map(ReplicaStatus::history);
+  }
+
   /** As the leader sees it, or else any replica. */
   public Optional<ReplicaHealth> health() {
     return Stream.concat(leader().stream(), replicas.stream())
@@ -55,7 +65,7 @@ public record StoreSample(long millis, List<ReplicaLine> replicas) {
 
   public Rates since(StoreSample before) {
     double seconds = (millis - before.millis) / 1e3;
-    if (seconds <= 0 || !isAnswered() || !before.isAnswered()) {
+    if (seconds <= 0 || !isAnswered() || !history().equals(before.history())) {
       return new Rates(millis, null, null, null);
     }
     double commits = Math.max(0, order() - before.order()) / seconds;

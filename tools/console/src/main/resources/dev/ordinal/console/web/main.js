@@ -46,7 +46,7 @@ function content(section, route, pulse) {
   const { params } = route;
   const cluster = params.cluster ?? (pulse.clusters.includes('default') ? 'default' : pulse.clusters[0]);
   // Another thing gets a new page, so that nothing of the last one shows under its name.
-  const key = JSON.stringify([route.path, cluster, params.name, params.id, params.order]);
+  const key = JSON.stringify([pulse.historyId, route.path, cluster, params.name, params.id, params.order]);
   return h(section.pages[route.path], { key, params, cluster, pulse });
 }
 

@@ -28,6 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ViewsTest {
   private static ReplicaLine replica(
       int node, ReplicaStatus.Role role, long order, StoreSpace.Level level) {
+    return replica(node, role, order, level, HistoryId.ANY);
+  }
+
+  private static ReplicaLine replica(
+      int node, ReplicaStatus.Role role, long order, StoreSpace.Level level, HistoryId history) {
     ReplicaStatus status =
         new ReplicaStatus(
             node,
@@ -36,7 +41,7 @@ class ViewsTest {
             "",
             "1.1.1",
             1,
-            HistoryId.ANY,
+            history,
             OrderId.of(order),
             OrderId.NONE,
             Value.of(""),
@@ -122,6 +127,15 @@ class ViewsTest {
     assertThat(new StoreSample(3_000, List.of(leader(300))).since(before))
         .isEqualTo(new StoreSample.Rates(3_000, 100.0, 10.0, 3.0));
     assertThat(new StoreSample(3_000, List.of(leader(100))).since(before).latencyMillis()).isNull();
+  }
+
+  @Test
+  void theLeapOfTheOrderIdAtARestoreIsNoRate() {
+    StoreSample before = new StoreSample(1_000, List.of(leader(100)));
+    ReplicaLine restored =
+        replica(1, ReplicaStatus.Role.LEADER, 1L << 40, StoreSpace.Level.OK, new HistoryId(7));
+
+    assertThat(new StoreSample(3_000, List.of(restored)).since(before).commits()).isNull();
   }
 
   @Test

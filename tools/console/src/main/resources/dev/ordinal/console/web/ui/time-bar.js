@@ -62,7 +62,7 @@ function indexNote({ history: index, oldest }, order) {
     : `${slow}: the history index is limited to ${bytes(index.bytesMax)}. A console with a larger heap reaches further.`);
 }
 
-/** `compares` offers the second moment. A page `ofKeys` never replays the journal, so it needs no note on the index. */
+/** `compares` offers the second moment. A page `ofKeys` rebuilds no cluster, so it needs no note on the index. */
 export function TimeBar({ params, pulse, compares, ofKeys }) {
   const [asksTime, setAsksTime] = useState(false);
   const { oldest, latest } = pulse;

@@ -3,6 +3,7 @@ package dev.ordinal.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -17,20 +18,20 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restored store uses the same order IDs for other states, and the console shows only those. */
-class RestoredStoreTest {
+/** A new history may use the same order IDs again. The console shows nothing of the lost one. */
+class ReplacedHistoryTest {
   private static final int LOST = 1111;
-  private static final int RESTORED = 2222;
+  private static final int NEXT = 2222;
 
   @TempDir private Path folder;
 
   @Test
-  void theHistoryOfAKeyHasTheLabelsOfTheRestoredStore() {
+  void theHistoryOfAKeyHasTheLabelsOfTheNewHistory() {
     assertFollows("key?key=k", (_, _) -> {}, "\"mark\":\"%d\"");
   }
 
   @Test
-  void aPastClusterIsThatOfTheRestoredStore() {
+  void aPastClusterIsThatOfTheNewHistory() {
     assertFollows(
         "fleet?cluster=default",
         (api, mark) -> {
@@ -41,7 +42,7 @@ class RestoredStoreTest {
   }
 
   @Test
-  void thePastNodesOfTheDemoAreThoseOfTheRestoredStore() {
+  void thePastNodesOfTheDemoAreThoseOfTheNewHistory() {
     assertFollows(
         "fleet?",
         (api, mark) ->
@@ -53,26 +54,35 @@ class RestoredStoreTest {
   /** Fills two stores alike but for a mark, and replaces the first by the second. */
   private void assertFollows(String request, BiConsumer<DirectApi, Integer> fill, String shown) {
     try (TestCluster lost = TestCluster.start(folder.resolve("lost"), 1);
-        TestCluster restored = TestCluster.start(folder.resolve("restored"), 1)) {
+        TestCluster next = TestCluster.start(folder.resolve("next"), 1)) {
       long order = fill(lost, LOST, fill);
-      assertThat(fill(restored, RESTORED, fill)).isEqualTo(order);
+      assertThat(fill(next, NEXT, fill)).isEqualTo(order);
       String past = "/api/" + request + "&at=" + order;
-      restored.stop(1);
-      List<String> both = List.of(lost.addresses().getFirst(), restored.addresses().getFirst());
+      next.stop(1);
+      List<String> both = List.of(lost.addresses().getFirst(), next.addresses().getFirst());
       try (Console console = Console.local(both, 0);
           Visitor visitor = new Visitor(console)) {
         await()
             .untilAsserted(
                 () -> assertThat(visitor.get(past).body()).contains(shown.formatted(LOST)));
+        String lostId = historyId(visitor);
 
         lost.stop(1);
-        restored.start(1);
+        next.start(1);
 
+        // The browser reads a past page again only when this changes.
         await()
             .untilAsserted(
-                () -> assertThat(visitor.get(past).body()).contains(shown.formatted(RESTORED)));
+                () -> assertThat(historyId(visitor)).isNotIn(lostId, HistoryId.ANY.toString()));
+        await()
+            .untilAsserted(
+                () -> assertThat(visitor.get(past).body()).contains(shown.formatted(NEXT)));
       }
     }
+  }
+
+  private static String historyId(Visitor visitor) {
+    return visitor.view("pulse").path("historyId").asString();
   }
 
   /** Returns the order ID after the filling. A later change of the clusters makes it a past one. */
