@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
@@ -55,11 +54,6 @@ public class Catalog {
 
   ReadView view() {
     return view;
-  }
-
-  /** The history of the store that its order ID belongs to. */
-  public HistoryId history() {
-    return view.history();
   }
 
   Documents documents() {

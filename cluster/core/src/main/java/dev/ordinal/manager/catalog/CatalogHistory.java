@@ -119,6 +119,11 @@ public final class CatalogHistory<T> {
     backfill = new Backfill<>(client, index, summarizer, latest);
   }
 
+  /** The history of the store that it indexes. */
+  public synchronized HistoryId historyId() {
+    return latest.view().history();
+  }
+
   /** The floor of the store, as {@link #maintain} last saw it. */
   public synchronized long floor() {
     return floor;
@@ -140,7 +145,7 @@ public final class CatalogHistory<T> {
    */
   public synchronized Optional<RewoundCatalog<T>> at(long order, Catalog present) {
     if (!(present instanceof IndexedCatalog later)
-        || !covers(later.history(), order)
+        || !covers(later.view().history(), order)
         || order > later.order()
         || later.order() > latest.order()) {
       return Optional.empty();
@@ -151,7 +156,7 @@ public final class CatalogHistory<T> {
   }
 
   private synchronized boolean covers(HistoryId history, long order) {
-    return history.equals(latest.history()) && oldest() <= order && order <= latest.order();
+    return history.equals(historyId()) && oldest() <= order && order <= latest.order();
   }
 
   /**
@@ -207,12 +212,12 @@ public final class CatalogHistory<T> {
   }
 
   private synchronized boolean hasMoreToFree(HistoryId ofStore) {
-    return ofStore.equals(latest.history()) && log.oldest() < floor;
+    return ofStore.equals(historyId()) && log.oldest() < floor;
   }
 
   /** Returns the backfill if it has more to do. */
   private synchronized @Nullable Backfill<T> trim(Timeline.Span retained) {
-    if (!retained.history().equals(latest.history())) {
+    if (!retained.history().equals(historyId())) {
       return null;
     }
     floor = retained.oldest().order().value();

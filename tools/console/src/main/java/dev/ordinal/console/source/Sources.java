@@ -161,7 +161,7 @@ public final class Sources implements AutoCloseable {
     HistoryId ofStore = contents.history();
     Stream<HistoryId> ofMirrors =
         Stream.concat(
-            clusters.ifLoaded().map(mirror -> mirror.latest().catalog().history()).stream(),
+            clusters.ifLoaded().map(mirror -> mirror.history().historyId()).stream(),
             demo.ifLoaded().map(mirror -> mirror.view().history()).stream());
     return ofMirrors.allMatch(ofStore::equals) ? ofStore : HistoryId.ANY;
   }
