@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.TaskLauncher;
@@ -17,7 +18,8 @@ public final class BatchScheduler implements AutoCloseable {
   private BatchScheduler(ClusterStore store, Realm realm) {
     this.store = store;
     this.loop =
-        new ReconcileLoop(store, "jobs", null, new JobReconciler(new TaskLauncher(store, realm)));
+        new ReconcileLoop(
+            store, Job.SCHEDULER, null, new JobReconciler(new TaskLauncher(store, realm)));
   }
 
   /**

@@ -3,16 +3,21 @@ package dev.ordinal.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.batch.BatchScheduler;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,6 +75,23 @@ class PastMomentsTest {
   private String pagesAt(long order) {
     return visitor.view("fleet?cluster=default&at=" + order).toString()
         + visitor.view("tasks?cluster=default&at=" + order);
+  }
+
+  @Test
+  void aJobLacksASchedulerUntilOneRuns() {
+    try (ClusterStore store = new ClusterStore(client)) {
+      JobRequest request =
+          new JobRequest("default", "web", List.of(), 1, false, 0, "default", 0, 0);
+      var _ = new Jobs(store, InstantSource.system()).submit("report", request);
+    }
+    String job = "job?cluster=default&name=report";
+    long submitted = now();
+
+    try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      assertThat(visitor.view(job + "&at=" + submitted).path("lacksScheduler").asBoolean())
+          .isTrue();
+      await().until(() -> !visitor.view(job).path("lacksScheduler").asBoolean());
+    }
   }
 
   @Test

@@ -28,6 +28,9 @@ public record Job(
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>("jobs", Job.class);
 
+  /** The name under which job schedulers publish their figures. */
+  public static final String SCHEDULER = "jobs";
+
   /** How the group of a job's tasks begins. */
   public static final String GROUP = "job:";
 

@@ -11,6 +11,7 @@ import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskDetail;
 import dev.ordinal.console.view.TaskIndex;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.model.Moment;
@@ -78,14 +79,14 @@ record WorkPages(Sources sources) {
     return JobLine.find(scene(request).catalog(), cluster, text, request.offset());
   }
 
-  JobLine job(PageRequest request) {
+  JobLine.Detail job(PageRequest request) {
     String cluster = request.readableCluster();
     String name = request.required("name");
-    return scene(request)
-        .catalog()
+    Catalog catalog = scene(request).catalog();
+    return catalog
         .on(Job.SHELF, name)
         .filter(job -> job.wish().cluster().equals(cluster))
-        .map(JobLine::of)
+        .map(job -> JobLine.Detail.of(catalog, job))
         .orElseThrow(() -> Denied.missing("job", name));
   }
 

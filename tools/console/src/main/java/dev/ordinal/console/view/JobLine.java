@@ -28,6 +28,15 @@ public record JobLine(
     boolean gang,
     Moment submittedAt,
     @Nullable End end) {
+  /** A job, and whether it has not ended while no job scheduler runs. */
+  public record Detail(JobLine job, boolean lacksScheduler) {
+    public static Detail of(Catalog catalog, Job job) {
+      boolean hasScheduler =
+          catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
+      return new Detail(JobLine.of(job), !job.isOver() && !hasScheduler);
+    }
+  }
+
   /** The jobs of a cluster with this text in their names, the newest first. */
   public static Paged<JobLine> find(Catalog catalog, String cluster, SearchText text, long offset) {
     List<Job> jobs =
@@ -38,7 +47,7 @@ public record JobLine(
     return Paged.of(jobs, offset).map(JobLine::of);
   }
 
-  public static JobLine of(Job job) {
+  private static JobLine of(Job job) {
     End end = job.end();
     int running = job.count(JobTask.State.STARTED);
     String open = running > 0 ? "RUNNING" : "WAITING";

@@ -1,10 +1,10 @@
 import { number, time } from '../core/format.js';
-import { h, tags } from '../core/html.js';
+import { h, prose, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { Logs } from '../ui/logs.js';
 import { Heading, badge, bar, card, facts, search } from '../ui/parts.js';
-import { Empty, loaded } from '../ui/states.js';
+import { Empty, loaded, notice } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
 import { TaskList } from '../ui/task-list.js';
 import { TimeBar } from '../ui/time-bar.js';
@@ -45,9 +45,10 @@ export function JobPage({ cluster, params, pulse }) {
   const { at, name } = params;
   const view = useView('job', { cluster, at, name });
   return [
-    h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.state }),
+    h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.job.state }),
     h(TimeBar, { params, pulse }),
-    loaded(view, (job) => [
+    loaded(view, ({ job, lacksScheduler }) => [
+      lacksScheduler && notice('warn', 'No job scheduler is running', prose('Start one with `./ordinal batch run`.')),
       card({}, div({ class: 'stack' }, progress(job), facts([
         ['Definition', job.definition],
         ['Tasks start', job.gang ? 'All together' : 'One by one'],
@@ -58,7 +59,7 @@ export function JobPage({ cluster, params, pulse }) {
         ['Reason', job.end?.reason],
       ]))),
       h(TaskList, { cluster, params, group: job.group }),
-      !at && h(Logs, { cluster, name: job.group, namesTasks: true }),
+      !at && job.succeeded + job.running + job.failures > 0 && h(Logs, { cluster, name: job.group, namesTasks: true }),
     ]),
   ];
 }
