@@ -203,6 +203,11 @@ class ConsolePagesTest {
     await().until(() -> visitor.status("service?cluster=default&name=shop") == 200);
     assertThat(visitor.view("consequences?cluster=default&action=scale&id=shop&count=4").toString())
         .contains("from 1 to 4", "starts 4 tasks");
+    assertThat(
+            visitor
+                .get("/api/consequences?cluster=default&action=scale&id=shop&count=10001")
+                .body())
+        .contains("desiredCount is 0 to 10000, not 10001.");
     assertThat(visitor.view("service?cluster=default&name=shop").at("/service/desired").asInt())
         .isEqualTo(1);
     long before = now();

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a new or updated service. Each method throws {@link EcsException} to refuse it. */
 final class ServiceRules {
-  /** Twice the limit of Amazon ECS. Every pass of a scheduler looks at all of them. */
-  private static final int TASKS_MAX = 10_000;
-
   /** The limit of Amazon ECS. */
   private static final int BALANCERS_MAX = 5;
 
@@ -33,11 +30,7 @@ final class ServiceRules {
       throw EcsException.invalid(
           "The DAEMON strategy has one task on each instance: no desiredCount.");
     }
-    int count = daemon ? 0 : ApiRequest.given(asked, "desiredCount");
-    if (count < 0 || count > TASKS_MAX) {
-      throw EcsException.invalid("desiredCount is 0 to %d, not %d.", TASKS_MAX, count);
-    }
-    return count;
+    return daemon ? 0 : Service.checkedCount(ApiRequest.given(asked, "desiredCount"));
   }
 
   /** Checks that placement rules, load balancers and registries suit the task definition. */

@@ -42,6 +42,9 @@ public record Service(
   /** How an event about new tasks begins, after the name of the service. */
   public static final String STARTED = "has started ";
 
+  /** Twice the limit of Amazon ECS. Every pass of a scheduler looks at all of them. */
+  private static final int TASKS_MAX = 10_000;
+
   /** The name under which service schedulers publish their figures. */
   public static final String SCHEDULER = "services";
 
@@ -194,6 +197,14 @@ public record Service(
     return events.stream()
         .takeWhile(
             event -> event.createdAt().millis() >= changed && !event.message().endsWith(STEADY));
+  }
+
+  /** Returns a desired count, or throws {@link EcsException} if no service may have it. */
+  public static int checkedCount(long count) {
+    if (count < 0 || count > TASKS_MAX) {
+      throw EcsException.invalid("desiredCount is 0 to %d, not %d.", TASKS_MAX, count);
+    }
+    return (int) count;
   }
 
   /** The last event's message; empty: there is none. */

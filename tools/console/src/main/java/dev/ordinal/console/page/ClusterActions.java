@@ -16,6 +16,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import java.time.InstantSource;
 import java.util.List;
@@ -81,7 +82,8 @@ public record ClusterActions(Sources sources) {
     String id = request.required("id");
     Scene scene = sources.clusters().latest();
     return switch (request.required("action")) {
-      case "scale" -> scale(scene, cluster, id, request.requiredNumber("count"));
+      case "scale" ->
+          scale(scene, cluster, id, Service.checkedCount(request.requiredNumber("count")));
       case "stop" -> stop(scene.catalog(), cluster, id, request.viewer());
       case "drain" ->
           new Action(

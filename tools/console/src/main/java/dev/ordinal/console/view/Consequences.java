@@ -47,8 +47,9 @@ public record Consequences(String title, List<String> effects, String button) {
     List<String> effects = new ArrayList<>(List.of("The instance gets no new tasks."));
     if (ofServices > 0) {
       effects.add(
-          "The service scheduler stops %s here, and replaces those of replica services elsewhere."
+          "The service scheduler stops %s here, as far as the deployment limits allow."
               .formatted(tasks(ofServices)));
+      effects.add("It replaces those of replica services on other instances that have room.");
     }
     if (toRun.size() > ofServices) {
       effects.add(

@@ -9,15 +9,20 @@ const { button, dialog, div, form, h2, input, label, li, ul } = tags;
 
 const countField = (count, setCount) =>
   label({ class: 'field' }, 'Desired count',
-    input({ type: 'number', min: 0, required: true, defaultValue: count, onInput: (event) => {
-      if (event.target.validity.valid) setCount(event.target.valueAsNumber);
-    } }));
+    input({
+      type: 'number',
+      min: 0,
+      required: true,
+      defaultValue: count,
+      onInput: ({ target }) => setCount(target.validity.valid ? target.valueAsNumber : NaN),
+    }));
 
 function Question({ request, isDangerous, onClose }) {
   const element = useRef();
   const [count, setCount] = useState(request.count);
   const [{ isSent, problem }, setProgress] = useState({});
-  const asked = { ...request, count };
+  const isValid = !Number.isNaN(count);
+  const asked = isValid ? { ...request, count } : request;
   const consequences = useView('consequences', asked);
   useLayoutEffect(() => element.current.showModal(), []);
   const act = async (event) => {
@@ -31,16 +36,18 @@ function Question({ request, isDangerous, onClose }) {
     }
   };
   const { data, isLoading } = consequences;
+  const isReady = isValid && data && !isLoading && !consequences.problem;
   return dialog({ ref: element, onClose, 'aria-labelledby': 'question' },
     form({ class: 'stack', onSubmit: act },
       h2({ id: 'question' }, data?.title ?? 'One moment'),
       count != null && countField(request.count, setCount),
-      loaded(consequences, ({ effects }) => ul({ class: 'effects' }, effects.map((effect) => li(effect)))),
+      isValid
+        ? loaded(consequences, ({ effects }) => ul({ class: 'effects' }, effects.map((effect) => li(effect))))
+        : notice('warn', 'Enter a whole number, 0 or more'),
       problem && div({ role: 'alert' }, notice('bad', 'That did not work', problem.message)),
       div({ class: 'tools end' },
         button({ type: 'button', onClick: () => element.current.close() }, 'Cancel'),
-        button({ class: isDangerous ? 'danger' : 'primary', disabled: !data || isLoading || Boolean(consequences.problem) || isSent },
-          data?.button ?? 'Confirm'))));
+        button({ class: isDangerous ? 'danger' : 'primary', disabled: !isReady || isSent }, (isValid && data?.button) || 'Confirm'))));
 }
 
 /** Shown only in the present, and only to viewers who may change clusters. */
