@@ -18,7 +18,7 @@ function deployment({ id, definition, primary, status, desired, tasks, unhealthy
     .filter(([, count]) => count > 0).map(([state, count]) => `${number(count)} ${state}`);
   const isReplaced = !primary && status.rolloutState !== 'FAILED';
   return div({ key: id, class: 'deployment' },
-    div({ class: 'subject' }, strong(definition), badge(isReplaced ? 'DRAINING' : status.rolloutState),
+    div({ class: 'subject' }, strong(definition), badge(isReplaced ? 'PREVIOUS' : status.rolloutState),
       span({ class: 'note last' }, time(createdAt))),
     div({ class: 'meter' },
       span(primary ? `${number(running)} of ${number(desired)} running` : `${number(running)} still running`),
@@ -38,7 +38,8 @@ export function ServicePage(page) {
   const { at, name } = params;
   const view = useView('service', { cluster, at, name });
   const service = view.data?.service;
-  const about = service && `Runs ${service.definition}${service.daemon ? ' on each instance' : ''}.`;
+  const verb = view.data?.deployments.length > 1 ? 'Is changing to' : 'Runs';
+  const about = service && `${verb} ${service.definition}${service.daemon ? ' on each instance' : ''}.`;
   return [
     h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
       service && !service.daemon
