@@ -27,7 +27,7 @@ const COLUMNS = [
 function results({ lines, searched, older }, isSearch) {
   const none = isSearch
     ? h(Empty, { title: 'No transaction matches' }, `${counted(searched, 'transaction')} searched. A key matches by its beginning.`)
-    : h(Empty, { title: 'No transactions' }, 'Commit one with `./ordinal put greeting hello`.');
+    : h(Empty, { title: 'No retained transactions' }, 'Commit one with `./ordinal put greeting hello`.');
   return [
     lines.length > 0 ? table('Transactions', COLUMNS, lines, (line) => line.order) : none,
     older != null && div({ class: 'pager' },

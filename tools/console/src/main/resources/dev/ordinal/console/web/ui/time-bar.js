@@ -11,6 +11,9 @@ const { button, div, form, input, output, span, strong } = tags;
 /** How far back a comparison begins, as a part of the retained history. */
 const FIRST_COMPARISON = 0.25;
 
+/** The page itself reports a text that is no order ID. */
+const orderIn = (text) => (/^\d+$/.test(text) ? Number(text) : null);
+
 function Past({ order }) {
   const { data } = useView('moment', { at: order });
   return [strong(data?.time ? time(data.time) : 'Earlier'), span(`order ID ${number(order)}`)];
@@ -53,9 +56,10 @@ function TimeForm({ onDone }) {
     problem && span({ role: 'alert' }, problem));
 }
 
-/** Says why a moment of the clusters is slow to read. */
-function indexNote({ history: index, oldest }, order) {
-  if (!index || order >= index.oldest || order < oldest.order) return null;
+/** Says that a moment is gone, or why its clusters are slow to read. */
+function momentNote({ history: index, oldest }, order, ofKeys) {
+  if (order < oldest.order) return span({ class: 'note' }, `The store retains only the moments from order ID ${number(oldest.order)} on.`);
+  if (ofKeys || !index || order >= index.oldest) return null;
   const slow = `Moments before order ID ${number(index.oldest)} can take seconds to load`;
   return span({ class: 'note' }, index.growing
     ? `${slow}: the console has ${counted(index.oldest - oldest.order, 'transaction')} left to index.`
@@ -67,8 +71,8 @@ export function TimeBar({ params, pulse, compares, ofKeys }) {
   const [asksTime, setAsksTime] = useState(false);
   const { oldest, latest } = pulse;
   if (!oldest) return null;
-  const at = params.at ? Number(params.at) : null;
-  const since = compares && params.since ? Number(params.since) : null;
+  const at = orderIn(params.at);
+  const since = compares ? orderIn(params.since) : null;
   const earlier = Math.floor((at ?? latest.order) - FIRST_COMPARISON * ((at ?? latest.order) - oldest.order));
   return div({ class: at == null ? 'time-bar' : 'time-bar past', role: 'group', 'aria-label': 'Moment' },
     button({ class: 'live', 'aria-pressed': String(at == null), onClick: () => change({ at: null }) }, 'Live'),
@@ -83,6 +87,6 @@ export function TimeBar({ params, pulse, compares, ofKeys }) {
       span({ class: 'since' }, 'Since'),
       slider('Moment to compare with', since, pulse, (order) => change({ since: String(order) })),
     ],
-    !ofKeys && indexNote(pulse, Math.min(at ?? Infinity, since ?? Infinity)),
+    momentNote(pulse, Math.min(at ?? Infinity, since ?? Infinity), ofKeys),
     asksTime && h(TimeForm, { onDone: () => setAsksTime(false) }));
 }
