@@ -78,18 +78,23 @@ class ConsoleWalkTest {
     check("3 of 3 up", "Commit latency", "Last backup");
     int leader = Leaders.await(cloud.client(), Chromium.PATIENCE);
 
-    // It is killed again whenever it is restarted, until the page has told of it.
+    killUntilShown(
+        leader, "Replica %d at".formatted(leader), "does not answer", "2 of 3 up", " leads");
+    browser.click("Cluster");
+    killUntilShown(leader, "No answer from 1 replica", "The store still commits");
+
+    browser.open("/", "3 of 3 up", " leads");
+  }
+
+  /** Kills the replica again whenever it is restarted. */
+  private static void killUntilShown(int node, String... texts) {
     await()
         .atMost(Chromium.PATIENCE)
         .pollInSameThread()
         .untilAsserted(() -> {
-          cloud.replica(leader).ifPresent(ProcessHandle::destroyForcibly);
-          assertThat(browser.text())
-              .contains(
-                  "Replica %d at".formatted(leader), "does not answer", "2 of 3 up", " leads");
+          cloud.replica(node).ifPresent(ProcessHandle::destroyForcibly);
+          assertThat(browser.text()).contains(texts);
         });
-
-    browser.see("3 of 3 up", " leads");
   }
 
   @Test
@@ -109,6 +114,10 @@ class ConsoleWalkTest {
     browser.open("/service?name=web", "2 of 2 running", MARKUP + " served");
     long before = cloud.client().snapshot().order().value();
     browser.click("Scale…");
+    browser.type("dialog input", "-1");
+    browser.see("Enter a whole number");
+    assertThat(browser.run("return document.querySelector('dialog .primary').disabled"))
+        .isEqualTo(true);
     browser.type("dialog input", "3");
     check("The desired count changes from 2 to 3.", "starts 1 task of web:1");
     browser.click("Scale to 3");
@@ -170,6 +179,7 @@ class ConsoleWalkTest {
     check("nightly", "Succeeded", "2 of 2 done");
     browser.click("nightly");
     check("report:1", "finished");
+    assertThat(browser.text()).doesNotContain("No job scheduler");
     browser.click("Schedulers");
     check("services", "jobs", "2 placed");
   }

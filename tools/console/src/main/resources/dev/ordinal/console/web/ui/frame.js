@@ -1,12 +1,13 @@
 // What surrounds every page: the navigation, the state of the store, and the viewer.
 import { useEffect, useRef } from 'preact/hooks';
 import { hasSession } from '../core/api.js';
-import { number } from '../core/format.js';
+import { counted, number } from '../core/format.js';
 import { tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { logOut } from '../core/session.js';
 import { toggleTheme } from '../core/theme.js';
 import { icon } from './icons.js';
+import { notice } from './states.js';
 
 const { a, button, div, header, img, main, nav, option, select, span, strong } = tags;
 
@@ -15,6 +16,14 @@ function storeState({ state, pulse }) {
   if (!pulse.answered) return ['bad', 'Store unreachable', 'Trying again'];
   const order = `Order ID ${number((pulse.latest ?? pulse).order)}`; // as on the time bar
   return pulse.leader ? ['good', `Replica ${pulse.leader} leads`, order] : ['warn', 'No leader', order];
+}
+
+/** What every page must say, because its own data does not show it. The overview has the details. */
+function warning({ state, pulse }, route) {
+  if (state === 'offline') return notice('bad', 'The console is offline', 'This page shows what it read last.');
+  if (route.path === '/' || pulse.replicasDown === 0) return null;
+  const effect = pulse.leader ? `The store still commits: replica ${pulse.leader} leads.` : 'Nothing commits until the store has a leader.';
+  return notice(pulse.leader ? 'warn' : 'bad', `No answer from ${counted(pulse.replicasDown, 'replica')} of the store`, effect, '#/');
 }
 
 function clusterChoice(clusters, route, section) {
@@ -52,5 +61,5 @@ export function Frame({ session, sections, section, route, children }) {
         div({ class: `store ${tone}` }, strong({ role: 'status' }, title), span(detail)),
         button({ class: 'quiet square', 'aria-label': 'Switch between light and dark', onClick: toggleTheme },
           icon('theme')))),
-    main({ ref: content, tabIndex: -1 }, children));
+    main({ ref: content, tabIndex: -1 }, warning(session, route), children));
 }
