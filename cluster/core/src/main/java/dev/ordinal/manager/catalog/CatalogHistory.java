@@ -39,6 +39,8 @@ public final class CatalogHistory<T> {
   private static final int TRIM_STEPS = 100;
 
   private static final KeyRange INDEXED = KeyRange.prefix(Keys.ROOT);
+  private static final List<Key> INDEXED_EDGES =
+      List.of(Keys.ROOT, Objects.requireNonNull(INDEXED.end()));
 
   private final OrdinalClient client;
   private final CatalogIndex index;
@@ -166,7 +168,7 @@ public final class CatalogHistory<T> {
    */
   public Optional<Key> firstKey(
       ReadView snapshot, KeyRange range, Function<KeyRange, Optional<Key>> stored) {
-    for (Key edge : List.of(INDEXED.start(), Objects.requireNonNull(INDEXED.end()))) {
+    for (Key edge : INDEXED_EDGES) {
       if (range.contains(edge) && !range.start().equals(edge)) {
         return firstKey(snapshot, new KeyRange(range.start(), edge), stored)
             .or(() -> firstKey(snapshot, new KeyRange(edge, range.end()), stored));
