@@ -3,9 +3,13 @@ package dev.ordinal.compatibility.reference;
 import dev.ordinal.compatibility.Commands;
 import dev.ordinal.terminal.NumberRange;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,8 +29,20 @@ final class OptionTable {
   static Stream<ArgSpec> shown(CommandSpec command) {
     return Stream.concat(
             command.positionalParameters().stream(),
-            command.options().stream().filter(each -> !each.usageHelp() && !each.versionHelp()))
+            inFixedOrder(command.options())
+                .filter(each -> !each.usageHelp() && !each.versionHelp()))
         .filter(each -> !each.hidden());
+  }
+
+  /** Sorts the options that are methods by name: reflection lists those in a varying order. */
+  private static Stream<OptionSpec> inFixedOrder(List<OptionSpec> options) {
+    Predicate<OptionSpec> isMethod = option -> option.userObject() instanceof Method;
+    Iterator<OptionSpec> methods =
+        options.stream()
+            .filter(isMethod)
+            .sorted(Comparator.comparing(OptionSpec::longestName))
+            .iterator();
+    return options.stream().map(each -> isMethod.test(each) ? methods.next() : each);
   }
 
   static String of(Stream<List<String>> rows) {
