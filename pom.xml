@@ -21,7 +21,7 @@
     <module>client</module>
     <module>journal</module>
     <module>lab/lint</module>
-    <module>tools/terminal</module>
+    <module>base/terminal</module>
     <module>store-server</module>
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
@@ -30,10 +30,10 @@
     <module>cluster/agent</module>
     <module>cluster/schedulers</module>
     <module>packaging/scheduler-kit</module>
-    <module>tools/local-cluster</module>
+    <module>base/local-cluster</module>
     <module>tools/console</module>
-    <module>cluster/local</module>
-    <module>cluster/ecs-cli</module>
+    <module>tools/cloud</module>
+    <module>tools/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
     <module>lab/browser</module>

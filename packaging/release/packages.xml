@@ -96,7 +96,7 @@
     <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster" folder="cluster/core"/>
-    <publish module="terminal" folder="tools/terminal"/>
+    <publish module="terminal" folder="base/terminal"/>
     <publish module="proto"/>
     <!-- Maven 4 refuses a file without a checksum. -->
     <checksum algorithm="SHA-1" fileext=".sha1">
