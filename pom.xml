@@ -47,6 +47,7 @@
     <module>packaging/client-shaded</module>
     <module>packaging/release</module>
     <module>lab/architecture</module>
+    <module>lab/integration</module>
     <module>lab/compatibility</module>
   </modules>
 
@@ -177,6 +178,12 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-scheduler</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -214,12 +221,6 @@
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-cluster-manager</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-cluster-manager</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>

@@ -61,33 +61,6 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-manager</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-manager</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-store-server</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-store-server</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -102,7 +75,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Tests of services have agents too. -->
+        <!-- The integration tests use the sample payloads. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -110,8 +83,9 @@
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- Where no tests are compiled, it is empty: others name it, and would not be built without. -->
-              <skip>false</skip>
+              <includes>
+                <include>**/testing/*</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

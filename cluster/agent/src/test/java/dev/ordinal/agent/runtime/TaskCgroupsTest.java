@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The formats of all kinds of cgroups. {@code DockerTaskTest} tries the kind of this machine. */
+/** The formats of all kinds of cgroups. {@code DockerTaskIT} tries the kind of this machine. */
 class TaskCgroupsTest {
   private static final TaskCgroups.Size SIZE = new TaskCgroups.Size(25_000, 1 << 20);
 

@@ -1,0 +1,99 @@
+package dev.ordinal.agent.runtime;
+
+import static dev.ordinal.agent.testing.TestEngine.docker;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.agent.testing.SamplePayloads;
+import dev.ordinal.agent.testing.TestEngine;
+import dev.ordinal.agent.testing.TestRegistry;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class DockerImagesIT {
+  @TempDir private Path folder;
+  @AutoClose private final TestEngine share = new TestEngine();
+  @AutoClose private final Engine engine = new Engine();
+
+  private DockerImages images(String file, Duration silenceMax) {
+    return new DockerImages(engine, ImagePull.ALWAYS, folder.resolve(file), silenceMax);
+  }
+
+  private static PayloadMessage.OfContainer container(String image) {
+    String fields =
+        "{'image': '%s', 'registryAuthentication': {'username': 'me', 'password': 'pw'}}"
+            .formatted(image);
+    return SamplePayloads.task("id", "{}", SamplePayloads.container(fields))
+        .containers()
+        .getFirst();
+  }
+
+  @Test
+  void aStalledPullFailsOrGivesWayToTheCachedImage() throws Exception {
+    try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String image = "127.0.0.1:%d/app".formatted(mute.getLocalPort());
+      DockerImages images = images("images", Duration.ofSeconds(1));
+      assertThatThrownBy(() -> images.provide("task", container(image)))
+          .hasMessageStartingWith("CannotPullContainerError: the pull made no progress");
+      docker("tag", TestEngine.IMAGE, image);
+      try {
+        images.provide("task", container(image));
+      } finally {
+        docker("rmi", image);
+      }
+    }
+  }
+
+  private String pull(DockerImages images, String task, TestRegistry registry) throws Exception {
+    images.provide(task, container(registry.image()));
+    return engine.imageId(registry.image()).orElseThrow();
+  }
+
+  private static void sweepForHours(DockerImages images) throws InterruptedException {
+    images.sweep(Instant.EPOCH);
+    images.sweep(Instant.EPOCH.plus(PulledImages.UNUSED_MAX));
+  }
+
+  @Test
+  void onlyItsOwnUnusedImagesAreRemovedAlsoByTheNextAgent() throws Exception {
+    try (TestRegistry registry = new TestRegistry()) {
+      DockerImages first = images("images", DockerImages.SILENCE_MAX);
+      registry.push(11);
+      String foreign = pull(images("other", DockerImages.SILENCE_MAX), "task", registry);
+      pull(first, "task", registry);
+      registry.push(12);
+      String used = pull(first, "task", registry);
+      docker("create", "--name", share.name(), used);
+      registry.push(13);
+      String tagged = pull(first, "task", registry);
+      docker("tag", tagged, share.name());
+      registry.push(14);
+      String replaced = pull(first, "task", registry);
+      registry.push(15);
+      DockerImages next = images("images", DockerImages.SILENCE_MAX);
+      String awaited = pull(next, "waiting", registry);
+
+      next.sweep(Instant.EPOCH);
+      assertThat(engine.imageId(replaced)).as("not unused for long").isPresent();
+      sweepForHours(next);
+      assertThat(docker("images", "--quiet", "--no-trunc"))
+          .contains(foreign, used, tagged, awaited)
+          .doesNotContain(replaced);
+
+      next.release("waiting");
+      docker("rm", share.name());
+      sweepForHours(next);
+      assertThat(docker("images", "--quiet", "--no-trunc")).doesNotContain(used, awaited);
+      docker("rmi", foreign, share.name());
+    }
+  }
+}

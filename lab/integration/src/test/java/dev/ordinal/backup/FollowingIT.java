@@ -1,0 +1,158 @@
+package dev.ordinal.backup;
+
+import static dev.ordinal.backup.Typed.backup;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.destination.FolderDestination;
+import dev.ordinal.backup.save.FollowPolicy;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.local.Ports;
+import dev.ordinal.server.testing.TestCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** A following backup through failures of the store, of the destination, and of itself. */
+class FollowingIT {
+  @TempDir private Path folder;
+
+  private Path saved() {
+    return folder.resolve("backup");
+  }
+
+  private Following follow(TestCluster store, FollowPolicy policy) {
+    return new Following(store.addresses(), new FolderDestination(saved()), policy);
+  }
+
+  private static long put(OrdinalClient client) {
+    Transaction put = Transaction.blind().put(Key.of("k"), Value.of("v")).build();
+    await().pollDelay(Duration.ZERO).until(() -> client.commit(put) instanceof Outcome.Committed);
+    return client.snapshot().order().value();
+  }
+
+  private JsonNode verifiedListing() {
+    backup("verify", saved()).endedWith(0);
+    return backup("list", saved(), "--json").json(0);
+  }
+
+  @Test
+  void aNewRunResumesWithoutAGapUnlessTheHoldIsGone() throws IOException {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+      byte[] oldHead;
+      try (Following first = follow(store, Following.USUAL)) {
+        oldHead = Files.readAllBytes(saved().resolve("head"));
+        first.awaitOrder(put(client));
+      }
+      // As after a crash between a segment and its head.
+      Files.write(saved().resolve("head"), oldHead);
+      put(client);
+      long missed = put(client);
+      var _ = client.retention().moveFloor(OrderId.of(missed));
+      try (Following second = follow(store, Following.USUAL)) {
+        second.awaitOrder(missed);
+        assertThat(second.said()).doesNotContain("saved");
+      }
+
+      var _ = client.retention().release(client.retention().status().holds().getFirst().name());
+      put(client);
+      var _ = client.retention().moveFloor(OrderId.of(put(client)));
+      try (Following third = follow(store, Following.USUAL)) {
+        assertThat(third.said())
+            .contains("cannot send the changes after order ID " + missed, "saved");
+        third.awaitOrder(put(client));
+      }
+      assertThat(verifiedListing().get("restorable").findValuesAsString("lastOrder"))
+          .containsExactly("" + missed, "" + (missed + 3));
+    }
+  }
+
+  @Test
+  void aBaseThatLacksAPieceIsReplaced() {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
+      try (Following first = follow(store, Following.USUAL)) {
+        Archive archive = first.archive();
+        archive.destination().delete(archive.catalog().chains().getFirst().base().piece(0));
+      }
+      try (Following second = follow(store, Following.USUAL)) {
+        assertThat(second.said()).contains("00000000 is missing", "saved order ID");
+      }
+      backup("verify", saved(), "--latest").endedWith(0);
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void itSurvivesTheLossOfEachReplicaAndOfItsDestination() throws IOException {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 3);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        Following following = follow(store, Following.USUAL)) {
+      for (int node = 1; node <= 3; node++) {
+        store.stop(node);
+        following.awaitOrder(put(client));
+        store.start(node);
+      }
+      // Every write begins as a draft, so a file in the place of that folder fails them all.
+      Path drafts = saved().resolve("drafts");
+      await()
+          .ignoreExceptions()
+          .until(() -> {
+            Files.deleteIfExists(drafts);
+            return Files.exists(Files.createFile(drafts));
+          });
+      long during = put(client);
+      following.awaitSaid("will retry: cannot write");
+      Files.delete(drafts);
+      following.awaitOrder(during);
+      assertThat(verifiedListing().get("restorable")).hasSize(1);
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void itRenewsItsBasePrunesAndYieldsToANewerFollower() throws IOException {
+    FollowPolicy eager =
+        new FollowPolicy(Duration.ofSeconds(1), Optional.of(Duration.ZERO), Duration.ofDays(1));
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        Following older = follow(store, eager)) {
+      await().until(() -> put(client) > 0 && older.said().contains("deleted 1 base"));
+      assertThat(metricsOf(older)).containsPattern("ordinal_archive_bases_total [2-9]");
+      try (Following newer = follow(store, Following.USUAL)) {
+        await()
+            .until(() -> put(client) > 0 && older.said().contains("another process now follows"));
+        long last = put(client);
+        newer.awaitOrder(last);
+        await().until(() -> client.retention().status().holds().getFirst().order().value() == last);
+      }
+      assertThat(verifiedListing().get("restorable")).hasSize(1);
+    }
+  }
+
+  private static String metricsOf(Following following) throws IOException {
+    int port = Ports.free(1).getFirst();
+    following.metrics().serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    URI address = URI.create("http://127.0.0.1:%d/metrics".formatted(port));
+    try (InputStream in = address.toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.ordinal.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.agent.SimulatedFleet;
+import dev.ordinal.agent.runtime.ContainerLifetime;
+import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.plan.Wait;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.audit.Promises;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.program.Auditor;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.TestManager;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Jobs from their submission to their end, with two schedulers that both look after them. */
+class BatchLifeIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** Two instances take two tasks each. */
+  private static final int PLACES = 4;
+
+  @TempDir private Path folder;
+
+  private TestManager manager;
+  private EcsClient ecs;
+  private OrdinalClient client;
+  private ClusterStore store;
+  private Jobs jobs;
+
+  @BeforeEach
+  void start() {
+    manager = TestManager.start(folder);
+    ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{}");
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'grade', 'containerDefinitions': [
+          {'name': 'grade', 'image': 'any', 'cpu': 512, 'memory': 10}]}
+        """);
+    client = OrdinalClient.connect(manager.storeAddresses());
+    store = new ClusterStore(client);
+    jobs = new Jobs(store, InstantSource.system());
+  }
+
+  private SimulatedFleet agents(ContainerLifetime life) {
+    SimulatedFleet fleet =
+        new SimulatedFleet(
+            "default", List.of(URI.create("http://127.0.0.1:" + manager.port())), life);
+    fleet.add("t2.micro", "us-east-1a");
+    fleet.add("t2.micro", "us-east-1b");
+    await()
+        .atMost(PATIENCE)
+        .until(() ->
+            store.current().instanceStates("default").stream()
+                    .filter(each -> each.agentConnected())
+                    .count()
+                == 2);
+    return fleet;
+  }
+
+  @AfterEach
+  void stop() {
+    store.close();
+    client.close();
+    manager.close();
+  }
+
+  private static JobRequest wish(int count, boolean gang, String share) {
+    return new JobRequest("default", "grade", List.of(), count, gang, 0, share, 0, 0);
+  }
+
+  private void awaitEnd() {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> store.current().all(Job.SHELF).stream().allMatch(Job::isOver));
+  }
+
+  private static List<Task> tasks(Catalog seen) {
+    return seen.tasks("default")
+        .map(Versioned::value)
+        .sorted(Comparator.comparingLong(task -> task.createdAt().millis()))
+        .toList();
+  }
+
+  @Test
+  void everyTaskRunsOnceThoughTwoSchedulersStartThemAndOneOfThemEnds() {
+    Queue strict = new Queue(false, 60, false, Collections.emptySortedMap());
+    assertThat(jobs.change("default", _ -> strict)).isEqualTo(strict);
+    jobs.submit("many", wish(6, false, "x"));
+    jobs.submit("few", wish(2, false, "y"));
+    jobs.submit("gang", wish(PLACES, true, "x"));
+    Jobs.Forecast forecast = jobs.tryOut("later", wish(1, false, "x"));
+    assertThat(forecast.of("later").orElseThrow().why()).isEqualTo(new Wait.Behind("many"));
+    assertThat(store.current().on(Job.SHELF, "later")).as("nothing was written").isEmpty();
+
+    try (SimulatedFleet _ = agents(ContainerLifetime.lasting(Duration.ofMillis(300)));
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+        await().atMost(PATIENCE).until(() -> tasks(store.current()).size() > PLACES);
+      }
+      awaitEnd();
+    }
+
+    Catalog seen = store.current();
+    assertThat(seen.all(Job.SHELF))
+        .allSatisfy(job -> {
+          assertThat(job.end()).extracting(End::result).isEqualTo(End.Result.SUCCEEDED);
+          assertThat(job.parts()).allMatch(part -> part.starts() == 1);
+        });
+    List<Task> tasks = tasks(seen);
+    assertThat(tasks).hasSize(6 + 2 + PLACES);
+    assertThat(tasks.subList(0, PLACES))
+        .as("both shares have half of the cluster")
+        .extracting(Task::startedBy)
+        .containsExactlyInAnyOrder("many", "many", "few", "few");
+    assertThat(tasks.subList(6 + 2, tasks.size()))
+        .as("the gang waits until all places are free")
+        .allMatch(task -> "gang".equals(task.startedBy()));
+  }
+
+  @Test
+  void tasksMakeWayForAMoreImportantJobAndWaitForTheirNextTurn() {
+    jobs.change("default", before -> new Queue(true, 60, true, before.weights()));
+    try (SimulatedFleet _ = agents(ContainerLifetime.ENDLESS);
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm());
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      jobs.submit("wide", wish(PLACES, false, "x"));
+      awaitStarted("wide", PLACES);
+      JobRequest urgent =
+          new JobRequest("default", "grade", List.of(), PLACES - 1, true, 1, "x", 0, 0);
+      jobs.submit("urgent", urgent);
+      awaitStarted("urgent", PLACES - 1);
+    }
+    Job wide = jobs.job("wide");
+    assertThat(wide.count(JobTask.State.STARTED)).as("no more than has to").isEqualTo(1);
+    assertThat(wide.parts()).allMatch(part -> part.starts() == 1 && part.failures() == 0);
+    assertThat(tasks(store.current())).hasSize(PLACES + PLACES - 1);
+  }
+
+  /** Whoever does not look at the queue would take one place after the other from it. */
+  @Test
+  void roomIsHeldForAGangUntilAllOfItHasAPlace() throws Exception {
+    jobs.change("default", before -> new Queue(true, 0, false, before.weights()));
+    try (SimulatedFleet _ = agents(ContainerLifetime.ENDLESS);
+        Auditor auditor = Auditor.start(client, Promises.NONE);
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm());
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      jobs.submit("wide", wish(PLACES - 1, false, "x"));
+      awaitStarted("wide", PLACES - 1);
+      jobs.submit("gang", wish(PLACES, true, "x"));
+      await().atMost(PATIENCE).until(() -> !store.current().held("default").isEmpty());
+      assertThat(ecs.call("RunTask", "{'taskDefinition': 'grade'}").toString())
+          .contains("RESOURCE:CPU");
+
+      jobs.cancel("wide");
+      awaitStarted("gang", PLACES);
+      assertThat(store.current().held("default")).isEmpty();
+      assertThat(auditor.violations()).isEmpty();
+    }
+  }
+
+  private void awaitStarted(String job, int count) {
+    await().atMost(PATIENCE).until(() -> jobs.job(job).count(JobTask.State.STARTED) == count);
+  }
+}

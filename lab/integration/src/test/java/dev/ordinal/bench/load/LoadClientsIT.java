@@ -1,0 +1,80 @@
+package dev.ordinal.bench.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.Driver;
+import dev.ordinal.bench.system.OrdinalDriver;
+import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.server.testing.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoadClientsIT {
+  private static final RandomRows ROWS = new RandomRows(2_500, 8, 1);
+
+  @Test
+  @Timeout(120)
+  void aStoreThatWasFilledInStepsServesTheRowsWithoutFailures(@TempDir Path folder)
+      throws InterruptedException {
+    try (InProcess system = new InProcess(TestCluster.start(folder, 1));
+        OrdinalClient client = system.client()) {
+      Filling.fill(system, new RandomRows(1_200, 8, 1), 0, _ -> {});
+      Filling.fill(system, ROWS, 1_200, _ -> {});
+      assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX))).hasSize(2_500);
+
+      run(system, BenchRow.TXN, 300);
+      run(system, BenchRow.TXN_100K, 300);
+      run(system, BenchRow.HOT_KEY_PLAIN, 20);
+      run(system, BenchRow.PAGES, 20);
+      run(system, BenchRow.DELIVERIES, 3_000);
+      run(system, BenchRow.CREATE_DELETE, 4_000);
+
+      assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX)).count())
+          .as("each lane leaves at most nine of its keys")
+          .isBetween(2_501L, 2_500L + 9 * 256);
+    }
+  }
+
+  private static void run(RunningSystem system, BenchRow row, int operations)
+      throws InterruptedException {
+    try (LoadClients clients = LoadClients.start(system, row, ROWS, 3)) {
+      for (long done = 0; done < operations; done += clients.load().take().operations()) {
+        assertThat(clients.load().failures()).as(row.id()).isEmpty();
+        LockSupport.parkNanos(5_000_000);
+      }
+    }
+  }
+
+  private record InProcess(TestCluster store) implements RunningSystem {
+    OrdinalClient client() {
+      return OrdinalClient.builder(store.addresses()).build();
+    }
+
+    @Override
+    public String version() {
+      return "of this test";
+    }
+
+    @Override
+    public List<Long> pids() {
+      return List.of(ProcessHandle.current().pid());
+    }
+
+    @Override
+    public Driver connect(BenchRow workload) {
+      return new OrdinalDriver(client());
+    }
+
+    @Override
+    public void close() {
+      store.close();
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.ordinal.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.server.testing.TokenMint;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code ordinal access} says what a change did. */
+class AccessVerbIT {
+  private static final String ISSUER = "https://issuer.test";
+
+  @TempDir private static Path folder;
+  private static TestCluster store;
+
+  /** Standard output and standard error of the last command. */
+  private StringWriter said = new StringWriter();
+
+  @BeforeAll
+  static void start() {
+    store = TestCluster.start(folder.resolve("store"), 1);
+  }
+
+  @AfterAll
+  static void stop() {
+    store.close();
+  }
+
+  @Test
+  void aChangeThatChangesNothingSaysSo() {
+    assertThat(output("access grant same --write a/")).startsWith("in force from order ID");
+    assertThat(output("access grant same --write a/").lines())
+        .containsExactly("nothing changed", "already a rule: role same has write on a/*");
+    assertThat(output("access revoke same --from nobody --json"))
+        .containsPattern("\"value\":[1-9]")
+        .contains("\"unchanged\":true", "\"notFound\":[\"nobody has role same\"]");
+    assertThat(output("access revoke same --write a/ --write typo/"))
+        .startsWith("in force")
+        .contains("no such rule: role same has write on typo/*");
+    assertThat(output("access off")).startsWith("nothing changed");
+  }
+
+  @Test
+  void aRevocationThatLeavesTheRightFailsUnlessItIsForced() {
+    assertThat(run("access grant wide --write app/ --read app/secret/")).isZero();
+    assertThat(run("access revoke wide --read app/secret/")).isNotZero();
+    assertThat(said.toString()).contains("may still read app/secret/*, because it may write app/*");
+    assertThat(output("access list")).contains("app/secret/*");
+
+    assertThat(output("access revoke wide --read app/secret/ --force")).startsWith("in force");
+    assertThat(output("access list")).doesNotContain("app/secret/*");
+  }
+
+  @Test
+  void aPrefixThatWasCopiedFromTheListWithItsStarIsExplained() {
+    assertThat(run("access revoke starred --write app/*")).isZero();
+    assertThat(said.toString()).contains("'*' is no wildcard", "type 'app/'");
+  }
+
+  @Test
+  void anIdentityWithACommaIsQuoted() {
+    assertThat(run("access grant people --to \"CN=ann,O=shop\",bob")).isZero();
+    assertThat(output("access list --json")).contains("\"CN=ann,O=shop\"", "\"bob\"");
+  }
+
+  @Test
+  void aKeySetReplacesTheKeysOfItsIssuer() throws IOException {
+    String kept = jwk("kept");
+    assertThat(replaceKeys(jwk("old"), kept)).startsWith("in force").doesNotContain("no such rule");
+    assertThat(replaceKeys(kept, jwk("new"))).startsWith("in force");
+    assertThat(output("access list")).contains("kept", "new", ISSUER).doesNotContain("old");
+    assertThat(output("access key --remove --issuer " + ISSUER)).startsWith("in force");
+    assertThat(output("access key --remove --issuer " + ISSUER)).startsWith("nothing changed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "k",
+        "--remove",
+        "k f --jwks f",
+        "k f --audience a",
+        "--jwks f --replace",
+        "k --remove --jwks f"
+      })
+  void argumentsOfAKeyThatDoNotFitAreRefused(String arguments) {
+    assertThat(run("access key " + arguments)).isEqualTo(ExitCode.USAGE.code());
+  }
+
+  @Test
+  void deletingAllKeysLeavesTheRules() {
+    assertThat(run("access grant stays --read b/")).isZero();
+    assertThat(run("delete --all")).isZero();
+    assertThat(run("delete --prefix ordinal.access/")).isNotZero();
+    assertThat(output("access list")).contains("stays");
+  }
+
+  private static String jwk(String id) {
+    String jwk = new TokenMint(id).rule().getTokenKey().getJwk();
+    return "{\"kid\":\"%s\",%s".formatted(id, jwk.substring(1));
+  }
+
+  private String replaceKeys(String... keys) throws IOException {
+    Path set = folder.resolve("set.json");
+    Files.writeString(set, "{\"keys\":[%s]}".formatted(String.join(",", keys)));
+    assertThat(run("access key --replace --issuer " + ISSUER + " --jwks", set.toString())).isZero();
+    return said.toString();
+  }
+
+  private String output(String line) {
+    assertThat(run(line)).as(() -> said.toString()).isZero();
+    return said.toString();
+  }
+
+  private int run(String line, String... more) {
+    said = new StringWriter();
+    List<String> words = new ArrayList<>(List.of(line.split(" ")));
+    words.addAll(List.of(more));
+    words.addAll(List.of("--addresses", store.addresses().getFirst()));
+    PrintWriter writer = new PrintWriter(said, true);
+    return OrdinalMain.commandLine()
+        .setOut(writer)
+        .setErr(writer)
+        .execute(words.toArray(String[]::new));
+  }
+}

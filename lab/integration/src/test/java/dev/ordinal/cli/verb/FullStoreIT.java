@@ -1,0 +1,160 @@
+package dev.ordinal.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.data.Volume;
+import dev.ordinal.server.testing.TestCluster;
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three replicas on small disks, and a writer that never stops. */
+class FullStoreIT {
+  private static final int REPLICAS = 3;
+  private static final long DISK_BYTES = 128L << 20;
+  private static final int VALUE_BYTES = 128 << 10;
+
+  private final AtomicLong leastFreeBytes = new AtomicLong(DISK_BYTES);
+  private final Random random = new Random(1);
+
+  private TestCluster store;
+  private OrdinalClient client;
+  private String printed = "";
+
+  /** A disk of {@link #DISK_BYTES} that holds only the data directory. */
+  private final class SmallDisk implements Stores {
+    @Override
+    public Volume volume(Path dir) {
+      long free = DISK_BYTES - bytesOf(dir.toFile());
+      leastFreeBytes.accumulateAndGet(free, Math::min);
+      return new Volume(DISK_BYTES, Math.max(0, free));
+    }
+  }
+
+  private static long bytesOf(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(FullStoreIT::bytesOf).sum();
+  }
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    store = TestCluster.start(folder, REPLICAS, UnaryOperator.identity(), _ -> new SmallDisk());
+    client = OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMinutes(1)).build();
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    store.close();
+  }
+
+  @Test
+  void noDiskOverflowsAndTheCommandsOfTheErrorMakeRoom() {
+    int acknowledged = fill(number -> "data/" + number);
+
+    assertThat(client.snapshot().scan(KeyRange.prefix("data/")).count()).isEqualTo(acknowledged);
+    assertThat(run("status")).isZero();
+    assertThat(printed).containsPattern("the store is (nearly )?full");
+    client.lease(Duration.ofSeconds(10)).close();
+
+    assertThat(run("delete", "--prefix", "data/")).as(printed).isZero();
+    assertThat(run("journal", "floor", "--set", "last")).as(printed).isZero();
+    await().until(() -> spaceAtLeader().usedBytes() < 4L << 20);
+    assertThat(run("put", "k", "v")).as(printed).isZero();
+    assertThat(leastFreeBytes).hasPositiveValue();
+  }
+
+  @Test
+  void aQuotaThatThePastFillsIsLeftByRaisingItOrByKeepingLess() {
+    assertThat(run("journal", "quota", "--mib", "15")).isEqualTo(ExitCode.USAGE.code());
+    await().until(() -> run("journal", "quota", "--mib", "16") == 0);
+    assertThat(printed).contains("of a quota of 16 MiB, set by an operator");
+    // A full store compacts, and may then take a little more.
+    await()
+        .until(
+            () -> fill(_ -> "report") == 0 && run("put", "k", "v") == ExitCode.STORE_FULL.code());
+    assertThat(printed).contains("ordinal journal retention --mib", "ordinal journal quota --mib");
+    try (OrdinalClient unary = OrdinalClient.builder(store.addresses()).unary(true).build()) {
+      await().until(() -> isStoreFull(unary.commit(put("report"))));
+    }
+
+    assertThat(run("journal", "retention", "--mib", "2")).isZero();
+    await().until(() -> spaceAtLeader().usedBytes() < 8L << 20);
+    assertThat(run("put", "k", "v")).as(printed).isZero();
+    assertThat(run("journal", "quota", "--mib", "0")).isZero();
+    assertThat(printed).contains("given by the disk of node");
+  }
+
+  /** Writes, eight at a time, until the store is full. Returns how many writes committed. */
+  private int fill(IntFunction<String> keys) {
+    int acknowledged = 0;
+    boolean isFull = false;
+    for (int first = 0; !isFull; first += 8) {
+      assertThat((long) first * VALUE_BYTES).as("bytes written").isLessThan(2 * DISK_BYTES);
+      List<CompletableFuture<Outcome>> sent =
+          IntStream.range(first, first + 8)
+              .mapToObj(number -> client.commitAsync(put(keys.apply(number))))
+              .toList();
+      for (CompletableFuture<Outcome> each : sent) {
+        Outcome outcome = each.join();
+        assertThat(outcome).matches(it -> it.isCommitted() || isStoreFull(it));
+        acknowledged += outcome.isCommitted() ? 1 : 0;
+        isFull |= isStoreFull(outcome);
+      }
+    }
+    return acknowledged;
+  }
+
+  private Transaction put(String key) {
+    byte[] value = new byte[VALUE_BYTES];
+    random.nextBytes(value);
+    return Transaction.blind().put(Key.of(key), Value.of(value)).build();
+  }
+
+  private static boolean isStoreFull(Outcome outcome) {
+    return outcome instanceof Outcome.NotAccepted refused && refused.isStoreFull();
+  }
+
+  private StoreSpace spaceAtLeader() {
+    return client.health(store.addresses().get(store.awaitLeader() - 1)).orElseThrow().space();
+  }
+
+  private int run(String... words) {
+    StringWriter text = new StringWriter();
+    PrintWriter both = new PrintWriter(text, true);
+    List<String> all = new ArrayList<>(List.of(words));
+    all.add("--addresses=" + String.join(",", store.addresses()));
+    int code =
+        OrdinalMain.commandLine().setOut(both).setErr(both).execute(all.toArray(String[]::new));
+    printed = text.toString();
+    return code;
+  }
+}

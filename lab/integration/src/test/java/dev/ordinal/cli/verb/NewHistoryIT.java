@@ -1,0 +1,99 @@
+package dev.ordinal.cli.verb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.JournalRecord;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Subscription;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.server.testing.TestCluster;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What followers say when another history answers at the addresses that they know. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class NewHistoryIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  @TempDir private Path folder;
+
+  @Test
+  void subscriptionsEndAndMirrorsAndWatchLoadTheNewState() {
+    StringWriter printed = new StringWriter();
+    CompletableFuture<OrdinalException> ended = new CompletableFuture<>();
+    try (TestCluster lost = TestCluster.start(folder.resolve("lost"), 1);
+        TestCluster restored = TestCluster.start(folder.resolve("restored"), 1);
+        OrdinalClient writer = OrdinalClient.connect(restored.addresses())) {
+      List<String> both = List.of(lost.addresses().getFirst(), restored.addresses().getFirst());
+      put(writer, "kept");
+      HistoryId present = writer.snapshot().history();
+      restored.stop(1);
+      try (OrdinalClient client = OrdinalClient.connect(both);
+          Mirror mirror = client.mirror(List.of());
+          Subscription _ =
+              client.subscribe(
+                  client.snapshot().history(), OrderId.NONE, List.of(), endingIn(ended))) {
+        var _ = mirror.awaitOrder(put(client, "gone")).join();
+        CompletableFuture<Integer> watch = watch(both, printed);
+        await().atMost(PATIENCE).until(() -> printed.toString().contains("gone = 1"));
+        lost.stop(1);
+        restored.start(1);
+
+        assertThat(ended.join().newHistory()).contains(present);
+        await().atMost(PATIENCE).until(() -> mirror.view().history().equals(present));
+        assertThat(mirror.view().scan(KeyRange.all()).map(Row::key))
+            .containsExactly(Key.of("kept"));
+        await().atMost(PATIENCE).until(() -> printed.toString().contains("kept = 1"));
+        put(writer, "next");
+        assertThat(watch.join()).isZero();
+        assertThat(printed.toString()).containsSubsequence("has a new history", "kept", "next");
+      }
+    }
+  }
+
+  private static OrderId put(OrdinalClient client, String key) {
+    return client
+        .commit(Transaction.blind().put(Key.of(key), Value.of("1")).build())
+        .orThrow()
+        .order();
+  }
+
+  private static CompletableFuture<Integer> watch(List<String> addresses, StringWriter printed) {
+    PrintWriter both = new PrintWriter(printed, true);
+    String[] words = {
+      "watch", "--after=0", "--count=2", "--addresses=" + String.join(",", addresses)
+    };
+    return CompletableFuture.supplyAsync(
+        () -> OrdinalMain.commandLine().setOut(both).setErr(both).execute(words),
+        Thread::startVirtualThread);
+  }
+
+  private static Subscription.Handler endingIn(CompletableFuture<OrdinalException> ended) {
+    return new Subscription.Handler() {
+      @Override
+      public void accept(JournalRecord record) {}
+
+      @Override
+      public void onEnd(OrdinalException cause) {
+        ended.complete(cause);
+      }
+    };
+  }
+}

@@ -1,0 +1,98 @@
+package dev.ordinal.cloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.agent.testing.Fleet;
+import dev.ordinal.manager.testing.TestManager;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ecs.EcsClient;
+import software.amazon.awssdk.services.ecs.model.ClusterNotFoundException;
+import software.amazon.awssdk.services.ecs.model.Compatibility;
+import software.amazon.awssdk.services.ecs.model.ContainerDefinition;
+import software.amazon.awssdk.services.ecs.model.InvalidParameterException;
+import software.amazon.awssdk.services.ecs.model.Task;
+
+/** The AWS SDK for Java, as it is. */
+class AwsSdkIT {
+  @TempDir private Path folder;
+
+  private TestManager manager;
+  private Fleet fleet;
+  private EcsClient ecs;
+
+  @BeforeEach
+  void start() {
+    manager = TestManager.start(folder);
+    ecs = client("key", "secret");
+    ecs.createCluster(request -> request.clusterName("default"));
+    fleet = new Fleet("default", List.of(manager.port()));
+    fleet.add("t2.micro", "us-east-1a");
+    fleet.awaitConnected(new dev.ordinal.manager.testing.EcsClient(manager.port()));
+  }
+
+  private EcsClient client(String key, String secret) {
+    return EcsClient.builder()
+        .endpointOverride(URI.create("http://127.0.0.1:" + manager.port()))
+        .region(Region.US_EAST_1)
+        .credentialsProvider(
+            StaticCredentialsProvider.create(AwsBasicCredentials.create(key, secret)))
+        .httpClient(UrlConnectionHttpClient.create())
+        .build();
+  }
+
+  @AfterEach
+  void stop() {
+    ecs.close();
+    fleet.close();
+    manager.close();
+  }
+
+  @Test
+  void aTaskLivesFromItsDefinitionToItsEnd() {
+    ecs.registerTaskDefinition(request ->
+        request
+            .family("app")
+            .requiresCompatibilities(Compatibility.EC2)
+            .containerDefinitions(
+                ContainerDefinition.builder()
+                    .name("app")
+                    .image("any")
+                    .cpu(100)
+                    .memory(100)
+                    .build()));
+    Task started =
+        ecs.runTask(request -> request.taskDefinition("app").count(1)).tasks().getFirst();
+    ecs.waiter().waitUntilTasksRunning(request -> request.tasks(started.taskArn()));
+    Task running =
+        ecs.describeTasks(request -> request.tasks(started.taskArn())).tasks().getFirst();
+    assertThat(running.lastStatus()).isEqualTo("RUNNING");
+    assertThat(running.startedAt()).isAfterOrEqualTo(running.createdAt());
+
+    ecs.stopTask(request -> request.task(started.taskArn()).reason("done"));
+    ecs.waiter().waitUntilTasksStopped(request -> request.tasks(started.taskArn()));
+    Task stopped =
+        ecs.describeTasks(request -> request.tasks(started.taskArn())).tasks().getFirst();
+    assertThat(stopped.stoppedReason()).isEqualTo("done");
+    assertThat(stopped.containers().getFirst().exitCode()).isEqualTo(137);
+  }
+
+  @Test
+  void errorsHaveTheirTypes() {
+    assertThatThrownBy(() -> ecs.deleteCluster(request -> request.cluster("none")))
+        .isInstanceOf(ClusterNotFoundException.class)
+        .hasMessageContaining("Cluster not found.");
+    assertThatThrownBy(() -> ecs.stopTask(request -> request.task("none")))
+        .isInstanceOf(InvalidParameterException.class);
+  }
+}

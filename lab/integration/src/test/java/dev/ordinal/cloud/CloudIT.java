@@ -1,0 +1,90 @@
+package dev.ordinal.cloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.secrets.Keyring;
+import dev.ordinal.manager.secrets.SecretStore;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.server.testing.TestCluster;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+class CloudIT {
+  @TempDir private Path folder;
+
+  @Test
+  void aReadyInstanceOfTheGivenSizeRunsATaskWithItsSecret() throws Exception {
+    Path key = folder.resolve("key");
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.of(key))) {
+      var _ = new SecretStore(client).put("code", "42", Keyring.create(key));
+      EcsClient ecs = new EcsClient(URI.create(cloud.endpoint()).getPort());
+      ecs.call(
+          "RegisterTaskDefinition",
+          """
+          {'family': 'large', 'containerDefinitions': [
+            {'name': 'main', 'image': 'any', 'cpu': 4096, 'memory': 8192,
+             'secrets': [{'name': 'CODE', 'valueFrom': 'code'}],
+             'command': ['sh', '-c', 'exit $CODE']}]}
+          """);
+      cloud.add("t2.micro", new LocalMachine(4_096, 8_192), folder, Optional.empty());
+      cloud.awaitReady();
+
+      JsonNode started = ecs.call("RunTask", "{'taskDefinition': 'large'}");
+      assertThat(started.path("tasks")).as(started.toString()).hasSize(1);
+      String task = "{'tasks': [%s]}".formatted(started.at("/tasks/0/taskArn"));
+      JsonNode code =
+          await()
+              .atMost(Duration.ofMinutes(2))
+              .until(
+                  () -> ecs.call("DescribeTasks", task).at("/tasks/0/containers/0/exitCode"),
+                  JsonNode::isInt);
+      assertThat(code.asInt()).isEqualTo(42);
+
+      String instance =
+          "{'containerInstances': [%s]}".formatted(started.at("/tasks/0/containerInstanceArn"));
+      JsonNode size =
+          ecs.call("DescribeContainerInstances", instance)
+              .at("/containerInstances/0/registeredResources");
+      assertThat(size.valueStream().limit(2).map(each -> each.path("integerValue").asInt()))
+          .containsExactly(4_096, 8_192);
+    }
+  }
+
+  @Test
+  void twoCommandsLeadFromACrashingServiceToTheLineThatSaysWhy() throws Exception {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.empty())) {
+      cloud.add("t2.micro", LocalMachine.USUAL, folder, Optional.empty());
+      cloud.awaitReady();
+      Path script = folder.resolve("crash.sh");
+      Files.writeString(script, "printf 'old\\n\\033[2J\\377\\tno DATABASE_URL\\n'; exit 3");
+      EcsClient ecs = new EcsClient(URI.create(cloud.endpoint()).getPort());
+      ecs.call(
+          "RegisterTaskDefinition",
+          """
+          {'family': 'shop', 'containerDefinitions': [
+            {'name': 'app', 'image': 'any', 'memory': 8, 'command': ['sh', '%s']}]}
+          """
+              .formatted(script));
+      ecs.call(
+          "CreateService", "{'serviceName': 'shop', 'taskDefinition': 'shop', 'desiredCount': 1}");
+      ClusterVerbs verbs = new ClusterVerbs(cloud.endpoint());
+
+      await().atMost(Duration.ofMinutes(2)).until(() -> verbs.out("services").contains("crashed"));
+
+      assertThat(verbs.out("why", "shop", "--tail", "1"))
+          .contains("Container app exited with code 3.")
+          .endsWith(":\n  \\x1b[2J\ufffd    no DATABASE_URL\n");
+    }
+  }
+}

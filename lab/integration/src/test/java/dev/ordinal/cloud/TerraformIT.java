@@ -1,0 +1,67 @@
+package dev.ordinal.cloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.agent.testing.Fleet;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.services.ServiceScheduler;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** OpenTofu with the AWS provider manages services, by {@code lab/terraform/run.sh}. */
+@Tag("long")
+@EnabledIf(
+    value = "isHere",
+    disabledReason = "skipped: set TOFU and TOFU_PLUGINS, see lab/terraform/README.md")
+class TerraformIT {
+  private static final Path RUN = Path.of("..", "..", "lab", "terraform", "run.sh");
+  private static final ServiceScheduler.Pace AT_ONCE =
+      new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
+
+  @TempDir private Path folder;
+
+  /** With {@code ORDINAL_TERRAFORM=required}, the test runs and fails without the programs. */
+  static boolean isHere() {
+    return "required".equals(System.getenv("ORDINAL_TERRAFORM"))
+        || (System.getenv("TOFU") != null && System.getenv("TOFU_PLUGINS") != null);
+  }
+
+  @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void aConfigurationIsAppliedChangedImportedAndDestroyed() throws Exception {
+    try (TestManager manager = TestManager.start(folder);
+        Fleet fleet = new Fleet("default", List.of(manager.port()));
+        ServiceScheduler _ =
+            ServiceScheduler.start(manager.storeAddresses(), manager.realm(), AT_ONCE)) {
+      EcsClient ecs = new EcsClient(manager.port());
+      ecs.call("CreateCluster", "{}");
+      fleet.add("t2.small", "us-east-1a");
+      fleet.add("t2.small", "us-east-1b");
+      fleet.awaitConnected(ecs);
+      Path output = folder.resolve("output");
+      ProcessBuilder command =
+          new ProcessBuilder(RUN.toString(), "worker")
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile());
+      command.environment().put("ENDPOINT", "http://127.0.0.1:" + manager.port());
+      Process run = command.start();
+      try {
+        int exit = run.waitFor();
+        assertThat(Files.readString(output)).contains("good: import").doesNotContain("fault");
+        assertThat(exit).isZero();
+      } finally {
+        run.descendants().forEach(ProcessHandle::destroy);
+        run.destroy();
+      }
+    }
+  }
+}

@@ -1,0 +1,300 @@
+package dev.ordinal.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.console.page.ClusterActions;
+import dev.ordinal.console.page.PageTable;
+import dev.ordinal.console.source.Sources;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.ApiRequest;
+import dev.ordinal.manager.api.EcsApi;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.ForeignCertificate;
+import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.server.testing.TokenMint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A console with a login, on a store that enforces rules. The console itself may do everything. */
+class LoginIT {
+  private static final TokenMint MINT = new TokenMint("key");
+  private static final ForeignCertificate AUTHORITY = ForeignCertificate.authority("CN=root");
+  private static final String EVERY_PARAMETER =
+      "?cluster=default&id=x&name=x&key=payroll/a&prefix=payroll/&since=1&order=1&action=stop";
+
+  @TempDir static Path folder;
+  private static TestCluster store;
+  private static OrdinalClient boss;
+  private static Console console;
+  private static long both;
+
+  @BeforeAll
+  static void start() throws IOException {
+    store = TestCluster.start(folder.resolve("store"), 1);
+    AccessChanges.add(store.channel(1), List.of(MINT.rule()));
+    AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
+    Path token = Files.writeString(folder.resolve("boss.jwt"), token("boss"));
+    boss = OrdinalClient.builder(store.addresses()).token(token).build();
+    grant("ann", "shop/", Right.READ, Right.SUBSCRIBE);
+    grant("reader", "ecs/", Right.READ);
+    try (ClusterStore clusters = new ClusterStore(boss)) {
+      new EcsApi(
+              new ApiContext(
+                  clusters, new Realm("us-east-1", "000000000000"), InstantSource.system(), 1))
+          .answer("CreateCluster", "{}", new ApiRequest("token", "", 0));
+    }
+    both =
+        boss.commit(
+                Transaction.blind()
+                    .put(Key.of("shop/a"), Value.of("open"))
+                    .put(Key.of("payroll/a"), Value.of("salary"))
+                    .build())
+            .orThrow()
+            .order()
+            .value();
+    TlsSettings own =
+        ForeignCertificate.of("CN=console")
+            .signedBy(AUTHORITY)
+            .write(folder.resolve("console.pem"), AUTHORITY);
+    Console.Login login = new Console.Login(Optional.of(new TlsCredentials(own)), Set.of());
+    System.setProperty("ordinal.token.file", token.toString());
+    try {
+      console =
+          Console.start(
+              new Console.Settings(
+                  store.addresses(),
+                  new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                  Optional.of(login),
+                  Optional.empty(),
+                  false));
+    } finally {
+      System.clearProperty("ordinal.token.file");
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    console.close();
+    boss.close();
+    store.close();
+  }
+
+  private static String token(String identity) {
+    return MINT.token(TokenMint.claims(identity, Duration.ofHours(1)));
+  }
+
+  private static void grant(String identity, String prefix, Right... rights) {
+    List<AccessRule> rules = new ArrayList<>(List.of(new AccessRule.Member(identity, identity)));
+    Stream.of(rights)
+        .forEach(right -> rules.add(new AccessRule.Grant(identity, right, Key.of(prefix))));
+    boss.access().change(rules, List.of());
+  }
+
+  private static Visitor with(TlsSettings tls) {
+    return new Visitor(
+        console, HttpClient.newBuilder().sslContext(new TlsCredentials(tls).context()));
+  }
+
+  private static Visitor stranger() {
+    return with(new TlsSettings(null, null, folder.resolve("console.pem")));
+  }
+
+  private static Visitor loggedIn(String identity) {
+    Visitor visitor = stranger();
+    var response = visitor.post("login", "{'token': '%s'}".formatted(token(identity)));
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    assertThat(response.headers().allValues("Set-Cookie")).as("other ports would get it").isEmpty();
+    return visitor;
+  }
+
+  /** Every request that reads, so that a new one is tested without a change here. */
+  private static List<String> allRequests() {
+    try (Sources sources = new Sources(store.addresses(), false)) {
+      return Stream.concat(
+              new PageTable(sources, new ClusterActions(sources)).names().stream(),
+              Stream.of("logs"))
+          .toList();
+    }
+  }
+
+  @Test
+  void aStrangerGetsNothingButTheLoginPage() {
+    try (Visitor stranger = stranger()) {
+      assertThat(stranger.get("/").statusCode()).isEqualTo(200);
+      assertThat(stranger.view("entry").has("pulse")).isFalse();
+      assertThat(allRequests())
+          .allSatisfy(
+              name -> assertThat(stranger.status(name + EVERY_PARAMETER)).as(name).isEqualTo(401));
+      assertThat(stranger.status("live")).isEqualTo(401);
+      assertThat(stranger.post("act", "{'action': 'stop'}").statusCode()).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void onlyAValidTokenOfSomebodyWithRightsLogsIn() {
+    String foreign = new TokenMint("key").token(TokenMint.claims("boss", Duration.ofHours(1)));
+    String expired = MINT.token(TokenMint.claims("boss", Duration.ofHours(-1)));
+    try (Visitor stranger = stranger()) {
+      for (String token : List.of("nonsense", foreign, expired, token("nobody"))) {
+        var response = stranger.post("login", "{'token': '%s'}".formatted(token));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(401);
+      }
+      assertThat(stranger.session()).isEmpty();
+    }
+  }
+
+  @Test
+  void aViewerIsRefusedEverythingOutsideTheirPrefix() {
+    Set<String> forAnyRight = Set.of("pulse", "overview", "moment", "schedulers", "transaction");
+    try (Visitor ann = loggedIn("ann")) {
+      for (String name : allRequests()) {
+        if (!forAnyRight.contains(name)) {
+          assertThat(ann.status(name + EVERY_PARAMETER)).as(name).isEqualTo(403);
+        }
+      }
+      assertThat(ann.status("fleet")).as("the demo's nodes").isEqualTo(403);
+    }
+  }
+
+  @Test
+  void aViewerSeesTheirOwnKeysAndNoCallers() {
+    try (Visitor ann = loggedIn("ann");
+        Visitor administrator = loggedIn("boss")) {
+      for (String request :
+          List.of(
+              "data",
+              "journal",
+              "data-difference?since=1",
+              "transaction?order=" + both,
+              "key?key=shop/a")) {
+        assertThat(ann.view(request).toString())
+            .contains("shop/")
+            .doesNotContain("payroll", "salary", "ecs/", "boss");
+      }
+      assertThat(administrator.view("transaction?order=" + both).toString())
+          .contains("salary", "boss");
+      await().until(() -> administrator.view("overview").path("clusters").size() == 1);
+      assertThat(ann.view("overview").path("clusters")).isEmpty();
+      assertThat(ann.view("pulse").path("clusters")).isEmpty();
+    }
+  }
+
+  @Test
+  void aReaderOfClustersCannotAct() {
+    try (Visitor reader = loggedIn("reader")) {
+      assertThat(reader.status("services?cluster=default")).isEqualTo(200);
+      assertThat(reader.view("pulse").path("changesClusters").asBoolean()).isFalse();
+      for (String action : List.of("scale", "stop", "drain", "activate")) {
+        assertThat(
+                reader
+                    .post(
+                        "act",
+                        "{'action': '%s', 'cluster': 'default', 'id': 'x', 'count': 1}"
+                            .formatted(action))
+                    .body())
+            .contains("reader lacks the right write on ecs/");
+      }
+    }
+  }
+
+  @Test
+  void aRevokedRightEndsTheOpenStream() {
+    grant("leaver", "shop/", Right.READ);
+    try (Visitor leaver = loggedIn("leaver");
+        Stream<String> events = leaver.follow("live").body()) {
+      boss.access().change(List.of(), List.of(new AccessRule.Member("leaver", "leaver")));
+      assertThat(events.limit(300)).anyMatch(line -> line.contains("leaver has no rights"));
+      assertThat(leaver.status("data")).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aSessionIsWorthlessAfterTheLogout() {
+    try (Visitor ann = loggedIn("ann");
+        Visitor thief = stranger()) {
+      String session = ann.session();
+      assertThat(thief.get("/api/data", "Ordinal-Session", session).statusCode()).isEqualTo(200);
+      ann.post("logout", "{}");
+      assertThat(thief.get("/api/data", "Ordinal-Session", session).statusCode()).isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aConsoleWithCredentialsAndNoLoginNeedsItsPrintedLink() {
+    System.setProperty("ordinal.token.file", folder.resolve("boss.jwt").toString());
+    try (Console local = Console.local(store.addresses(), 0);
+        Visitor visitor = new Visitor(local)) {
+      String secret = local.url().substring(local.url().indexOf('=') + 1);
+      assertThat(visitor.status("data")).isEqualTo(401);
+      assertThat(visitor.get("/api/data", "Ordinal-Session", "guess").statusCode()).isEqualTo(401);
+      assertThat(visitor.get("/api/data", "Ordinal-Session", secret).body()).contains("payroll/");
+    } finally {
+      System.clearProperty("ordinal.token.file");
+    }
+  }
+
+  @Test
+  void aSubscriberDoesNotSeeWhatAKeyHeldBefore() {
+    grant("follower", "news/", Right.SUBSCRIBE);
+    boss.commit(Transaction.blind().put(Key.of("news/a"), Value.of("draft")).build()).orThrow();
+    OrderId order =
+        boss.commit(Transaction.blind().put(Key.of("news/a"), Value.of("final")).build())
+            .orThrow()
+            .order();
+    try (Visitor follower = loggedIn("follower")) {
+      assertThat(follower.view("transaction?order=" + order.value()).toString())
+          .contains("CHANGED", "final")
+          .doesNotContain("draft");
+    }
+  }
+
+  @Test
+  void aCertificateOfTheAuthorityGivesTheRightsOfItsName() {
+    try (Visitor ann =
+        with(
+            ForeignCertificate.of("CN=ann")
+                .signedBy(AUTHORITY)
+                .write(folder.resolve("ann.pem"), AUTHORITY))) {
+      assertThat(ann.view("pulse").path("identity").asString()).isEqualTo("ann");
+      assertThat(ann.status("key?key=shop/a")).isEqualTo(200);
+      assertThat(ann.status("key?key=payroll/a")).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void aCertificateOfAnotherAuthorityIsNobody() {
+    ForeignCertificate forged =
+        ForeignCertificate.of("CN=boss").signedBy(ForeignCertificate.authority("CN=root"));
+    try (Visitor forger = with(forged.write(folder.resolve("forged.pem"), AUTHORITY))) {
+      assertThatThrownBy(() -> forger.status("data")).hasCauseInstanceOf(IOException.class);
+    }
+  }
+}

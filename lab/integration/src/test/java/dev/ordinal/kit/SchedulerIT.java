@@ -1,0 +1,133 @@
+package dev.ordinal.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.agent.testing.Fleet;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.Conflict;
+import dev.ordinal.manager.model.SchedulerFigures;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Rules;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On one instance, on which three tasks fit. */
+class SchedulerIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Choice FIRST = fitting -> fitting.stream().findFirst();
+
+  @TempDir private Path folder;
+
+  private TestManager manager;
+  private Fleet fleet;
+  private OrdinalClient client;
+  private ClusterStore store;
+
+  @BeforeEach
+  void start() {
+    manager = TestManager.start(folder);
+    fleet = new Fleet("default", List.of(manager.port()));
+    client = OrdinalClient.connect(manager.storeAddresses());
+    store = new ClusterStore(client);
+    EcsClient ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{}");
+    fleet.add("t2.micro", "us-east-1a");
+    fleet.awaitConnected(ecs);
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'hello', 'containerDefinitions': [
+          {'name': 'hello', 'image': 'any', 'cpu': 300, 'memory': 100}]}
+        """);
+  }
+
+  @AfterEach
+  void stop() {
+    store.close();
+    client.close();
+    fleet.close();
+    manager.close();
+  }
+
+  @Test
+  void allOrNoneWaitsForRoomAndStartsWhenThereIs() {
+    AtomicReference<List<Wish>> queue =
+        new AtomicReference<>(
+            List.of(
+                Wish.run("first", "hello", FIRST),
+                Wish.run("gang", "hello", FIRST).times(3).allOrNone(),
+                Wish.run("typo", "helo", FIRST)));
+    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
+    try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> queue.get())) {
+      await().atMost(PATIENCE).until(() -> scheduler.waiting().size() == 2);
+      assertThat(scheduler.waiting())
+          .containsEntry("gang", "1 instances: 1 × RESOURCE:CPU")
+          .containsEntry("typo", "there is no task definition helo");
+      assertThat(tasks(store.current())).extracting(Task::startedBy).containsExactly("own");
+
+      Task first = tasks(store.current()).getFirst();
+      queue.set(List.of(Wish.stop(first), queue.get().get(1)));
+      await().atMost(PATIENCE).until(() -> tasks(store.latest()).size() == 4);
+      assertThat(scheduler.figures().conflicts()).isEmpty();
+    }
+  }
+
+  @Test
+  void refusedTasksAreCountedByWhatWasInTheWayAndWhere() {
+    Launch one = launch("one");
+    Launch other = launch("other");
+    Launch third = launch("third");
+    Launch fourth = launch("fourth");
+    Catalog seen = store.current();
+    assertThat(store.launch(seen, List.of(one), false)).isTrue();
+    assertThat(store.launch(seen, List.of(one), false)).as("a second time").isFalse();
+    assertThat(store.launch(seen, List.of(other, third, fourth), false)).isFalse();
+    assertThat(store.launch(store.current(), List.of(fourth), false)).isFalse();
+
+    SchedulerFigures figures = store.figures("test", null);
+    assertThat(figures.tasks()).isEqualTo(new SchedulerFigures.Tasks(6, 3, 1));
+    assertThat(figures.conflicts()).isEqualTo(Map.of(Conflict.STARTED, 1L, Conflict.ROOM, 2L));
+    assertThat(figures.instances()).isEqualTo(Map.of(instance(), 3L));
+    assertThat(figures.views().decisions()).isEqualTo(4);
+    assertThat(figures.views().ageMax()).isPositive();
+  }
+
+  private Launch launch(String name) {
+    TaskLauncher launcher =
+        new TaskLauncher(store, manager.realm(), InstantSource.system(), new Random(0));
+    TaskTemplate tasks =
+        TaskTemplate.of(
+            "default",
+            store.current().definition("hello").orElseThrow(),
+            new Rules("test", List.of(), false, List.of()),
+            "test");
+    return launcher.launch(tasks, name, List.of(instance()));
+  }
+
+  private String instance() {
+    return store.current().instanceStates("default").getFirst().id();
+  }
+
+  private static List<Task> tasks(Catalog seen) {
+    return seen.tasks("default").map(Versioned::value).toList();
+  }
+}

@@ -1,0 +1,399 @@
+package dev.ordinal.manager.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.launch.PlacementExplanation;
+import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.secrets.SecretReader;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.FullDefinition;
+import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Need;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Where the tasks of a definition are placed, and what their agent is sent. */
+class DefinitionPlacementIT {
+  private static final String ONE_GPU = "'resourceRequirements': [{'type': 'GPU', 'value': '1'}]";
+  private static final List<Attribute> OLD_DOCKER =
+      List.of(Attribute.of(Capabilities.PRIVILEGED, null));
+  private static final String LASTING =
+      """
+      'volumes': [{'name': 'a', 'dockerVolumeConfiguration': {'scope': 'shared', 'driver': '%s'}},
+                  {'name': 'b', 'efsVolumeConfiguration': {'fileSystemId': 'fs-1'}}]
+      """;
+
+  @TempDir private static Path folder;
+  private static TestManager manager;
+  private static EcsClient ecs;
+  private static OrdinalClient client;
+  private static ClusterStore store;
+  private static Presence presence;
+
+  @BeforeAll
+  static void start() {
+    manager = TestManager.start(folder);
+    ecs = new EcsClient(manager.port());
+    client = OrdinalClient.connect(manager.storeAddresses());
+    store = new ClusterStore(client);
+    presence = new Presence(client);
+  }
+
+  @AfterAll
+  static void stop() {
+    presence.close();
+    store.close();
+    client.close();
+    manager.close();
+  }
+
+  /** Creates a cluster whose one instance has three GPUs, and returns the instance's ID. */
+  private static String cluster(String name, List<Attribute> capabilities, Attribute... more) {
+    List<Attribute> attributes = new ArrayList<>(capabilities);
+    attributes.addAll(List.of(more));
+    ecs.call("CreateCluster", "{'clusterName': '%s'}".formatted(name));
+    String arn =
+        ecs.call(
+                "RegisterContainerInstance",
+                """
+                {'cluster': '%s', 'attributes': %s, 'totalResources':
+                  [{'name': 'CPU', 'integerValue': 1024}, {'name': 'MEMORY', 'integerValue': 1024}],
+                 'platformDevices': [{'id': 'a', 'type': 'GPU'}, {'id': 'b/1', 'type': 'GPU'},
+                                     {'id': 'c', 'type': 'GPU'}]}
+                """
+                    .formatted(name, JsonMapper.shared().writeValueAsString(attributes)))
+            .at("/containerInstance/containerInstanceArn")
+            .asString();
+    String id = arn.substring(arn.lastIndexOf('/') + 1);
+    presence.connected(name, id, "connection");
+    return id;
+  }
+
+  /** Registers the family that has the cluster's name. */
+  private static void register(String cluster, String ofTask, String ofContainer) {
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': '%s', %s, 'containerDefinitions': [{'name': 'main', 'image': 'i', %s}]}"
+            .formatted(cluster, ofTask, ofContainer));
+  }
+
+  private static JsonNode run(String cluster, int count) {
+    return ecs.call(
+        "RunTask",
+        "{'cluster': '%1$s', 'taskDefinition': '%1$s', 'count': %2$d}".formatted(cluster, count));
+  }
+
+  private static String failure(JsonNode started) {
+    return started.at("/failures/0/reason").asString("")
+        + ": "
+        + started.at("/failures/0/detail").asString("");
+  }
+
+  @Test
+  void tasksWithOnePortShareAnInstanceWithAwsvpcButNotWithHost() {
+    cluster("ports", Capabilities.ofDocker());
+    String port = "'memory': 8, 'portMappings': [{'containerPort': 80, 'hostPort': 80}]";
+    register("ports", "'networkMode': 'awsvpc'", port);
+    assertThat(run("ports", 3).path("tasks")).hasSize(3);
+    register("ports", "'networkMode': 'host'", port);
+    JsonNode onHost = run("ports", 2);
+    assertThat(onHost.path("tasks")).hasSize(1);
+    assertThat(failure(onHost)).isEqualTo("RESOURCE:PORTS: port 80/tcp is in use");
+  }
+
+  @Test
+  void anOldAgentGetsNoTaskThatItWouldRunWronglyAndTheMissingAttributesAreNamed() {
+    String id = cluster("old", OLD_DOCKER);
+    register("old", "'networkMode': 'awsvpc', " + LASTING.formatted("local"), "'memory': 8");
+    String missing =
+        "the instance lacks the attributes ecs.capability.ordinal.task-network,"
+            + " ecs.capability.docker-plugin.local, ecs.capability.efs";
+    assertThat(failure(run("old", 1))).isEqualTo("ATTRIBUTE: " + missing);
+    assertThat(PlacementExplanation.of(store.current(), "old", "old", List.of()).details())
+        .containsEntry(id, missing);
+  }
+
+  @Test
+  void aTaskNamesTheFieldsThatHaveNoEffectOnItsInstance() {
+    cluster("processes", Capabilities.ofProcesses());
+    register(
+        "processes",
+        "'memory': '8'",
+        "'user': 'a', 'hostname': 'h', 'logConfiguration': {'logDriver': 'awslogs'}");
+    assertThat(run("processes", 1).at("/tasks/0/attributes"))
+        .hasToString(
+            "[{\"name\":\"ordinal.no-effect\","
+                + "\"value\":\"hostname, logConfiguration, memory\"}]");
+  }
+
+  private static String noEffect(String cluster) {
+    JsonNode started = run(cluster, 1);
+    assertThat(started.path("failures")).isEmpty();
+    return started
+        .at("/tasks/0/attributes")
+        .valueStream()
+        .filter(each -> each.path("name").asString().equals("ordinal.no-effect"))
+        .map(each -> each.path("value").asString())
+        .findFirst()
+        .orElse("");
+  }
+
+  @Test
+  void whatAnOldAgentRanIsStillPlacedThereWhenItIsRegisteredAnew() {
+    String ofTask =
+        "'pidMode': 'task', 'volumes': [{'name': 'a', 'dockerVolumeConfiguration': {}}]";
+    String ofContainer =
+        """
+        'memory': 8, 'healthCheck': {'command': ['CMD', 'true']}, 'stopTimeout': 5,
+        'restartPolicy': {'enabled': true}, 'repositoryCredentials': {'credentialsParameter': 'x'}
+        """;
+    cluster("before", OLD_DOCKER);
+    register("before", ofTask, ofContainer);
+    assertThat(noEffect("before"))
+        .isEqualTo(
+            "dockerVolumeConfiguration, healthCheck, pidMode, repositoryCredentials,"
+                + " restartPolicy, stopTimeout");
+    cluster("today", Capabilities.ofDocker());
+    register("today", ofTask, ofContainer);
+    assertThat(noEffect("today")).isEmpty();
+  }
+
+  @Test
+  void processesNeedNeitherVolumeDriversNorAnArchitecture() {
+    cluster("laptop", Capabilities.ofProcesses(), Capabilities.architecture("aarch64"));
+    register(
+        "laptop",
+        "'cpu': '256', 'runtimePlatform': {'cpuArchitecture': 'X86_64'}, "
+            + LASTING.formatted("rexray/ebs"),
+        "'memory': 8");
+    assertThat(noEffect("laptop"))
+        .isEqualTo(
+            "cpu, dockerVolumeConfiguration, efsVolumeConfiguration, memory, runtimePlatform");
+  }
+
+  @Test
+  void dockerNamesALocalEfsVolumeAndSwapWithoutAMemoryLimit() {
+    cluster("swap", Capabilities.ofDocker());
+    register(
+        "swap",
+        LASTING.formatted("local"),
+        "'memoryReservation': 8, 'linuxParameters': {'maxSwap': 8, 'swappiness': 1}");
+    assertThat(noEffect("swap"))
+        .isEqualTo("efsVolumeConfiguration, linuxParameters.maxSwap, linuxParameters.swappiness");
+  }
+
+  @Test
+  void aReturningInstanceHasOnlyTheCapabilitiesAndGpusThatItRegistersNow() {
+    String id = cluster("back", Capabilities.ofDocker(), Attribute.of("rack", "1"));
+    register("back", "'memory': '8'", ONE_GPU);
+    assertThat(run("back", 1).findValues("gpuIds")).hasToString("[[\"a\"]]");
+    JsonNode back =
+        ecs.call(
+                "RegisterContainerInstance",
+                """
+                {'cluster': 'back', 'containerInstanceArn': '%s', 'totalResources':
+                  [{'name': 'CPU', 'integerValue': 1024}, {'name': 'MEMORY', 'integerValue': 1024}],
+                 'attributes': [{'name': 'ecs.capability.efs'}],
+                 'platformDevices': [{'id': 'a', 'type': 'GPU'}, {'id': 'd', 'type': 'GPU'}]}
+                """
+                    .formatted(id))
+            .path("containerInstance");
+    assertThat(back.path("attributes").findValuesAsString("name"))
+        .containsExactly("ecs.capability.efs", "rack");
+    assertThat(back.at("/remainingResources/4/name").asString()).isEqualTo("GPU");
+    assertJson(back.at("/remainingResources/4/stringSetValue"), "['d']");
+    assertThat(run("back", 2).findValues("gpuIds")).hasToString("[[\"d\"]]");
+  }
+
+  private static TaskTemplate template(String cluster) {
+    TaskDefinition definition = store.current().usableDefinition(cluster);
+    return TaskTemplate.of(cluster, definition, PlacementRules.of("g", definition), null);
+  }
+
+  @Test
+  void aTaskThatAnOldSchedulerPlacedWithoutItsGpusIsStopped() {
+    String id = cluster("blind", List.of());
+    register("blind", "'memory': '8'", ONE_GPU);
+    Launch launch =
+        new TaskLauncher(store, manager.realm()).launch(template("blind"), "t", List.of(id));
+    Launch old = new Launch(launch.places(), new Need(0, 8, List.of(), List.of()), false, false);
+    assertThat(store.launch(store.current(), List.of(old), true)).isTrue();
+    TaskMessages messages =
+        new TaskMessages(store, store.current(), new SecretReader(client, Optional.empty()));
+    assertThat(messages.of(launch.places().getFirst())).isEmpty();
+    JsonNode task =
+        ecs.call("DescribeTasks", "{'cluster': 'blind', 'tasks': ['t']}").at("/tasks/0");
+    assertThat(task.path("desiredStatus").asString()).isEqualTo("STOPPED");
+    assertThat(task.path("stoppedReason").asString()).contains("needs GPUs");
+  }
+
+  @Test
+  void aRequestThatLosesItsTokenWhileItPlansStartsNoTask() {
+    String id = cluster("token", List.of());
+    register("token", "'memory': '8'", "'cpu': 1");
+    Function<String, TaskTemplate> request =
+        digest ->
+            template("token")
+                .with(
+                    new TaskOptions(
+                        null,
+                        null,
+                        null,
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new TaskRequest(new ClientToken("t", digest), null, null)));
+    TaskLauncher rival = new TaskLauncher(store, manager.realm());
+    // A launcher reads its clock after it has looked for existing tasks, and before it commits.
+    InstantSource overtaking =
+        () -> {
+          var _ = rival.start(request.apply("one"), List.of("0"), false);
+          return Instant.EPOCH;
+        };
+    TaskLauncher slow = new TaskLauncher(store, manager.realm(), overtaking, new Random(1));
+    assertThatThrownBy(() -> slow.start(request.apply("three"), List.of("0", "1", "2"), false))
+        .hasMessageContaining("was used by a different request");
+    assertThat(store.current().tasksOn("token", id)).hasSize(1);
+  }
+
+  @Test
+  void aTaskNeedsItsPlatform() {
+    cluster("arm", Capabilities.ofDocker(), Capabilities.architecture("aarch64"));
+    register("arm", "'runtimePlatform': {'cpuArchitecture': 'X86_64'}", "'memory': 8");
+    assertThat(failure(run("arm", 1))).endsWith("the attribute ecs.cpu-architecture=x86_64");
+    register("arm", "'runtimePlatform': {'cpuArchitecture': 'ARM64'}", "'memory': 8");
+    assertThat(run("arm", 1).path("tasks")).hasSize(1);
+  }
+
+  @Test
+  void aTaskThatIsTooLargeForALocalCloudIsToldTheOption() {
+    cluster("small", List.of(), Attribute.of(Capabilities.CLOUD_UP, null));
+    register("small", "'memory': '2 GB'", "'cpu': 1");
+    assertThat(failure(run("small", 1)))
+        .startsWith("RESOURCE:MEMORY")
+        .containsPattern("the instance has \\d+ CPU units and \\d+ MiB in all")
+        .endsWith("start 'ordinal cloud up' with --instance-memory 2048");
+  }
+
+  @Test
+  void eachGpuHasOneTaskUntilThatHasStopped() {
+    cluster("gpus", List.of());
+    register("gpus", "'memory': '8'", ONE_GPU);
+    JsonNode started = run("gpus", 4);
+    assertThat(started.findValues("gpuIds"))
+        .map(ids -> ids.get(0).asString())
+        .containsExactly("a", "b/1", "c");
+    assertThat(failure(started)).startsWith("RESOURCE:GPU");
+    ecs.call(
+        "SubmitTaskStateChange",
+        "{'cluster': 'gpus', 'task': '%s', 'status': 'STOPPED'}"
+            .formatted(started.at("/tasks/1/taskArn").asString()));
+    assertThat(run("gpus", 2).findValues("gpuIds")).hasToString("[[\"b/1\"]]");
+  }
+
+  @Test
+  void ofTwoSchedulersThatChooseTheSameGpuOneIsRefused() {
+    String id = cluster("race", List.of());
+    register("race", "'memory': '8'", ONE_GPU);
+    Catalog seen = store.current();
+    TaskTemplate tasks = template("race");
+    TaskLauncher launcher = new TaskLauncher(store, manager.realm());
+    List<Launch> launches =
+        List.of("a", "b", "c", "d").stream()
+            .map(task -> launcher.launch(tasks, task, List.of(id)))
+            .toList();
+    assertThat(store.launch(seen, launches, true)).as("four tasks on three GPUs").isFalse();
+    assertThat(store.launch(seen, launches.subList(0, 1), true)).isTrue();
+    assertThat(store.launch(seen, launches.subList(1, 2), true)).isFalse();
+    assertThat(store.launch(store.current(), launches.subList(1, 3), true)).isTrue();
+  }
+
+  @Test
+  void anOverrideAsksForGpus() {
+    cluster("override", List.of());
+    register("override", "'memory': '8'", "'cpu': 1");
+    JsonNode started =
+        ecs.call(
+            "RunTask",
+            """
+            {'cluster': 'override', 'taskDefinition': 'override',
+             'overrides': {'containerOverrides': [{'name': 'main', %s}]}}
+            """
+                .formatted(ONE_GPU));
+    assertThat(started.findValues("gpuIds")).hasToString("[[\"a\"]]");
+  }
+
+  @Test
+  void thePayloadHasTheFormThatAmazonsAgentReads() {
+    String id = cluster("full", Capabilities.ofDocker());
+    ecs.call("RegisterTaskDefinition", FullDefinition.text());
+    run("full", 1);
+    Task task = store.current().tasksOn("full", id).getFirst().value();
+    Task.Overrides.OfContainer none = new Task.Overrides.OfContainer("", null, null);
+    TaskDefinition definition = store.latest().usableDefinition("full");
+    JsonNode sent =
+        EcsClient.json(
+                Payloads.frame(
+                    "", Payloads.of(task, definition, each -> ContainerValues.plain(each, none))))
+            .path("message");
+    assertThat(sent.path("cpu").asDouble()).isEqualTo(0.5);
+    assertThat(sent.path("memory").asInt()).isEqualTo(256);
+    assertThat(sent.path("volumes").findValuesAsString("type"))
+        .containsExactly("host", "docker", "efs");
+    assertJson(sent.at("/volumes/0/host"), "{}");
+    assertJson(sent.at("/associations/1"), "{'name': 'b/1', 'type': 'gpu', 'containers': ['app']}");
+    JsonNode app = sent.at("/containers/0");
+    assertThat(app.path("healthCheckType").asString()).isEqualTo("docker");
+    assertJson(
+        app.at("/portMappings/0"), "{'containerPort': 80, 'hostPort': 0, 'protocol': 'tcp'}");
+    assertJson(
+        EcsClient.json(app.at("/dockerConfig/config").asString()),
+        """
+        {'User': 'nobody', 'WorkingDir': '/srv', 'OpenStdin': true, 'Tty': true, 'Healthcheck':
+          {'Test': ['CMD', 'true'], 'Interval': 5000000000, 'Timeout': 2000000000,
+           'StartPeriod': 9000000000, 'Retries': 1}}
+        """);
+    assertJson(
+        EcsClient.json(app.at("/dockerConfig/hostConfig").asString()),
+        """
+        {'MemoryReservation': 67108864, 'Ulimits': [{'Name': 'nofile', 'Soft': 1024, 'Hard': -1}],
+         'Sysctls': {'net.core.somaxconn': '1024'}, 'CapAdd': ['SYS_PTRACE'], 'CapDrop': ['ALL'],
+         'LogConfig': {'Type': 'awsfirelens', 'Config': {'Name': 'null'}}, 'Init': true,
+         'Devices': [{'PathOnHost': '/dev/fuse', 'PathInContainer': '/dev/fuse',
+                      'CgroupPermissions': 'rw'}], 'ShmSize': 16777216,
+         'Tmpfs': {'/run': 'noexec,size=8m'}, 'MemorySwap': 100663296, 'MemorySwappiness': 10}
+        """);
+  }
+
+  private static void assertJson(JsonNode actual, String expected) {
+    assertThat(actual).isEqualTo(EcsClient.json(expected.replace('\'', '"')));
+  }
+}

@@ -1,0 +1,320 @@
+package dev.ordinal.manager.catalog;
+
+import static dev.ordinal.manager.catalog.RandomChanges.CLUSTER;
+import static dev.ordinal.manager.catalog.RandomChanges.NOTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.testing.DirectApi;
+import dev.ordinal.server.testing.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** At every order ID that it covers, the history index says the same as a snapshot of the store. */
+class CatalogHistoryIT {
+  private static final int BATCHES_MAX = 100;
+
+  private TestCluster store;
+  private DirectApi api;
+  private RandomChanges changes;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    store = TestCluster.start(folder, 1);
+    api = new DirectApi(store.addresses());
+    changes = new RandomChanges(api, 38);
+  }
+
+  @AfterEach
+  void stop() {
+    api.close();
+    store.close();
+  }
+
+  @Test
+  void itCoversWhatItSawAndWhatItReadBackwards() {
+    long start = change(60).order();
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    changeAnotherCluster();
+    Catalog outdated = change(40);
+    assertThat(history.coverage().oldest()).isEqualTo(start);
+
+    assertThat(history.maintain()).isTrue();
+    Catalog _ = change(10);
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isZero();
+    assertExact(history, outdated);
+  }
+
+  @Test
+  void atItsLimitItKeepsTheNewestMoments() {
+    Catalog first = change(50);
+    CatalogHistory<Versioned<Task>> history = history(12_000);
+    complete(history);
+    assertThat(history.coverage().oldest()).isStrictlyBetween(0L, first.order());
+    assertExact(history, first);
+
+    Catalog second = change(50);
+
+    assertThat(history.coverage().bytes()).isBetween(1L, 12_000L);
+    assertThat(history.coverage().oldest()).isStrictlyBetween(first.order(), second.order());
+    assertExact(history, second);
+  }
+
+  @Test
+  void aLimitThatIsReachedBeforeTheBackfillLeavesNoGap() {
+    long start = change(10).order();
+    CatalogHistory<Versioned<Task>> history = history(8_000);
+    Catalog present = change(40);
+
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isGreaterThan(start);
+    assertExact(history, present);
+  }
+
+  @Test
+  void itEndsAtTheFloorAndFreesAllWhenThatRises() {
+    long floor = change(15).order();
+    Catalog present = change(15);
+    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    complete(history);
+    assertThat(history.coverage().oldest()).isEqualTo(floor);
+    assertExact(history, present);
+
+    var _ = api.client().retention().moveFloor(OrderId.of(present.order()));
+    assertThat(history.maintain()).isFalse();
+
+    assertThat(history.coverage())
+        .isEqualTo(new CatalogHistory.Coverage(present.order(), false, 0, Long.MAX_VALUE));
+  }
+
+  @Test
+  void aLeapOfTheFloorTakesEffectAtOnceAndFreesMemoryInSteps() {
+    CatalogHistory<Versioned<Task>> history = history(200_000);
+    long floor = change(40).order();
+    Catalog present = change(5);
+    complete(history);
+    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+
+    assertThat(history.maintain()).isTrue();
+
+    CatalogHistory.Coverage afterOneStep = history.coverage();
+    assertThat(afterOneStep.oldest()).isEqualTo(floor);
+    assertExact(history, present);
+    assertThat(IntStream.range(0, BATCHES_MAX).anyMatch(_ -> !history.maintain())).isTrue();
+    assertThat(history.coverage().bytes()).isLessThan(afterOneStep.bytes());
+    assertExact(history, present);
+  }
+
+  @Test
+  void itStartsAgainAfterAReload() {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = change(15);
+    complete(history);
+
+    history.record(new MirrorEvent.Loaded((Mirror.View) present.view()));
+
+    assertThat(history.at(present.order() - 1, present)).isEmpty();
+    complete(history);
+    assertThat(history.coverage().oldest()).isZero();
+    assertExact(history, present);
+  }
+
+  @Test
+  void itReadsPastRecordsThatExceedABatchAndRowsOfOtherForms() {
+    Catalog before = change(10);
+    for (String key : List.of("ecs/", "ecs/free", "ecs/tasks/changing/x", "ecs/instances/x/y")) {
+      put(key, Value.of("?"));
+      put(key, Value.of("{}"));
+    }
+    for (int i = 0; i < 16; i++) {
+      put("ecs/large/row", Value.of(new byte[Value.BYTES_MAX - i]));
+    }
+    Catalog present = api.store().current();
+    CatalogHistory<Versioned<Task>> history = history(100_000);
+
+    history.maintain();
+    assertThat(history.coverage().oldest()).isGreaterThan(present.order() - 16);
+    complete(history);
+
+    assertThat(history.coverage().oldest()).isZero();
+    assertThat(history.at(before.order(), present).orElseThrow().instanceStates(CLUSTER))
+        .isEqualTo(before.instanceStates(CLUSTER));
+  }
+
+  @Test
+  void itDoesNotMixTwoHistories(@TempDir Path folder) {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = change(15);
+    complete(history);
+    try (TestCluster other = TestCluster.start(folder, 1);
+        DirectApi ofOther = new DirectApi(other.addresses())) {
+      ofOther.define("app", 10);
+      Catalog foreign = ofOther.store().current();
+      List<Key> keys = List.of(Keys.FAMILIES.key("app"));
+
+      assertThat(history.at(foreign.order(), present)).isPresent();
+      assertThat(history.at(foreign.order(), foreign)).isEmpty();
+      assertThat(indexedKeys(history, foreign.view())).isEmpty();
+      assertThatThrownBy(() ->
+              PastReads.rows(
+                  ofOther.client(), present.view().history(), foreign.view().order(), keys))
+          .hasMessageContaining("new history");
+    }
+  }
+
+  @Test
+  void itReadsMoreReplacedRowsThanItsCacheHolds() {
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    List<String> keys = IntStream.range(10, 23).mapToObj(i -> "ecs/large/" + i).toList();
+    keys.forEach(key -> put(key, Value.of(new byte[Value.BYTES_MAX])));
+    long then = api.store().current().order();
+    keys.forEach(key -> put(key, Value.of("small")));
+
+    ReadView past = history.at(then, api.store().current()).orElseThrow().view();
+
+    assertThat(
+            Stream.concat(
+                past.scan(KeyRange.prefix("ecs/large/")),
+                keys.stream().map(key -> past.get(Key.of(key)).orElseThrow())))
+        .extracting(row -> row.value().size())
+        .hasSize(26)
+        .containsOnly(Value.BYTES_MAX);
+  }
+
+  @Test
+  void aKeyThatComesAndGoesHasAllItsLifetimes() {
+    Catalog _ = createAndDelete(3);
+    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    Catalog present = createAndDelete(3);
+
+    complete(history);
+
+    assertExact(history, present);
+  }
+
+  @Test
+  void deletedKeysCountTowardsTheLimit() {
+    CatalogHistory<Versioned<Task>> history = history(2_000);
+    Catalog early = createAndDelete(1);
+    assertThat(indexedKeys(history, early.view())).isNotEmpty();
+
+    Catalog present = createAndDelete(10);
+
+    assertThat(indexedKeys(history, early.view())).isEmpty();
+    assertExact(history, present);
+  }
+
+  /** Uses a key of which the undo log keeps nothing. */
+  private Catalog createAndDelete(int times) {
+    Key key = Keys.POSTED.key("flapping");
+    for (int i = 0; i < times; i++) {
+      put(key.text(), Value.of("new"));
+      put(key.text(), Value.of("changed"));
+      api.client().commit(Transaction.blind().delete(key).build()).orThrow();
+    }
+    return change(0);
+  }
+
+  /** Its name begins with that of the first one. */
+  private void changeAnotherCluster() {
+    String other = CLUSTER + "-2";
+    api.call("CreateCluster", "{'clusterName': '%s'}".formatted(other));
+    String _ = api.addInstance(other, "a", 100);
+    api.report(other, api.run(other, "'taskDefinition': 'app'").getFirst(), "STOPPED");
+  }
+
+  private void put(String key, Value value) {
+    api.client().commit(Transaction.blind().put(Key.of(key), value).build()).orThrow();
+  }
+
+  private Catalog change(int steps) {
+    IntStream.range(0, steps).forEach(_ -> changes.next());
+    Catalog _ = api.store().current();
+    return api.store().latest();
+  }
+
+  private CatalogHistory<Versioned<Task>> history(long bytesMax) {
+    CatalogHistory<Versioned<Task>> history =
+        api.store().history(new TaskSummarizer<>(task -> task), bytesMax);
+    long _ = api.store().awaitWatchers();
+    return history;
+  }
+
+  private static void complete(CatalogHistory<?> history) {
+    for (int batch = 0; batch < BATCHES_MAX && history.coverage().growing(); batch++) {
+      history.maintain();
+    }
+    assertThat(history.coverage().growing()).isFalse();
+  }
+
+  private void assertExact(CatalogHistory<Versioned<Task>> history, Catalog present) {
+    long oldest = history.coverage().oldest();
+    assertThat(history.at(oldest - 1, present)).isEmpty();
+    for (long order = oldest; order <= present.order(); order++) {
+      RewoundCatalog<Versioned<Task>> past = history.at(order, present).orElseThrow();
+      Catalog expected = stored(OrderId.of(order), present.documents());
+      assertThat(contents(past)).as("order ID %d", order).isEqualTo(contents(expected));
+      Stream<Versioned<Task>> unchanged =
+          present.tasks(CLUSTER).filter(task -> task.version() <= past.order());
+      assertThat(Stream.concat(unchanged, past.replacedTasks(CLUSTER).stream()))
+          .containsExactlyInAnyOrderElementsOf(expected.tasks(CLUSTER).toList());
+      assertThat(indexedKeys(history, expected.view()))
+          .as("order ID %d", order)
+          .isEqualTo(expected.view().scan(KeyRange.prefix(Keys.ROOT)).map(Row::key).toList());
+    }
+  }
+
+  /** The keys that the index finds without the store. */
+  private static List<Key> indexedKeys(CatalogHistory<?> history, ReadView snapshot) {
+    Function<KeyRange, Optional<Key>> first =
+        range -> history.firstKey(snapshot, range, _ -> Optional.empty());
+    return Stream.iterate(
+            first.apply(KeyRange.all()),
+            Optional::isPresent,
+            last -> first.apply(KeyRange.from(Key.of(last.orElseThrow().text() + "\0"))))
+        .map(Optional::orElseThrow)
+        .toList();
+  }
+
+  private Catalog stored(OrderId order, Documents documents) {
+    return new Catalog(api.client().snapshot(Consistency.at(order)), documents);
+  }
+
+  private static List<Object> contents(Catalog state) {
+    List<InstanceState> instances = state.instanceStates(CLUSTER);
+    Optional<String> first = instances.stream().findFirst().map(InstanceState::id);
+    return List.of(
+        instances,
+        first.flatMap(id -> state.instanceState(CLUSTER, id)),
+        first.map(id -> state.tasksOn(CLUSTER, id)),
+        state.forPlacement(CLUSTER),
+        state.clusters(),
+        ServiceRecords.find(state, CLUSTER, "shop"),
+        state.definitions("app"),
+        state.all(NOTES),
+        state.count(CLUSTER, ClusterCounter.PENDING));
+  }
+}
