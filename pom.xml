@@ -17,6 +17,7 @@
   <!-- Modules that become ready together start in this order: first those that most others wait for. -->
   <modules>
     <module>proto</module>
+    <module>base/common</module>
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
@@ -119,6 +120,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-proto</artifactId>

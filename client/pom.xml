@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-proto</artifactId>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;
 

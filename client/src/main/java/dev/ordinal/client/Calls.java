@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -133,7 +134,7 @@ final class Calls {
     private final Route route;
     private final CompletableFuture<R> future;
     private final long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    private final Backoff backoff = new Backoff();
+    private final Backoff backoff = RetryPolicy.backoff();
     private boolean failedBefore;
     private @Nullable Failure lastFailure;
 

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class Committer implements CommitPath.Events {
   /** All pending transactions, oldest first. Only the loop changes it; others read it. */
   private final Queue<PendingCommit> byDeadline = new ConcurrentLinkedQueue<>();
 
-  private final Backoff backoff = new Backoff();
+  private final Backoff backoff = RetryPolicy.backoff();
   private final CongestionWindow window = new CongestionWindow();
   private final Counts counts = new Counts();
   private final OverloadTimer overload = new OverloadTimer();

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.store.v1.Retained;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
@@ -38,7 +39,7 @@ final class Feed {
   private final Replicas replicas;
   private final Follower follower;
   private final ScheduledThreadPoolExecutor thread;
-  private final Backoff backoff = new Backoff();
+  private final Backoff backoff = RetryPolicy.backoff();
   private volatile boolean closed;
   private volatile @Nullable Thread own;
   private long movedNanos = System.nanoTime() - MOVE_NANOS_MIN;

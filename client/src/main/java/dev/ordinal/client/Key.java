@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.ordinal.common.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -84,6 +85,6 @@ public final class Key implements Comparable<Key> {
   /** The key for display: printable text unchanged, other bytes as {@code \xNN}. */
   @Override
   public String toString() {
-    return Printable.of(bytes());
+    return Printable.of(bytes().toByteArray());
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.store.v1.KeepAliveReply;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
 import dev.ordinal.proto.store.v1.LeaseGrantRequest;
@@ -49,7 +50,7 @@ final class LeaseKeeper {
   /** The parts of denied requests that have yet to be sent again. */
   private final Deque<List<HeldLease>> halves = new ArrayDeque<>();
 
-  private final Backoff backoff = new Backoff();
+  private final Backoff backoff = RetryPolicy.backoff();
   private Duration look = LOOK_MAX;
   private boolean looking;
   private boolean closed;

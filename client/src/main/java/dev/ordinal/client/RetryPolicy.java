@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,5 +72,10 @@ final class RetryPolicy {
       return new Decision(restart, false, null, 0, lost.reason());
     }
     throw new IllegalArgumentException("an outcome is not retried: " + answer);
+  }
+
+  /** Returns a new backoff with the bounds that all retries of the client share. */
+  static Backoff backoff() {
+    return new Backoff(Duration.ofMillis(10), Duration.ofMillis(500));
   }
 }

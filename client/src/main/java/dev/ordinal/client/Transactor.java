@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Backoff;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -111,7 +112,7 @@ final class Transactor {
 
   /** The state that the attempts of one call share. */
   private final class Repeats {
-    private final Backoff backoff = new Backoff();
+    private final Backoff backoff = RetryPolicy.backoff();
     private OrderId atLeast = OrderId.NONE;
     private boolean askedForTurn;
 

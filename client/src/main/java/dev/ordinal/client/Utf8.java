@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.ordinal.common.Printable;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes text as UTF-8, strictly. */

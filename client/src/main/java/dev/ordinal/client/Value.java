@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.common.Printable;
 
 /** Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. */
 public final class Value implements Content {
@@ -70,7 +71,7 @@ public final class Value implements Content {
   @Override
   public String toString() {
     return bytes.size() <= SHOWN_MAX
-        ? Printable.of(bytes)
-        : Printable.beginning(bytes, SHOWN_MAX) + "… (" + bytes.size() + " bytes)";
+        ? Printable.of(bytes.toByteArray())
+        : Printable.beginning(bytes.asReadOnlyByteBuffer(), SHOWN_MAX) + "… (" + bytes.size() + " bytes)";
   }
 }

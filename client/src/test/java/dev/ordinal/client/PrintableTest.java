@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.common.Printable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.ordinal.server;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ConfigRefused;

@@ -1,7 +1,7 @@
 package dev.ordinal.local;
 
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.common.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ordinal.local;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executors;

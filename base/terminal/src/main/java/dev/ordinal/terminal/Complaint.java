@@ -1,6 +1,6 @@
 package dev.ordinal.terminal;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;

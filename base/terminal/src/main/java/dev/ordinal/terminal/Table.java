@@ -1,6 +1,6 @@
 package dev.ordinal.terminal;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

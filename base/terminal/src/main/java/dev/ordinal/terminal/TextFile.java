@@ -1,6 +1,6 @@
 package dev.ordinal.terminal;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

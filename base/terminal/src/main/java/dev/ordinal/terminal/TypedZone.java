@@ -2,7 +2,7 @@ package dev.ordinal.terminal;
 
 import static java.util.Map.entry;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.exec.ExecVerb;
 import dev.ordinal.manager.model.SchedulerFigures;

@@ -1,6 +1,6 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.remote.ManagerClient;

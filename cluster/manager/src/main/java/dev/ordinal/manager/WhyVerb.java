@@ -1,7 +1,7 @@
 package dev.ordinal.manager;
 
 import com.google.common.collect.EvictingQueue;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;

@@ -4,7 +4,7 @@ import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.Turn;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

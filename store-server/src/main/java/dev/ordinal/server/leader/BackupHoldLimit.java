@@ -1,6 +1,6 @@
 package dev.ordinal.server.leader;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.journal.backup.BackupHolds;
 import dev.ordinal.journal.retention.Hold;

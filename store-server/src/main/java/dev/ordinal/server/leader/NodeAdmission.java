@@ -1,6 +1,6 @@
 package dev.ordinal.server.leader;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.quorum.Configuration;

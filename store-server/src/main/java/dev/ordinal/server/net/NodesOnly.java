@@ -1,8 +1,8 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.client.tls.Usage;
+import dev.ordinal.common.Printable;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;

@@ -1,6 +1,6 @@
 package dev.ordinal.server.peer;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.settings.FeatureLevel;

@@ -1,7 +1,7 @@
 package dev.ordinal.server.peer;
 
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.TlsFailure;
+import dev.ordinal.common.Printable;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;

@@ -1,8 +1,8 @@
 package dev.ordinal.server.peer;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Configuration;

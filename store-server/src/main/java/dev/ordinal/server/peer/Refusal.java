@@ -1,7 +1,7 @@
 package dev.ordinal.server.peer;
 
 import com.google.common.base.Ascii;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import io.grpc.Status;
 
 /**

@@ -2,7 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.restore.MomentFinder;
 import dev.ordinal.backup.restore.RestorePoint;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Record;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordinal.backup;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Screen;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package dev.ordinal.cli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.console.Console;
 import dev.ordinal.console.ConsoleOptions;
 import dev.ordinal.local.Launcher;

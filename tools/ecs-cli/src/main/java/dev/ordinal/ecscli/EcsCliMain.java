@@ -1,6 +1,6 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;

@@ -1,6 +1,6 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;

@@ -1,6 +1,6 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.ComposeTask;
 import dev.ordinal.ecscli.compose.Definition;

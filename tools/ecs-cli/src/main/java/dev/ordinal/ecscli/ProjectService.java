@@ -1,6 +1,6 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import java.time.Duration;
 import java.util.Comparator;

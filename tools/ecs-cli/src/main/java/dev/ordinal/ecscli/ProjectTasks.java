@@ -1,7 +1,7 @@
 package dev.ordinal.ecscli;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import java.time.Duration;
 import java.util.ArrayList;

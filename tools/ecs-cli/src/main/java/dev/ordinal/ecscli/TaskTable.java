@@ -1,6 +1,6 @@
 package dev.ordinal.ecscli;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

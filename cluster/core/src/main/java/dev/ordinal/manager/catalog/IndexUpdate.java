@@ -1,8 +1,8 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.Row;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.scheduler.chain.Free;

@@ -1,7 +1,7 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.Row;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import java.util.Optional;

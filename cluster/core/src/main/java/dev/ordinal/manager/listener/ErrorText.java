@@ -1,6 +1,6 @@
 package dev.ordinal.manager.listener;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import org.jspecify.annotations.Nullable;
 
 /** Error messages for clients: one line of limited length, without control characters. */

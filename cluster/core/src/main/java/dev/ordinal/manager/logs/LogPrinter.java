@@ -1,6 +1,6 @@
 package dev.ordinal.manager.logs;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

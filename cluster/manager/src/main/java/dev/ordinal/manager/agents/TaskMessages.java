@@ -1,7 +1,7 @@
 package dev.ordinal.manager.agents;
 
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Capabilities;

@@ -2,7 +2,7 @@ package dev.ordinal.manager.exec;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;

@@ -1,6 +1,6 @@
 package dev.ordinal.manager.exec;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.remote.ManagerClient;

@@ -1,6 +1,6 @@
 package dev.ordinal.manager.http;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;

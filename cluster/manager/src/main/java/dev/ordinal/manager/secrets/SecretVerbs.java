@@ -1,7 +1,7 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;

@@ -2,8 +2,8 @@ package dev.ordinal.blox.demo;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

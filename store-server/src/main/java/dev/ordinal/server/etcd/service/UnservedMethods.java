@@ -1,7 +1,7 @@
 package dev.ordinal.server.etcd.service;
 
 import com.google.common.base.Ascii;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.wire.BytesMarshaller;
 import io.grpc.HandlerRegistry;

@@ -1,6 +1,6 @@
 package dev.ordinal.server.rpc.admin;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.proto.admin.v1.Add;
 import dev.ordinal.proto.admin.v1.ChangeMembersRequest;
 import dev.ordinal.proto.admin.v1.Replace;

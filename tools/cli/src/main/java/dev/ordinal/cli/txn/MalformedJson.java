@@ -1,6 +1,6 @@
 package dev.ordinal.cli.txn;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.client.AccessChange;
 import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
 

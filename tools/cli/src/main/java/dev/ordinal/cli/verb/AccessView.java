@@ -3,7 +3,7 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;

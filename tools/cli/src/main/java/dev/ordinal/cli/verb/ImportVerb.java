@@ -8,7 +8,7 @@ import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

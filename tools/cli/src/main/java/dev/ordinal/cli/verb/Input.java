@@ -1,6 +1,6 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.ordinal.cli.ExitCode;
 import dev.ordinal.client.MemberChange;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.MemberVerdict;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.Locale;

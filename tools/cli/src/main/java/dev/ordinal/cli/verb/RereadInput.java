@@ -1,6 +1,6 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.ordinal.console.page;
 
 import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.ClusterMirror;

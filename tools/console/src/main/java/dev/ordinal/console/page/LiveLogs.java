@@ -1,6 +1,6 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ManagerChannels;

@@ -1,8 +1,8 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.Printable;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.scheduler.stored.SchedulerRecord;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

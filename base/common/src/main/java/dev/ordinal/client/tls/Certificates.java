@@ -1,6 +1,6 @@
 package dev.ordinal.client.tls;
 
-import dev.ordinal.client.Printable;
+import dev.ordinal.common.Printable;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.ordinal.client;
+package dev.ordinal.common;
 
 /** Decides which characters of a text are visible and have no side effect on a terminal. */
 final class Visibility {
