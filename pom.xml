@@ -16,8 +16,10 @@
 
   <!-- Modules that become ready together start in this order: first those that most others wait for. -->
   <modules>
+    <module>lab/style</module>
     <module>proto</module>
     <module>base/common</module>
+    <module>lab/test-support</module>
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
@@ -37,6 +39,7 @@
     <module>tools/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
+    <module>lab/architecture</module>
     <module>lab/browser</module>
     <module>lab/bench</module>
     <module>lab/bench-systems</module>
@@ -47,7 +50,6 @@
     <module>packaging/bom</module>
     <module>packaging/client-shaded</module>
     <module>packaging/release</module>
-    <module>lab/architecture</module>
     <module>lab/integration</module>
     <module>lab/compatibility</module>
   </modules>
@@ -103,19 +105,43 @@
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <surefire.version>3.6.1</surefire.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
 
     <!-- The javac of proto leaves its own classes in a CDS archive for those that follow. Without it they only start slower. -->
     <javac.sharing>-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/proto/target/javac.jsa</javac.sharing>
-    <!-- A module adds its own test JVM arguments here. -->
-    <surefire.args/>
+
+    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules whose tests compute much choose level 4. -->
+    <surefire.jit>1</surefire.jit>
+    <failsafe.jit>1</failsafe.jit>
     <!-- How many classes of a module are tested at a time, each in a JVM of its own: more where tests wait much. -->
     <surefire.forks>1</surefire.forks>
-    <!-- `-Dtest=NAME -am` passes through modules that have no such class. -->
+    <failsafe.forks>1</failsafe.forks>
+    <!-- The limit for a test method that has no @Timeout. -->
+    <test.timeout>5m</test.timeout>
+    <!-- More flags for the test JVMs, from the command line. -->
+    <test.args/>
+    <jacoco.agent/>
+    <!--
+      The heap is the same on every machine. What javac has just written need not be verified.
+      A test runs in a thread of its own, because an interrupt does not end a join().
+    -->
+    <test.jvm>
+      -Xms256m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading
+      -Djunit.jupiter.execution.timeout.default=${test.timeout}
+      -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread
+      -Djunit.jupiter.execution.timeout.threaddump.enabled=true
+      -Djunit.jupiter.execution.timeout.mode=disabled_on_debug
+      @{jacoco.agent} ${test.args}
+    </test.jvm>
+    <!-- `-Dtest=NAME -am` and `-Dit.test=NAME -am` pass through modules that have no such class. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!-- Campaigns: `mvn test -Plong` runs them, and nothing else. -->
-    <excludedGroups>long</excludedGroups>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+    <!-- The profiles `packages` and `integration` make the archives, the Debian package and the javadoc. -->
+    <skipPackages>true</skipPackages>
   </properties>
 
   <dependencyManagement>
@@ -590,11 +616,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -631,11 +652,10 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
             <forkCount>${surefire.forks}</forkCount>
-            <!-- Most test JVMs end before a better compiler has paid for itself. What javac has just written need not be verified. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading ${surefire.args}</argLine>
+            <argLine>-XX:TieredStopAtLevel=${surefire.jit} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- The console gets totals, failures and skips. The rest goes to target/surefire-reports. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -644,6 +664,25 @@
             </statelessTestsetInfoReporter>
             <systemPropertyVariables>
               <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
+              <test.reports>${project.build.directory}/surefire-reports</test.reports>
+            </systemPropertyVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <forkCount>${failsafe.forks}</forkCount>
+            <argLine>-XX:TieredStopAtLevel=${failsafe.jit} ${test.jvm}</argLine>
+            <trimStackTrace>false</trimStackTrace>
+            <!-- The console gets totals, failures and skips. The rest goes to target/failsafe-reports. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter>
+              <disable>true</disable>
+            </statelessTestsetInfoReporter>
+            <systemPropertyVariables>
+              <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
+              <test.reports>${project.build.directory}/failsafe-reports</test.reports>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -665,16 +704,8 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
-          <configuration>
-            <java>
-              <googleJavaFormat>
-                <version>${googlejavaformat.version}</version>
-              </googleJavaFormat>
-            </java>
-          </configuration>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -682,45 +713,23 @@
 
   <profiles>
     <profile>
-      <!-- Adds lab/test-report to the tests of a module. It prints why a test is skipped, and where a failed one's output is. -->
-      <id>test-report</id>
+      <id>test-support</id>
       <activation>
         <file>
           <exists>${basedir}/src/test/java</exists>
         </file>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
       </activation>
-      <properties>
-        <test.report>${maven.multiModuleProjectDirectory}/lab/test-report/src/test</test.report>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compileSourceRoots>
-                    <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
-                    <compileSourceRoot>${test.report}/java</compileSourceRoot>
-                  </compileSourceRoots>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <additionalClasspathElements>
-                <additionalClasspathElement>${test.report}/resources</additionalClasspathElement>
-              </additionalClasspathElements>
-              <systemPropertyVariables>
-                <test.reports>${project.build.directory}/surefire-reports</test.reports>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-test-support</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- Maven may itself run on an older JDK: it then finds an installed JDK 25. -->
@@ -730,6 +739,33 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <!-- The toolchains plugin would only advise editing toolchains.xml. -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>require-jdk</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <exec executable="bash" outputproperty="jdk" resultproperty="code">
+                      <arg value="${project.basedir}/packaging/scripts/find-jdk"/>
+                      <arg value="25"/>
+                    </exec>
+                    <fail message="Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.">
+                      <condition>
+                        <isfailure code="${code}"/>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
             <version>3.3.0</version>
@@ -748,11 +784,83 @@
       </build>
     </profile>
     <profile>
+      <id>packages</id>
+      <properties>
+        <skipPackages>false</skipPackages>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs the classes *IT instead of the classes *Test. -->
+      <id>integration</id>
+      <properties>
+        <skipPackages>false</skipPackages>
+        <excludedGroups>long,speed</excludedGroups>
+        <test.timeout>15m</test.timeout>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- With `integration`: also the long forms of campaigns, and the tests that only measure. -->
       <id>long</id>
       <properties>
-        <groups>long</groups>
-        <excludedGroups>none</excludedGroups>
+        <excludedGroups/>
+        <test.timeout>60m</test.timeout>
       </properties>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <modules>
+        <module>lab/coverage</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>jacoco.agent</propertyName>
+                  <includes>
+                    <include>dev.ordinal.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>dev.ordinal.proto.*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- `./ordinal` builds with -Dunchecked: whoever runs the product does not wait for what belongs to `mvn verify`. -->
@@ -782,32 +890,6 @@
                     <banDuplicatePomDependencyVersions/>
                   </rules>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- google-java-format uses the compiler of the JVM it runs in, so the check needs Maven itself on a new JDK. -->
-      <id>format</id>
-      <activation>
-        <jdk>[21,)</jdk>
-        <property>
-          <name>!unchecked</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>

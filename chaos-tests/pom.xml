@@ -12,8 +12,8 @@
   <description>The whole system under faults, simulated and as real processes, and its judges</description>
 
   <properties>
-    <!-- They wait more than they compute. -->
-    <surefire.forks>2</surefire.forks>
+    <surefire.jit>4</surefire.jit>
+    <failsafe.jit>4</failsafe.jit>
   </properties>
 
   <dependencies>
@@ -88,7 +88,7 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <environmentVariables>
             <!-- Testcontainers starts no containers of its own: they would come from a registry. -->
@@ -100,14 +100,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Campaigns load the machine themselves. -->
-      <id>long</id>
-      <properties>
-        <surefire.forks>1</surefire.forks>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -14,7 +14,7 @@
   <properties>
     <!-- Users of the client may still be on Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <surefire.forks>3</surefire.forks>
+    <surefire.forks>2</surefire.forks>
   </properties>
 
   <dependencies>

@@ -12,7 +12,6 @@
   <description>Prefix Multi-Paxos: orders opaque batches into slots</description>
 
   <properties>
-    <surefire.forks>3</surefire.forks>
     <!-- Compiled beside proto, whose archive may be half written. -->
     <javac.sharing>-Xshare:auto</javac.sharing>
   </properties>

@@ -12,7 +12,8 @@
   <description>The replica process: gRPC services over consensus and journal</description>
 
   <properties>
-    <surefire.forks>3</surefire.forks>
+    <surefire.forks>2</surefire.forks>
+    <failsafe.forks>3</failsafe.forks>
   </properties>
 
   <dependencies>

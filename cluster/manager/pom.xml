@@ -12,10 +12,6 @@
   <name>Ordinal: cluster-manager</name>
   <description>Container clusters over the store, by the API of Amazon ECS</description>
 
-  <properties>
-    <surefire.forks>2</surefire.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

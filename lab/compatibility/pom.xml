@@ -13,7 +13,7 @@
   <description>Checks the build against releases (docs/upgrading.md) and documentation</description>
 
   <properties>
-    <surefire.forks>2</surefire.forks>
+    <failsafe.forks>2</failsafe.forks>
   </properties>
 
   <dependencies>

@@ -12,6 +12,11 @@
   <name>Ordinal: experiment</name>
   <description>Many schedulers on one state, in virtual time, held against models and published figures</description>
 
+  <properties>
+    <surefire.jit>4</surefire.jit>
+    <failsafe.jit>4</failsafe.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

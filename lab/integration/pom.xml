@@ -12,6 +12,10 @@
   <name>Ordinal: integration tests</name>
   <description>Tests that run several programs together</description>
 
+  <properties>
+    <failsafe.forks>2</failsafe.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

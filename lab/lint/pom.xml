@@ -11,7 +11,7 @@
   <artifactId>ordinal-lint</artifactId>
   <packaging>pom</packaging>
   <name>Ordinal: lint</name>
-  <description>Checkstyle, Error Prone and NullAway on the sources of all modules at once: to load them for each would take minutes</description>
+  <description>Error Prone and NullAway on the sources of all modules at once: to load them for each would take minutes</description>
 
   <dependencies>
     <dependency>
@@ -19,6 +19,10 @@
       <artifactId>ordinal-proto</artifactId>
     </dependency>
     <!-- What any module is compiled with. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
@@ -178,8 +182,6 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <fork>true</fork>
-          <!-- Whatever the command line says: all sources, not only those that changed. -->
-          <useIncrementalCompilation>true</useIncrementalCompilation>
           <compileSourceRoots>
             <compileSourceRoot>${maven.multiModuleProjectDirectory}</compileSourceRoot>
           </compileSourceRoots>
@@ -230,55 +232,9 @@
 
   <profiles>
     <profile>
-      <!-- With the campaigns: it takes two minutes, and `mvn verify` has ten. -->
-      <id>long</id>
+      <id>lint</id>
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-checkstyle-plugin</artifactId>
-            <version>3.6.0</version>
-            <dependencies>
-              <dependency>
-                <groupId>com.puppycrawl.tools</groupId>
-                <artifactId>checkstyle</artifactId>
-                <version>${checkstyle.version}</version>
-              </dependency>
-            </dependencies>
-            <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/lab/lint/checkstyle.xml</configLocation>
-              <excludes>examples/**,**/target/**</excludes>
-              <consoleOutput>true</consoleOutput>
-              <failsOnError>true</failsOnError>
-              <violationSeverity>warning</violationSeverity>
-              <sourceDirectories>
-                <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
-              </sourceDirectories>
-            </configuration>
-            <executions>
-              <execution>
-                <id>main-sources</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <includes>**/src/main/java/**/*.java</includes>
-                  <propertyExpansion>file.lines.max=500</propertyExpansion>
-                </configuration>
-              </execution>
-              <execution>
-                <id>test-sources</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <configuration>
-                  <includes>**/src/test/java/**/*.java</includes>
-                  <propertyExpansion>file.lines.max=600</propertyExpansion>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>

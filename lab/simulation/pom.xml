@@ -12,6 +12,11 @@
   <name>Ordinal: simulation</name>
   <description>The deterministic simulator of consensus, its invariants and mutants</description>
 
+  <properties>
+    <surefire.jit>4</surefire.jit>
+    <failsafe.jit>4</failsafe.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -40,15 +45,4 @@
       <scope>runtime</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- Only campaigns are long enough to pay for a second JVM and the better compiler. -->
-      <id>long</id>
-      <properties>
-        <surefire.forks>2</surefire.forks>
-        <surefire.args>-XX:TieredStopAtLevel=4</surefire.args>
-      </properties>
-    </profile>
-  </profiles>
 </project>

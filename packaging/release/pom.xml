@@ -83,7 +83,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
         <dependencies>
           <dependency>
             <groupId>org.vafer</groupId>
@@ -99,6 +98,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${skipPackages}</skip>
               <target>
                 <ant antfile="${project.basedir}/packages.xml" inheritRefs="true"/>
               </target>

@@ -12,10 +12,6 @@
   <name>Ordinal: scheduler</name>
   <description>Placement and its submission as optimistic transactions</description>
 
-  <properties>
-    <surefire.forks>2</surefire.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -1,4 +1,4 @@
-package dev.ordinal.report;
+package dev.ordinal.testsupport;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -15,8 +15,7 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Prints why a test was skipped, and for a failed test its stack trace and where its output is.
- * Surefire writes the output of tests to files and prints only totals. The parent POM compiles this
- * class with the tests of every module, and JUnit finds it as a service.
+ * Surefire writes the output of tests to files and prints only totals.
  */
 public final class ConsoleReport implements TestExecutionListener {
   /** Surefire redirects {@code System.err}, but passes the file descriptor on to the console. */

@@ -4,8 +4,16 @@
 <module name="Checker">
   <property name="severity" value="error"/>
   <module name="FileLength">
-    <property name="max" value="${file.lines.max}"/>
-    <property name="fileExtensions" value="java"/>
+    <property name="max" value="600"/>
+  </module>
+  <!-- Main sources have a lower limit than tests. -->
+  <module name="FileLength">
+    <property name="id" value="MainFileLength"/>
+    <property name="max" value="500"/>
+  </module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="MainFileLength"/>
+    <property name="files" value="/src/test/java/"/>
   </module>
   <module name="LineLength">
     <property name="max" value="100"/>
@@ -43,6 +51,15 @@
     <module name="OuterTypeFilename"/>
     <module name="IllegalType">
       <property name="illegalClassNames" value="java.util.Hashtable, java.util.Vector, java.util.Stack"/>
+    </module>
+    <module name="RegexpSinglelineJava">
+      <property name="id" value="AwaitilityDefaults"/>
+      <property name="format" value="\bsetDefault(Timeout|Poll\w+)\("/>
+      <property name="message" value="this would change later tests too; use await().atMost(...)"/>
+    </module>
+    <module name="SuppressionXpathSingleFilter">
+      <property name="id" value="AwaitilityDefaults"/>
+      <property name="files" value="AwaitilityDefaults\.java"/>
     </module>
     <module name="RegexpSinglelineJava">
       <property name="format" value="\b(TODO|FIXME|XXX|HACK)\b"/>
