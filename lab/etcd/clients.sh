@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks an unmodified client library of etcd on three replicas.
 #
-#   [PORT=33001] [KEEP=1] clients.sh jetcd|node [--store etcd]
+#   [PORT=N] [KEEP=1] clients.sh jetcd|node [--store etcd]
 #
 # It installs the library from Maven's or npm's registry. With --store etcd, ETCD_BIN names a folder with etcd.
 # The last line is 'N of M hold'; the exit code is 0 if all do.

@@ -2,7 +2,7 @@
 set -euo pipefail
 
 lab=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-PORT=${PORT:-33001} # best odd, or below 32768: Linux gives the even ones above to outgoing connections first
+PORT=${PORT:-$(python3 -B "$lab/etcd/free_ports.py")}
 declare -A running=() # process IDs by name
 
 refuse() {

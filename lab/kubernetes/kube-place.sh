@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures how fast Kubernetes binds the pods of the openb trace to its nodes, on a store of three members.
 #
-#   K8S_BIN=DIR [ETCD_BIN=DIR] [PORT=33001] [KEEP=1] kube-place.sh NODES.csv PODS.csv [--store etcd|ordinal|ENDPOINTS]
+#   K8S_BIN=DIR [ETCD_BIN=DIR] [PORT=N] [KEEP=1] kube-place.sh NODES.csv PODS.csv [--store etcd|ordinal|ENDPOINTS]
 #     [--nodes N] [--pods N] [--schedulers N] [--warm-up ROUNDS]
 #
 # The store is etcd by default. One that runs already is named by its endpoints, and its processor time is not measured.

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Runs a real Kubernetes control plane on a store that speaks etcd's API, and checks it as a user would.
 #
-#   K8S_BIN=DIR [PORT=33001] [KEEP=1] kubernetes.sh ordinal [--tls] [--kill-leader SECONDS]
-#   K8S_BIN=DIR ETCD_BIN=DIR [PORT=33001] [KEEP=1] kubernetes.sh import
-#   K8S_BIN=DIR [PORT=33001] [KEEP=1] kubernetes.sh http://127.0.0.1:2379[,http://127.0.0.1:22379...]
+#   K8S_BIN=DIR [PORT=N] [KEEP=1] kubernetes.sh ordinal [--tls] [--kill-leader SECONDS]
+#   K8S_BIN=DIR ETCD_BIN=DIR [PORT=N] [KEEP=1] kubernetes.sh import
+#   K8S_BIN=DIR [PORT=N] [KEEP=1] kubernetes.sh http://127.0.0.1:2379[,http://127.0.0.1:22379...]
 #
 # The first form starts three replicas of Ordinal. The second begins on etcd, and moves to Ordinal with
 # 'ordinal etcd import' while the apiserver is down. The third uses a running store; for https, the variables

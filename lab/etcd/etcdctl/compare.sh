@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the same etcdctl commands on a new etcd and on a new Ordinal, and compares their output.
 #
-#   ETCD_BIN=DIR [PORT=33001] [KEEP=1] compare.sh
+#   ETCD_BIN=DIR [PORT=N] [KEEP=1] compare.sh
 #
 # ETCD_BIN holds etcd and etcdctl. The exit code is 0 if the output is the same.
 source "$(dirname "${BASH_SOURCE[0]}")/../processes.sh"

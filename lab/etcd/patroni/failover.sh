@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs two PostgreSQL servers under an unmodified Patroni on three replicas, through a failover and a switchover.
 #
-#   [PG_BIN=DIR] [PORT=33001] [KEEP=1] failover.sh [--store etcd]
+#   [PG_BIN=DIR] [PORT=N] [KEEP=1] failover.sh [--store etcd]
 #
 # It needs patroni and patronictl on the path. PG_BIN holds PostgreSQL's programs; by default it is Debian's newest folder.
 # PostgreSQL refuses to run as root, so root runs the servers as the user postgres. Everything listens on 127.0.0.1.

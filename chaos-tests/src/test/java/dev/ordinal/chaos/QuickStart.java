@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -51,28 +52,28 @@ final class QuickStart {
 
   private QuickStart() {}
 
-  /** Starts {@code main} with a heap such as {@code -Xmx192m}. */
-  static Launcher of(Class<?> main, String heap) {
+  /** Starts {@code main} with JVM options such as {@code -Xmx192m}. */
+  static Launcher of(Class<?> main, String... options) {
     try {
       prepareOnce();
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException("cannot prepare " + FOLDER, e);
     }
-    return launcher(main, heap, "-XX:SharedArchiveFile=" + ARCHIVE);
+    return launcher(main, "-XX:SharedArchiveFile=" + ARCHIVE, options);
   }
 
-  private static Launcher launcher(Class<?> main, String heap, String sharing) {
-    return new Launcher(
-        java(
-            heap,
+  private static Launcher launcher(Class<?> main, String sharing, String... options) {
+    List<String> words = new ArrayList<>(java(options));
+    words.addAll(
+        List.of(
             sharing,
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
             "-Djava.library.path=" + FOLDER,
             "-cp",
             CLASS_PATH,
-            main.getName()),
-        List.of());
+            main.getName()));
+    return new Launcher(words, List.of());
   }
 
   private static synchronized void prepareOnce() throws IOException, InterruptedException {
@@ -103,7 +104,7 @@ final class QuickStart {
   /** Lists what a replica loads up to its first commit. */
   private static Path classesOfAReplica() throws IOException, InterruptedException {
     Path list = FOLDER.resolve("classes.txt");
-    Launcher listing = launcher(ServerMain.class, Servers.HEAP, "-XX:DumpLoadedClassList=" + list);
+    Launcher listing = launcher(ServerMain.class, "-XX:DumpLoadedClassList=" + list, Servers.HEAP);
     Path data = Files.createTempDirectory(FOLDER, "store");
     try (LocalCluster store =
             LocalCluster.start(listing, LocalCluster.Layout.onFreePorts(data, 1), true);

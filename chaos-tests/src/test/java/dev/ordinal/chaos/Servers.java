@@ -3,6 +3,7 @@ package dev.ordinal.chaos;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.cluster.FaultyServer;
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.chaos.load.Load;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Three replicas, each a process of its own, started from the classes under test. */
@@ -27,28 +29,37 @@ public final class Servers {
   private Servers() {}
 
   /**
-   * The classes under test, or what users run, for figures: {@code -Dordinal.launcher=./ordinal}.
+   * The classes under test. For figures, {@code -Dordinal.launcher=./ordinal} takes what users run
+   * instead, on all processors of the machine.
    */
-  static Launcher launcher() {
+  public static Launcher launcher(Processors processors) {
     String script = System.getProperty("ordinal.launcher");
     return script == null
-        ? QuickStart.of(ServerMain.class, HEAP)
-        : new Launcher(List.of(Path.of(script).toAbsolutePath().toString()), List.of());
+        ? QuickStart.of(ServerMain.class, HEAP, announced(processors))
+        : new Launcher(
+            List.of(Path.of("..").resolve(script).toAbsolutePath().toString()), List.of());
+  }
+
+  /** Returns the JVM option, and notes it in the report of the test. */
+  private static String announced(Processors processors) {
+    System.out.println(processors);
+    return processors.jvmOption();
   }
 
   /**
    * The classes under test, with the memory that the launcher gives a replica. A leader is lost
    * after 3 s of silence, not of 0.4 s: it may share its processor with other tests.
    */
-  public static LocalCluster startAsUsersDo(Path folder) throws InterruptedException {
+  public static LocalCluster startAsUsersDo(Path folder, Processors processors)
+      throws InterruptedException {
     Launcher launcher =
-        Launcher.ofThisJvm(ServerMain.class.getName(), usualOptions())
+        Launcher.ofThisJvm(ServerMain.class.getName(), usualOptions(processors))
             .serving("--election-ticks-min", "300", "--election-ticks-max", "400");
     return LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, NODES), false);
   }
 
   /** The launcher's argument files for a replica, with the least memory that it accepts. */
-  private static List<String> usualOptions() {
+  private static List<String> usualOptions(Processors processors) {
     List<String> files = new ArrayList<>(List.of("common", "replica", "replica-jit"));
     if (Runtime.version().feature() == 25) {
       files.addAll(List.of("replica.java25", "replica-jit.java25"));
@@ -56,17 +67,25 @@ public final class Servers {
     Path folder = Path.of("..", "packaging", "scripts", "jvm").toAbsolutePath();
     return Stream.concat(
             files.stream().map(name -> "@" + folder.resolve(name + ".args")),
-            Stream.of(HEAP, "-XX:MaxDirectMemorySize=48m"))
+            Stream.of(HEAP, "-XX:MaxDirectMemorySize=48m", announced(processors)))
         .toList();
   }
 
   /** The classes under test, on disks that can be made to fail. */
-  static Launcher faultyLauncher() {
-    return QuickStart.of(FaultyServer.class, HEAP);
+  static Launcher faultyLauncher(Processors processors) {
+    return QuickStart.of(FaultyServer.class, HEAP, announced(processors));
   }
 
-  static LocalCluster start(Path folder) throws InterruptedException {
-    return LocalCluster.start(launcher(), LocalCluster.Layout.onFreePorts(folder, NODES), false);
+  static LocalCluster start(Path folder, Processors processors) throws InterruptedException {
+    return LocalCluster.start(
+        launcher(processors), LocalCluster.Layout.onFreePorts(folder, NODES), false);
+  }
+
+  /** The command of {@code launcher}, quoted for a shell script. */
+  static String shellWords(Launcher launcher) {
+    return launcher.words().stream()
+        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
   }
 
   /** A client that waits for a commit as long as a busy machine may need. */

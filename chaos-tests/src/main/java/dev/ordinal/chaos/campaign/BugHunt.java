@@ -64,7 +64,7 @@ record BugHunt(Testbed sound, long seed, PrintWriter out) {
   private static String run(Scenario scenario, Testbed testbed)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("ordinal-chaos-");
-    try (ChaosCluster cluster = testbed.start(scenario.nodes(), folder)) {
+    try (ChaosCluster cluster = testbed.start(scenario, folder)) {
       RunResult result = ChaosRun.run(scenario, cluster, _ -> {});
       return result.wrong().stream().findFirst().orElse("");
     } finally {

@@ -192,6 +192,7 @@ public final class ChaosMain extends Verb {
     for (int run = 0; run < runs; run++) {
       Scenario scenario = scenario(first + run, testbed, reports);
       out().printf("run %d of %d: ./ordinal chaos %s%n", run + 1, runs, scenario);
+      out().printf("  %s%n", scenario.processors());
       results.add(carryOut(scenario, testbed, reports));
     }
     long sound = results.stream().filter(RunResult::isSound).count();
@@ -263,7 +264,7 @@ public final class ChaosMain extends Verb {
     Path folder = Files.createTempDirectory("ordinal-chaos-");
     RunResult result;
     Path page;
-    try (ChaosCluster cluster = testbed.start(scenario.nodes(), folder)) {
+    try (ChaosCluster cluster = testbed.start(scenario, folder)) {
       result = ChaosRun.run(scenario, cluster, step -> out().printf("  %s%n", step));
       List<Path> outputs = cluster.machines().stream().map(Machine::output).toList();
       if (histories) {

@@ -21,6 +21,7 @@ final class RunPage {
       throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("summary", summary);
+    data.put("processors", result.scenario().processors().toString());
     data.put("timeline", Timeline.of(result.history(), result.beganNanos()));
     data.put(
         "episodes",

@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.campaign;
 
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.chaos.fault.Fault;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,11 @@ public record Scenario(
   /** A scenario for replicas that are normal processes. */
   public Scenario(long seed, int nodes, int clients, int seconds, List<Fault> faults) {
     this(seed, nodes, clients, seconds, faults, "");
+  }
+
+  /** Follows from the seed, so that consecutive runs alternate. */
+  public Processors processors() {
+    return Processors.ofSeed(seed);
   }
 
   @Override

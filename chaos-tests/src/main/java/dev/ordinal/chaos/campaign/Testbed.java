@@ -2,6 +2,7 @@ package dev.ordinal.chaos.campaign;
 
 import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.ProcessCluster;
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.chaos.container.ContainerCluster;
 import dev.ordinal.chaos.container.ContainerFaults;
 import dev.ordinal.chaos.fault.Fault;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface Testbed {
   Faults faults();
 
-  /** Starts a new store of {@code nodes} replicas, with all their files in {@code folder}. */
-  ChaosCluster start(int nodes, Path folder) throws InterruptedException;
+  /** Starts a new store for {@code scenario}, with all its files in {@code folder}. */
+  ChaosCluster start(Scenario scenario, Path folder) throws InterruptedException;
 
   /** The command-line arguments that select it; empty for the default. */
   String words();
@@ -61,17 +62,22 @@ sealed interface Testbed {
 
     /** Their disks can be made to fail. */
     @Override
-    public ChaosCluster start(int nodes, Path folder) throws InterruptedException {
-      List<String> words = new ArrayList<>();
+    public ChaosCluster start(Scenario scenario, Path folder) throws InterruptedException {
+      // The user's own options come last, so they win.
+      String options =
+          scenario.processors().jvmOption()
+              + " "
+              + System.getenv().getOrDefault(Processors.VARIABLE, "");
+      List<String> words = new ArrayList<>(List.of("env", Processors.VARIABLE + "=" + options));
       if (patch != null) {
-        words.addAll(List.of("env", "ORDINAL_PATCH=" + patch));
+        words.add("ORDINAL_PATCH=" + patch);
       }
       words.addAll(Launcher.ofThisProgram().words());
       words.add("faulty");
       Launcher launcher = new Launcher(words, serverOptions);
       return etcd
-          ? ProcessCluster.startWithEtcd(launcher, nodes, folder)
-          : ProcessCluster.start(launcher, nodes, folder);
+          ? ProcessCluster.startWithEtcd(launcher, scenario.nodes(), folder)
+          : ProcessCluster.start(launcher, scenario.nodes(), folder);
     }
   }
 
@@ -113,8 +119,9 @@ sealed interface Testbed {
     }
 
     @Override
-    public ChaosCluster start(int nodes, Path folder) {
-      return ContainerCluster.start(image, serverOptions, nodes, folder);
+    public ChaosCluster start(Scenario scenario, Path folder) {
+      return ContainerCluster.start(
+          image, serverOptions, scenario.processors(), scenario.nodes(), folder);
     }
   }
 }

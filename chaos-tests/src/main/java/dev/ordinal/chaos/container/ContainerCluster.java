@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.Network;
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -29,24 +30,26 @@ public final class ContainerCluster implements ChaosCluster {
 
   private final Topology topology;
   private final String image;
+  private final Processors processors;
   private final List<ContainerMachine> machines = new CopyOnWriteArrayList<>();
 
   private final EndedOnce end = EndedOnce.by(this::end);
 
-  private ContainerCluster(Topology topology, String image) {
+  private ContainerCluster(Topology topology, String image, Processors processors) {
     this.topology = topology;
     this.image = image;
+    this.processors = processors;
   }
 
   /**
    * Starts a new store, and waits until it has a leader.
    *
    * @param image the engine has it, and its entry point is {@code ordinal}
-   * @param serverOptions what replicas are told beside who they are
+   * @param serverOptions extra server options
    * @param folder for the disks and what replicas say, empty or not there yet
    */
   public static ContainerCluster start(
-      String image, List<String> serverOptions, int nodes, Path folder) {
+      String image, List<String> serverOptions, Processors processors, int nodes, Path folder) {
     String subnet = drawSubnet();
     var bridge =
         org.testcontainers.containers.Network.builder()
@@ -58,7 +61,7 @@ public final class ContainerCluster implements ChaosCluster {
         new Topology(
             folder.toAbsolutePath(), bridge, subnet, serverOptions, nodes, new PacketNetwork());
     topology.network().add(Network.CLIENTS, new ThisMachine(topology.gateway()));
-    ContainerCluster cluster = new ContainerCluster(topology, image);
+    ContainerCluster cluster = new ContainerCluster(topology, image, processors);
     try {
       UUID identity = UUID.randomUUID();
       for (int node = 1; node <= nodes; node++) {
@@ -92,7 +95,8 @@ public final class ContainerCluster implements ChaosCluster {
 
   private ContainerMachine add(int node) {
     ContainerMachine machine =
-        new ContainerMachine(node, topology, new ContainerSpec(image, topology.ip(node), Map.of()));
+        new ContainerMachine(
+            node, topology, new ContainerSpec(image, topology.ip(node), Map.of(), processors));
     machines.add(machine);
     return machine;
   }
@@ -142,7 +146,7 @@ public final class ContainerCluster implements ChaosCluster {
     }
   }
 
-  /** One that cannot be ended must not keep the others. */
+  /** Continues if one container fails to stop. */
   private static void close(ContainerMachine machine) {
     try {
       machine.close();

@@ -12,6 +12,7 @@ import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.RestartPolicy;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordinal.chaos.cluster.Machine;
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.local.HostCommand;
 import dev.ordinal.server.files.Folders;
 import java.io.IOException;
@@ -75,6 +76,7 @@ public final class ContainerMachine implements Machine, PacketNetwork.Host, Auto
         .withNetwork(topology.bridge())
         .withNetworkAliases(Topology.name(node))
         .withEnv(next.environment())
+        .withEnv(Processors.VARIABLE, next.processors().jvmOption())
         .withCommand(
             topology.server(node, next.ip(), DISK + "/" + Topology.DATA).toArray(String[]::new))
         .withCreateContainerCmdModifier(command -> complete(command, next));

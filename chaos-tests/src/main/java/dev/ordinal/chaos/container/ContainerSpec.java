@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.container;
 
+import dev.ordinal.chaos.cluster.Processors;
 import java.util.Map;
 
 /**
@@ -9,20 +10,21 @@ import java.util.Map;
  * @param ip its address in the network of the containers
  * @param environment variables, by name
  */
-record ContainerSpec(String image, String ip, Map<String, String> environment) {
+record ContainerSpec(
+    String image, String ip, Map<String, String> environment, Processors processors) {
   ContainerSpec {
     environment = Map.copyOf(environment);
   }
 
   ContainerSpec of(String otherImage) {
-    return new ContainerSpec(otherImage, ip, environment);
+    return new ContainerSpec(otherImage, ip, environment, processors);
   }
 
   ContainerSpec at(String otherIp) {
-    return new ContainerSpec(image, otherIp, environment);
+    return new ContainerSpec(image, otherIp, environment, processors);
   }
 
   ContainerSpec in(Map<String, String> otherEnvironment) {
-    return new ContainerSpec(image, ip, otherEnvironment);
+    return new ContainerSpec(image, ip, otherEnvironment, processors);
   }
 }

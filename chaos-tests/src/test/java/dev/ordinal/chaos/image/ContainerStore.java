@@ -2,6 +2,7 @@ package dev.ordinal.chaos.image;
 
 import com.github.dockerjava.api.model.Network.Ipam;
 import com.github.dockerjava.api.model.VolumesFrom;
+import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.local.Ports;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +93,7 @@ final class ContainerStore implements AutoCloseable {
             .withCommand(
                 "server --dir /data --node %d --listen-peers 0.0.0.0:%s".formatted(node, PEER_PORT)
                     + " --listen-clients 0.0.0.0:7001")
+            .withEnv(Processors.VARIABLE, Processors.FOUR.jvmOption())
             .withNetwork(network)
             .withNetworkAliases(name(node))
             .withCreateContainerCmdModifier(command ->

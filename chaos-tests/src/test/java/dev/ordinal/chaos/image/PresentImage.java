@@ -49,7 +49,7 @@ final class PresentImage {
   }
 
   private static String folder(Path jar) {
-    return jar.getFileName().toString().startsWith("chaos-tests") ? LABORATORY : LIBRARIES;
+    return jar.getFileName().toString().contains("chaos-tests") ? LABORATORY : LIBRARIES;
   }
 
   /** Packs {@code MODULE/target/classes} as {@code MODULE.jar}. */

@@ -104,8 +104,13 @@ final class ReplayQueues {
   }
 
   private static String finding(Point point, Seconds waits) {
-    return "%s: %,d of %,d tasks wait; 99 %% of all tasks wait at most %,.0f s"
-        .formatted(point, waits.delayed(), waits.jobs(), waits.p99());
+    return String.format(
+        Locale.ROOT,
+        "%s: %,d of %,d tasks wait; 99 %% of all tasks wait at most %,.0f s",
+        point,
+        waits.delayed(),
+        waits.jobs(),
+        waits.p99());
   }
 
   private static ReportTable table(Map<Point, List<Seconds>> runs) {

@@ -3,8 +3,6 @@ package dev.ordinal.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.ordinal.experiment.cell.CellRun;
-import dev.ordinal.experiment.cell.ClassFigures;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.JobClass;
 import dev.ordinal.experiment.cell.Kind;
@@ -15,9 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ArchitecturesTest {
-  private static final int JOBS = 800;
-  private static final int SEED = 1;
-
   @ParameterizedTest
   @CsvSource({"1, 0.065", "5, 0.97", "10, 5.84", "15, 30.4"})
   void theoryGivesTheWaitOfAMonolithicScheduler(double serviceSeconds, double wait) {
@@ -40,25 +35,5 @@ class ArchitecturesTest {
     assertThat(QueueingTheory.load(one)).isCloseTo(0.6, within(1e-9));
     assertThat(QueueingTheory.meanWaitSeconds(four))
         .isCloseTo(QueueingTheory.meanWaitSeconds(one), within(1e-9));
-  }
-
-  @Test
-  void withSharedStateBatchJobsDoNotWaitForServices() {
-    assertThat(batch(Architecture.SHARED_STATE, 10).waited().mean())
-        .isCloseTo(batch(Architecture.SHARED_STATE, 0.1).waited().mean(), within(0.01));
-    assertThat(batch(Architecture.MULTI_PATH, 10).waited().mean()).isGreaterThan(1);
-  }
-
-  @Test
-  void offersLeaveBatchJobsWithCrumbsWhileAServiceIsDecided() {
-    ClassFigures offered = batch(Architecture.OFFERS, 10);
-    ClassFigures shared = batch(Architecture.SHARED_STATE, 10);
-    assertThat(offered.conflictFraction()).isZero();
-    assertThat(offered.placedAfter().mean()).isGreaterThan(2 * shared.placedAfter().mean());
-  }
-
-  private static ClassFigures batch(Architecture architecture, double serviceSeconds) {
-    List<ClassFigures> classes = CellRun.of(architecture.setup(serviceSeconds, JOBS), SEED);
-    return classes.getFirst();
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordinal.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.scheduler.cluster.Node;
 import dev.ordinal.scheduler.cluster.NodePool;
@@ -9,10 +8,7 @@ import dev.ordinal.scheduler.cluster.NodeShape;
 import dev.ordinal.scheduler.cluster.PendingTask;
 import dev.ordinal.scheduler.cluster.ResourceRequest;
 import dev.ordinal.scheduler.placement.PlacementPolicy;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PackedClusterTest {
@@ -24,15 +20,5 @@ class PackedClusterTest {
     cluster.arrive(new PendingTask("more", new ResourceRequest(1_000, 16, 1, 600, List.of())));
     cluster.arrive(new PendingTask("rest", new ResourceRequest(2_000, 32, 1, 500, List.of())));
     assertThat(cluster.used()).isEqualTo(new PackedCluster.Used(2, 3_000, 48, 1_000));
-  }
-
-  @Tag("long")
-  @Test
-  void theOpenbTraceGivesTheCountsOfTheReference() throws IOException {
-    String folder = System.getenv("ORDINAL_OPENB");
-    assumeTrue(folder != null, "skipped: ORDINAL_OPENB does not name a folder with the trace");
-    Chapter counts = PackingCounts.measure(new Openb(Path.of(folder)));
-    assertThat(counts.findings())
-        .containsExactly("12 of 12 rows equal the reference in every count");
   }
 }

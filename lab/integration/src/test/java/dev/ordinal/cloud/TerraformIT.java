@@ -10,20 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OpenTofu with the AWS provider manages services, by {@code lab/terraform/run.sh}. */
-@Tag("long")
 @EnabledIf(
     value = "isHere",
     disabledReason = "skipped: set TOFU and TOFU_PLUGINS, see lab/terraform/README.md")
+@Tag("terraform")
 class TerraformIT {
-  private static final Path RUN = Path.of("..", "..", "lab", "terraform", "run.sh");
+  private static final Path CONFIGURATIONS = Path.of("..", "terraform");
+  private static final String SHORT_FORM = "worker";
   private static final ServiceScheduler.Pace AT_ONCE =
       new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
 
@@ -36,8 +36,25 @@ class TerraformIT {
   }
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void aConfigurationIsAppliedChangedImportedAndDestroyed() throws Exception {
+    run(List.of(SHORT_FORM));
+  }
+
+  @Test
+  @Tag("long")
+  void allOtherConfigurationsAreToo() throws Exception {
+    try (Stream<Path> entries = Files.list(CONFIGURATIONS)) {
+      run(
+          entries
+              .filter(entry -> Files.exists(entry.resolve("main.tf")))
+              .map(entry -> entry.getFileName().toString())
+              .filter(name -> !name.equals(SHORT_FORM))
+              .sorted()
+              .toList());
+    }
+  }
+
+  private void run(List<String> configurations) throws Exception {
     try (TestManager manager = TestManager.start(folder);
         Fleet fleet = new Fleet("default", List.of(manager.port()));
         ServiceScheduler _ =
@@ -49,9 +66,10 @@ class TerraformIT {
       fleet.awaitConnected(ecs);
       Path output = folder.resolve("output");
       ProcessBuilder command =
-          new ProcessBuilder(RUN.toString(), "worker")
+          new ProcessBuilder(CONFIGURATIONS.resolve("run.sh").toString())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile());
+      command.command().addAll(configurations);
       command.environment().put("ENDPOINT", "http://127.0.0.1:" + manager.port());
       Process run = command.start();
       try {

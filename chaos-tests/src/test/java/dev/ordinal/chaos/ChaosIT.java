@@ -1,0 +1,116 @@
+package dev.ordinal.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.chaos.campaign.ChaosRun;
+import dev.ordinal.chaos.campaign.RunResult;
+import dev.ordinal.chaos.campaign.Scenario;
+import dev.ordinal.chaos.cluster.ChaosCluster;
+import dev.ordinal.chaos.cluster.ProcessCluster;
+import dev.ordinal.chaos.fault.Fault;
+import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.local.Launcher;
+import dev.ordinal.local.LocalTls;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Real replicas keep every promise while they are hurt: a short campaign of {@code ./ordinal
+ * chaos}, judged in three ways. Half of the seeds are even, so their replicas see four processors.
+ */
+@Tag("chaos")
+class ChaosIT {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
+
+  @Test
+  void everyPromiseIsKeptWhileAFewClientsCommit(TestInfo test) throws Exception {
+    run(Seed.of(2, test), "kill-leader,cut-leader", 3, 1);
+  }
+
+  @Tag("long")
+  @Tag("alone")
+  @Test
+  void everyPromiseIsKeptWithMutualTlsAndRoles(TestInfo test) throws Exception {
+    Seed seed = Seed.of(4, test);
+    Launcher encrypted =
+        LocalTls.switchOn(Servers.faultyLauncher(seed.processors()), folder.resolve("certs"));
+    try (ChaosCluster cluster = ProcessCluster.start(encrypted, 3, folder)) {
+      giveRights(cluster.addresses());
+      run(seed, cluster, "kill-leader,cut-leader,break-connections,lose-disk", 3, 1);
+    } finally {
+      System.clearProperty(TlsSettings.CERTIFICATE);
+    }
+  }
+
+  @Tag("etcd")
+  @Tag("alone")
+  @Test
+  void everyPromiseIsKeptThroughEtcdsApi(TestInfo test) throws Exception {
+    Seed seed = Seed.of(1, test);
+    try (ChaosCluster cluster =
+        ProcessCluster.startWithEtcd(Servers.faultyLauncher(seed.processors()), 3, folder)) {
+      run(seed, cluster, "kill-leader,cut-leader", 4, 1);
+    }
+  }
+
+  /** To whoever has the certificate of this process. */
+  private static void giveRights(List<String> addresses) {
+    try (OrdinalClient client = OrdinalClient.builder(addresses).build()) {
+      String identity = client.access().rules().identity();
+      var _ =
+          client
+              .access()
+              .change(
+                  List.of(
+                      new AccessRule.Grant("root", AccessRule.Right.ADMIN, null),
+                      new AccessRule.Member("root", identity),
+                      new AccessRule.Enforced()),
+                  List.of());
+    }
+  }
+
+  @Tag("long")
+  @Tag("alone")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "5 | kill-leader,kill-follower,kill-majority,kill-all",
+        "6 | pause-leader,cut-leader,deaf-leader,mute-leader,break-connections",
+        "7 | rot-lock,rot-log,rot-tables,rot-manifest,lose-disk,old-disk,failing-sync",
+        "8 | die-saved,die-superseded,die-checkpointed,die-flushing",
+      })
+  void everyPromiseIsKeptUnder(long seed, String names, TestInfo test) throws Exception {
+    run(Seed.of(seed, test), names, 8, 6);
+  }
+
+  private void run(Seed seed, String names, int clients, int seconds) throws Exception {
+    try (ChaosCluster cluster =
+        ProcessCluster.start(Servers.faultyLauncher(seed.processors()), 3, folder)) {
+      run(seed, cluster, names, clients, seconds);
+    }
+  }
+
+  private void run(Seed seed, ChaosCluster cluster, String names, int clients, int seconds)
+      throws Exception {
+    List<Fault> faults = Stream.of(names.split(",")).map(Faults.ofProcesses()::named).toList();
+    Scenario scenario = new Scenario(seed.value(), 3, clients, seconds, faults);
+    RunResult result = ChaosRun.run(scenario, cluster, System.out::println);
+    assertThat(result.complaints()).as("%s; see %s", seed, folder).isEmpty();
+    assertThat(result.history().operations())
+        .as("the run begins before what it reports")
+        .allMatch(operation -> operation.span().began() - result.beganNanos() >= 0);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.ordinal.chaos.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.simulation.mutants.Mutant;
+import dev.ordinal.simulation.mutants.MutantHunt;
+import dev.ordinal.simulation.mutants.Mutants;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("system")
+class SystemMutantsIT {
+  static List<Mutant> mutants() {
+    return Stream.of("journal.diff", "conditions.diff")
+        .flatMap(file -> Mutants.read(SystemRun.class, file).stream())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void isFound(Mutant mutant) {
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of(".."), SystemCheck.class);
+    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
+    assertThat(hunt.violation())
+        .as("what is wrong within %d seeds", mutant.seedsMax())
+        .isNotEmpty();
+  }
+}

@@ -1,0 +1,18 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A real control plane on three replicas, see lab/kubernetes/README.md. */
+@Tag("kubernetes")
+@Tag("alone")
+class KubernetesIT {
+  @Test
+  void kubernetesRunsOnEtcdsApi() throws Exception {
+    LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
+    assertThat(LabScript.run("lab/kubernetes/kubernetes.sh", "ordinal", "--tls"))
+        .endsWith("24 of 24 hold\n");
+  }
+}

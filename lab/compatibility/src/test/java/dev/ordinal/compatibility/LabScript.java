@@ -1,0 +1,37 @@
+package dev.ordinal.compatibility;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Runs a script of lab/etcd or lab/kubernetes with the built launcher. */
+final class LabScript {
+  private LabScript() {}
+
+  /**
+   * Skips the test if the variable {@code folder} is not set, unless {@code variable} requires it.
+   */
+  static void requireFolder(String folder, String variable) {
+    assumeTrue(
+        System.getenv(folder) != null || "required".equals(System.getenv(variable)),
+        "skipped: " + folder + " does not name the folder of the programs");
+  }
+
+  /**
+   * Returns the output; fails unless the exit code is 0. The script chooses its ports. It gets the
+   * user's environment, which tells Maven and npm their registries.
+   */
+  static String run(String... words) throws IOException, InterruptedException {
+    ProcessBuilder script = Program.of(Page.PROJECT, words);
+    script.command().addFirst("bash");
+    Map<String, String> environment = script.environment();
+    environment.putAll(System.getenv());
+    List.of("PORT", "MEMBERS", "MEMORY", "TMPDIR").forEach(environment::remove);
+    environment.put("LC_ALL", "C.UTF-8");
+    environment.put("JAVA25_HOME", System.getProperty("java.home"));
+    environment.put("ORDINAL_BUILT", "1");
+    return Program.run(0, script);
+  }
+}

@@ -1,0 +1,21 @@
+package dev.ordinal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the seeds that follow those of {@link SweepTest}. */
+@Tag("long")
+@Tag("simulation")
+class SweepIT {
+  private static final int SEEDS = 2_000;
+
+  @Test
+  void everythingRareOccursInThousandsOfRunsAndEveryInvariantHolds() {
+    SweepReport report = Sweep.run(Recipe.seeds(SweepTest.SEEDS + 1, SEEDS), 1, _ -> {});
+    assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
+    assertThat(report.runs()).isEqualTo(SEEDS);
+    assertThat(report.coverage().missing()).isEmpty();
+  }
+}
