@@ -304,13 +304,14 @@ final class ServerCommand implements Callable<Integer> {
   ServerConfig config(JvmMemory jvm) {
     try {
       return new ServerConfig(
-          cluster.node(),
-          addressing(),
-          consensus(),
-          memory(jvm),
-          new ServerConfig.ClientLimits(streamCredit, readThreads, readQueueMax, subscribersMax),
-          encryption.read(),
-          etcd());
+              cluster.node(),
+              addressing(),
+              consensus(),
+              memory(jvm),
+              new ServerConfig.ClientLimits(
+                  streamCredit, readThreads, readQueueMax, subscribersMax),
+              encryption.read())
+          .withEtcd(etcd());
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }
@@ -386,6 +387,6 @@ final class ServerCommand implements Callable<Integer> {
         new Quota(queueCommandsMax, queueBytesMax),
         logBytesMax,
         new ServerConfig.Rates(snapshotRate, scrubRate),
-        threads == null ? Consensus.DEFAULT.threading() : threads);
+        threads);
   }
 }

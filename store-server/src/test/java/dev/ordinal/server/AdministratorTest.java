@@ -19,6 +19,7 @@ import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.wiring.ServerSupervisor;
 import io.grpc.ManagedChannel;
@@ -72,13 +73,7 @@ class AdministratorTest {
 
   private static ServerConfig encrypted(ServerConfig config, Path certificate) {
     Encryption both = new Encryption(new TlsCredentials(TlsSettings.of(certificate)), false);
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
-        config.consensus(),
-        config.memory(),
-        config.clientLimits(),
-        new ServerConfig.Tls(both, both));
+    return Configs.withTls(config, new ServerConfig.Tls(both, both));
   }
 
   /** On every machine, as somebody does who does not know which replica leads. */
@@ -136,7 +131,7 @@ class AdministratorTest {
   void aLostAdministratorIsReplacedOnTheMachineOfTheLeader() {
     assertThat(mayAdminister("carol")).isFalse();
     appoint("carol", false);
-    await().atMost(Duration.ofSeconds(30)).until(() -> mayAdminister("carol"));
+    await().until(() -> mayAdminister("carol"));
   }
 
   @Test
@@ -170,7 +165,9 @@ class AdministratorTest {
             usual.consensus(),
             usual.memory(),
             usual.clientLimits(),
-            ServerConfig.Tls.NONE);
+            ServerConfig.Tls.NONE,
+            usual.etcd(),
+            usual.processors());
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(members.member(1).clients().socketAddress())
             .usePlaintext()

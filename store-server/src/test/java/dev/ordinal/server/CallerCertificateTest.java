@@ -14,6 +14,7 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;
@@ -60,13 +61,7 @@ class CallerCertificateTest {
     var files = TlsSettings.of(dir.resolve("node.pem"));
     var all = new Encryption(new TlsCredentials(files, TlsCredentials.Use.CLIENT_PORT), true);
     var tls = new ServerConfig.Tls(all, Encryption.NONE);
-    return new ServerConfig(
-        usual.node(),
-        usual.addressing(),
-        usual.consensus(),
-        usual.memory(),
-        usual.clientLimits(),
-        tls);
+    return Configs.withTls(usual, tls);
   }
 
   private void switchRulesOn() {

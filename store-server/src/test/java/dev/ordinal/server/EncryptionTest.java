@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -19,6 +20,7 @@ import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -34,10 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.AbstractStringAssert;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,7 +69,7 @@ class EncryptionTest {
             "--require-tls");
     System.clearProperty(TlsSettings.CERTIFICATE);
     ServerConfig.Tls tls = options.read();
-    cluster = TestCluster.start(dir.resolve("shared"), 2, config -> encrypted(config, tls));
+    cluster = TestCluster.start(dir.resolve("shared"), 2, config -> Configs.withTls(config, tls));
   }
 
   @AfterAll
@@ -92,35 +92,36 @@ class EncryptionTest {
     return new ServerConfig.Tls(all, all);
   }
 
-  private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
-        config.consensus(),
-        config.memory(),
-        config.clientLimits(),
-        tls);
-  }
-
   private static OrdinalClient client(TestCluster cluster, @Nullable Path certificate) {
-    return client(cluster.addresses(), certificate);
+    return builder(cluster.addresses(), certificate).build();
   }
 
-  private static OrdinalClient client(List<String> addresses, @Nullable Path certificate) {
+  private static ClientBuilder builder(List<String> addresses, @Nullable Path certificate) {
     return OrdinalClient.builder(addresses)
-        .tls(certificate == null ? null : TlsSettings.of(certificate))
-        .readTimeout(Duration.ofSeconds(6))
-        .build();
+        .tls(certificate == null ? null : TlsSettings.of(certificate));
   }
 
-  private static String refusal(TestCluster cluster, @Nullable Path certificate) {
-    return refusal(cluster.addresses(), certificate);
-  }
-
-  private static String refusal(List<String> addresses, @Nullable Path certificate) {
-    try (OrdinalClient client = client(addresses, certificate)) {
-      return String.valueOf(catchThrowable(() -> client.snapshot().get(KEY)));
+  /**
+   * Returns how a read fails, or "null". A refused client tries until its timeout. So the timeout
+   * starts short, and doubles while the failure lacks {@code words}.
+   */
+  private static String refusal(List<String> addresses, @Nullable Path certificate, String words) {
+    Throwable failure = null;
+    for (int millis = 400; millis < 20_000; millis *= 2) {
+      try (OrdinalClient client =
+          builder(addresses, certificate).readTimeout(Duration.ofMillis(millis)).build()) {
+        failure = catchThrowable(() -> client.snapshot().get(KEY));
+      }
+      if (failure == null || failure.toString().contains(words)) {
+        break;
+      }
     }
+    return String.valueOf(failure);
+  }
+
+  private static AbstractStringAssert<?> assertRefused(
+      List<String> addresses, @Nullable Path certificate, String words) {
+    return assertThat(refusal(addresses, certificate, words)).contains(words);
   }
 
   /** Each replica in turn, while a client that knows nothing of it goes on. */
@@ -133,11 +134,11 @@ class EncryptionTest {
                 dir.resolve("store"),
                 3,
                 config ->
-                    encrypted(
+                    Configs.withTls(
                         config,
                         present.getOrDefault(config.node().number(), ServerConfig.Tls.NONE)));
         OrdinalClient client = client(switched, null)) {
-      assertThat(refusal(switched, certificate)).contains("it does not speak TLS");
+      assertRefused(switched.addresses(), certificate, "it does not speak TLS");
       for (int node : switched.members().nodes()) {
         switched.stop(node);
         present.put(node, with(certificate, false));
@@ -156,7 +157,7 @@ class EncryptionTest {
   }
 
   @Test
-  void whoCannotConnectIsToldWhatToDo() throws Exception {
+  void whoCannotConnectIsToldWhatToDo() {
     Path alice = certificate(ALICE, DAY);
     try (OrdinalClient client = client(cluster, alice)) {
       assertThat(client.commit(PUT)).isInstanceOf(Outcome.Committed.class);
@@ -164,24 +165,21 @@ class EncryptionTest {
     Path stranger = certificate("others", ALICE, DAY);
     // It leads to loopback, and is in no certificate.
     String unnamed = "0.0.0.0:" + cluster.members().member(1).clients().port();
-    // Each tries until its time is over.
-    try (ExecutorService clients = Executors.newCachedThreadPool()) {
-      Future<String> plain = clients.submit(() -> refusal(cluster, null));
-      Future<String> untrusted = clients.submit(() -> refusal(cluster, stranger));
-      Future<String> misled = clients.submit(() -> refusal(List.of(unnamed), alice));
-
-      assertThat(plain.get()).contains("takes only TLS", "--tls-cert").doesNotContain("GOAWAY");
-      assertThat(untrusted.get()).contains("signed by nobody who is trusted here");
-      assertThat(misled.get()).contains("its certificate is for other hosts");
-    }
+    assertRefused(cluster.addresses(), null, "takes only TLS")
+        .contains("--tls-cert")
+        .doesNotContain("GOAWAY");
+    assertRefused(cluster.addresses(), stranger, "signed by nobody who is trusted here");
+    assertRefused(List.of(unnamed), alice, "its certificate is for other hosts");
   }
 
   @Test
   void aPortThatClosesWhileTlsBeginsIsCalledThat() throws IOException {
     try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> closeAllThatComeTo(port));
-      assertThat(refusal(List.of("127.0.0.1:" + port.getLocalPort()), certificate(ALICE, DAY)))
-          .contains("it closed the connection while TLS began")
+      assertRefused(
+              List.of("127.0.0.1:" + port.getLocalPort()),
+              certificate(ALICE, DAY),
+              "it closed the connection while TLS began")
           .doesNotContain("Pipeline");
     }
   }
@@ -259,7 +257,7 @@ class EncryptionTest {
         .atMost(Duration.ofMinutes(2))
         .until(() -> {
           assertThat(client.commit(PUT)).isInstanceOf(Outcome.Committed.class);
-          return refusal(cluster, certificate).contains(words);
+          return refusal(cluster.addresses(), certificate, words).contains(words);
         });
   }
 }

@@ -30,6 +30,7 @@ import dev.ordinal.server.data.TrustedNodes;
 import dev.ordinal.server.files.Folders;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.wiring.ServerSupervisor;
@@ -55,7 +56,9 @@ class NodeAdmissionTest {
   private static final Transaction PUT =
       Transaction.blind().put(Key.of("private"), Value.of("v")).build();
 
-  private final ForeignCertificate root = ForeignCertificate.authority("CN=root");
+  private static final ForeignCertificate ROOT = ForeignCertificate.authority("CN=root");
+  private static final Map<String, ForeignCertificate> ISSUED = new ConcurrentHashMap<>();
+
   private final Map<Integer, ServerConfig.Tls> tls = new ConcurrentHashMap<>();
   private final List<ServerSupervisor> joined = new ArrayList<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
@@ -240,20 +243,20 @@ class NodeAdmissionTest {
     int node = cluster.aFollower();
     cluster.stop(node);
     Path file = dir.resolve("unfit.pem");
-    tls.put(node, tls(ForeignCertificate.of("CN=a").signedBy(root).write(file)));
+    tls.put(node, tls(ForeignCertificate.of("CN=a").signedBy(ROOT).write(file)));
     assertThatThrownBy(() -> cluster.start(node))
         .isInstanceOf(ConfigRefused.class)
         .hasMessageContaining("--tls-ca FILE");
 
     var serverOnly = ForeignCertificate.of("CN=a").only(KeyPurposeId.id_kp_serverAuth);
-    tls.put(node, tls(serverOnly.signedBy(root).write(file, root)));
+    tls.put(node, tls(serverOnly.signedBy(ROOT).write(file, ROOT)));
     assertThatThrownBy(() -> cluster.start(node)).hasMessageContaining("clientAuth");
   }
 
   private TlsSettings certificate(String name) {
-    return ForeignCertificate.of("CN=" + name)
-        .signedBy(root)
-        .write(dir.resolve(name + ".pem"), root);
+    return ISSUED
+        .computeIfAbsent(name, _ -> ForeignCertificate.of("CN=" + name).signedBy(ROOT))
+        .write(dir.resolve(name + ".pem"), ROOT);
   }
 
   private ServerConfig.Tls named(String name) {
@@ -268,13 +271,7 @@ class NodeAdmissionTest {
 
   private ServerConfig encrypted(ServerConfig usual) {
     ServerConfig.Tls own = tls.getOrDefault(usual.node().number(), usual.tls());
-    return new ServerConfig(
-        usual.node(),
-        usual.addressing(),
-        usual.consensus(),
-        usual.memory(),
-        usual.clientLimits(),
-        own);
+    return Configs.withTls(usual, own);
   }
 
   /** It asks a follower, and must find the leader although it is not admitted. */
@@ -288,7 +285,14 @@ class NodeAdmissionTest {
     var self = new ServerConfig.Node(folder, node, cluster.id());
     var config =
         new ServerConfig(
-            self, place, usual.consensus(), usual.memory(), usual.clientLimits(), named(name));
+            self,
+            place,
+            usual.consensus(),
+            usual.memory(),
+            usual.clientLimits(),
+            named(name),
+            usual.etcd(),
+            usual.processors());
     joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }

@@ -16,6 +16,7 @@ import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
 import java.io.IOException;
@@ -77,7 +78,7 @@ class RenewalTest {
   @EnumSource
   void aRenewedProofIsShown(Proof proof) {
     Renewed alice = Objects.requireNonNull(renewed.get(proof));
-    await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(alice.expired()));
+    await().until(() -> Instant.now().isAfter(alice.expired()));
 
     assertThat(alice.client().snapshot().get(KEY)).isPresent();
     OrderId last = alice.client().commit(PUT).orThrow().order();
@@ -89,23 +90,14 @@ class RenewalTest {
     Path node = issue(certs, new CertificateSubject.Node(List.of("127.0.0.1")), DAY);
     Encryption tls = new Encryption(new TlsCredentials(TlsSettings.of(node)), true);
     TestCluster cluster =
-        TestCluster.start(folder, 1, config -> encrypted(config, new ServerConfig.Tls(tls, tls)));
+        TestCluster.start(
+            folder, 1, config -> Configs.withTls(config, new ServerConfig.Tls(tls, tls)));
     clusters.add(cluster);
     var _ = AccessChanges.add(cluster.channel(1), AccessChanges.administeredBy("alice"));
     Path alice = issue(certs, ALICE, SHORT);
     ClientBuilder client =
         OrdinalClient.builder(cluster.addresses()).tls(TlsSettings.of(alice)).unary(unary);
     return begin(client, () -> issue(certs, ALICE, DAY));
-  }
-
-  private static ServerConfig encrypted(ServerConfig config, ServerConfig.Tls tls) {
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
-        config.consensus(),
-        config.memory(),
-        config.clientLimits(),
-        tls);
   }
 
   private static Path issue(Path certs, CertificateSubject holder, Duration validity) {

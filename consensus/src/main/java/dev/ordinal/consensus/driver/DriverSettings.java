@@ -18,7 +18,7 @@ public record DriverSettings(
   public static final DriverSettings DEFAULT =
       new DriverSettings(
           Duration.ofMillis(10),
-          Threading.forThisMachine(),
+          Threading.SEPARATE,
           new Quota(4096, 16 << 20),
           new Quota(16_384, 16 << 20),
           1 << 20);
@@ -48,11 +48,6 @@ public record DriverSettings(
     /** As {@link #SEPARATE}: a name that scripts may still use. */
     LOG_FUSED,
     /** As {@link #SEPARATE}: a name that scripts may still use. */
-    FUSED;
-
-    /** On one or two processors, passing work to another thread costs more than it gains. */
-    public static Threading forThisMachine() {
-      return Runtime.getRuntime().availableProcessors() <= 2 ? PEER_FUSED : SEPARATE;
-    }
+    FUSED
   }
 }

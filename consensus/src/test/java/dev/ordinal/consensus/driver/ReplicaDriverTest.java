@@ -12,7 +12,6 @@ import dev.ordinal.consensus.log.MemoryLog;
 import dev.ordinal.consensus.log.RocksLog;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -41,8 +40,9 @@ class ReplicaDriverTest {
     }
   }
 
-  @Test
-  void everyReplicaSurvivesARestartFromItsLog() {
+  @ParameterizedTest
+  @EnumSource(names = {"SEPARATE", "PEER_FUSED"})
+  void everyReplicaSurvivesARestartFromItsLog(Threading threading) {
     for (int member : Cluster.MEMBERS) {
       DataDirectory.format(
           dir(member),
@@ -50,7 +50,9 @@ class ReplicaDriverTest {
           Cluster.CONFIGURATION);
     }
     try (Cluster cluster =
-        new Cluster(member -> RocksLog.open(dir(member)), DriverSettings.DEFAULT)) {
+        new Cluster(
+            member -> RocksLog.open(dir(member)),
+            DriverSettings.DEFAULT.withThreading(threading))) {
       int committed = 0;
       for (int member : Cluster.MEMBERS) {
         cluster.commit(cluster.awaitLeader(), committed, 500, 50);
@@ -87,9 +89,7 @@ class ReplicaDriverTest {
         for (int member : Cluster.MEMBERS) {
           RequestAnswer.ReadableAt readable =
               (RequestAnswer.ReadableAt) cluster.read(member).join();
-          await()
-              .pollDelay(Duration.ZERO)
-              .until(() -> cluster.machine(member).applied().slot() >= readable.slot());
+          await().until(() -> cluster.machine(member).applied().slot() >= readable.slot());
           assertThat(cluster.machine(member).size()).isEqualTo(round);
         }
       }

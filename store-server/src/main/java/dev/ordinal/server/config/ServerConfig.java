@@ -5,6 +5,7 @@ import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.consensus.driver.DriverSettings;
+import dev.ordinal.consensus.driver.DriverSettings.Threading;
 import dev.ordinal.server.net.EventLoops;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param addressing its addresses, and those to join through
  * @param consensus the timing, queues and threads of consensus
  * @param etcd null if it does not serve etcd's API
+ * @param processors the number of processors that it plans its threads for
  */
 public record ServerConfig(
     Node node,
@@ -27,14 +29,15 @@ public record ServerConfig(
     MemoryPlan memory,
     ClientLimits clientLimits,
     Tls tls,
-    @Nullable EtcdSettings etcd) {
+    @Nullable EtcdSettings etcd,
+    int processors) {
   /** Throws {@link IllegalArgumentException} if the consensus settings are inconsistent. */
   public ServerConfig {
     var _ = consensus.settings();
-    var _ = consensus.driver();
+    var _ = consensus.driver(processors);
   }
 
-  /** A server without etcd's API. */
+  /** A server without etcd's API, for the processors of this machine. */
   public ServerConfig(
       Node node,
       Addressing addressing,
@@ -42,12 +45,46 @@ public record ServerConfig(
       MemoryPlan memory,
       ClientLimits clientLimits,
       Tls tls) {
-    this(node, addressing, consensus, memory, clientLimits, tls, null);
+    this(
+        node,
+        addressing,
+        consensus,
+        memory,
+        clientLimits,
+        tls,
+        null,
+        Runtime.getRuntime().availableProcessors());
   }
 
   /** The same server, which also serves etcd's API. */
   public ServerConfig withEtcd(@Nullable EtcdSettings settings) {
-    return new ServerConfig(node, addressing, consensus, memory, clientLimits, tls, settings);
+    return new ServerConfig(
+        node, addressing, consensus, memory, clientLimits, tls, settings, processors);
+  }
+
+  /** The same server, with the threads of a machine that has {@code count} processors. */
+  public ServerConfig withProcessors(int count) {
+    return new ServerConfig(node, addressing, consensus, memory, clientLimits, tls, etcd, count);
+  }
+
+  /** The settings of the consensus driver. */
+  public DriverSettings driver() {
+    return consensus.driver(processors);
+  }
+
+  /** The number of event loops for clients. */
+  public int clientThreads() {
+    return memory.clientThreads(processors);
+  }
+
+  /** Whether peers use the event loop of the clients. */
+  public boolean sharesEventLoop() {
+    return sharesThreads(processors);
+  }
+
+  /** On one or two processors, passing work to another thread costs more than it gains. */
+  private static boolean sharesThreads(int processors) {
+    return processors <= 2;
   }
 
   /** Starts event loops that dial peers with this source address and TLS. */
@@ -74,6 +111,7 @@ public record ServerConfig(
    * @param queue the limit for commands that wait to be logged
    * @param logBytesMax the log that is kept for lagging members
    * @param rates the rate limits of background work
+   * @param threading null lets the number of processors decide
    */
   public record Consensus(
       Duration tick,
@@ -81,7 +119,7 @@ public record ServerConfig(
       Quota queue,
       long logBytesMax,
       Rates rates,
-      DriverSettings.Threading threading) {
+      @Nullable Threading threading) {
     public static final Consensus DEFAULT =
         new Consensus(
             DriverSettings.DEFAULT.tick(),
@@ -89,7 +127,7 @@ public record ServerConfig(
             Settings.DEFAULT.queue(),
             Settings.DEFAULT.logBytesMax(),
             Rates.DEFAULT,
-            DriverSettings.DEFAULT.threading());
+            null);
 
     public Settings settings() {
       Settings base = Settings.DEFAULT;
@@ -105,10 +143,15 @@ public record ServerConfig(
           logBytesMax);
     }
 
-    public DriverSettings driver() {
+    private DriverSettings driver(int processors) {
+      Threading usual = sharesThreads(processors) ? Threading.PEER_FUSED : Threading.SEPARATE;
       DriverSettings base = DriverSettings.DEFAULT;
       return new DriverSettings(
-          tick, threading, base.messages(), base.requests(), base.catchUpBytesMax());
+          tick,
+          threading == null ? usual : threading,
+          base.messages(),
+          base.requests(),
+          base.catchUpBytesMax());
     }
   }
 

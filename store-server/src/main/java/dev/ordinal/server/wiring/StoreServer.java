@@ -138,7 +138,7 @@ public final class StoreServer implements AutoCloseable {
       metrics.certificate("clients", config.tls().clients());
       metrics.certificate("peers", config.tls().peers());
       endpoint = endpoint(endpoints.metrics());
-      loops = opened(config.loops("clients", clientThreads()));
+      loops = opened(config.loops("clients", config.clientThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.memory().clients()));
       ClientServices.Threads threads = threads();
       access = new Authorizer(folder.journal(), this::nodesLacking);
@@ -176,6 +176,7 @@ public final class StoreServer implements AutoCloseable {
         .addKeyValue("node", config.node().number())
         .addKeyValue("cluster", folder.identity().clusterId())
         .addKeyValue("order", folder.journal().head().order().order())
+        .addKeyValue("processors", config.processors())
         .log("serving");
   }
 
@@ -304,10 +305,7 @@ public final class StoreServer implements AutoCloseable {
         this::applied,
         (applier, answers) ->
             ReplicaDriver.start(
-                member,
-                folder.recovered(),
-                surroundings(applier, answers),
-                config.consensus().driver()));
+                member, folder.recovered(), surroundings(applier, answers), config.driver()));
   }
 
   private Settings consensusSettings() {
@@ -329,7 +327,9 @@ public final class StoreServer implements AutoCloseable {
   private ClientServices.Threads threads() {
     ServerConfig.ClientLimits limits = config.clientLimits();
     ReadPool pool = opened(new ReadPool(limits.readThreads(), limits.readQueueMax(), outbound));
-    FeedThread feed = opened(new FeedThread(limits.subscribersMax(), outbound, this::failed));
+    FeedThread feed =
+        opened(
+            new FeedThread(limits.subscribersMax(), config.processors(), outbound, this::failed));
     return new ClientServices.Threads(pool, feed, loops.timer(), this::failed);
   }
 
@@ -370,15 +370,8 @@ public final class StoreServer implements AutoCloseable {
     return port;
   }
 
-  private int clientThreads() {
-    return config.memory().clientThreads(Runtime.getRuntime().availableProcessors());
-  }
-
-  /** On one or two processors, a hand-over between clients' and peers' threads would cost more. */
   private EventLoops peerLoops() {
-    return Runtime.getRuntime().availableProcessors() <= 2
-        ? loops
-        : opened(config.loops("peers", 1));
+    return config.sharesEventLoop() ? loops : opened(config.loops("peers", 1));
   }
 
   /** The address of the client port. */

@@ -28,13 +28,13 @@ import dev.ordinal.proto.etcd.WatchResponse;
 import dev.ordinal.server.auth.IdentityQuotas;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -81,13 +81,7 @@ class EtcdAccessTest {
   }
 
   private static ServerConfig encrypted(ServerConfig usual, Encryption tls) {
-    return new ServerConfig(
-        usual.node(),
-        usual.addressing(),
-        usual.consensus(),
-        usual.memory(),
-        usual.clientLimits(),
-        new ServerConfig.Tls(tls, tls));
+    return Configs.withTls(usual, new ServerConfig.Tls(tls, tls));
   }
 
   private TlsCredentials credentials(String name) {
@@ -174,9 +168,7 @@ class EtcdAccessTest {
         assertThat(first.next().getCanceled()).isTrue();
         second.create(Watching.under("app/w"));
       }
-      await()
-          .pollInterval(Duration.ofMillis(5))
-          .untilAsserted(() -> second.create(Watching.under("app/w")));
+      await().untilAsserted(() -> second.create(Watching.under("app/w")));
     }
   }
 
@@ -198,9 +190,7 @@ class EtcdAccessTest {
     assertThatThrownBy(() -> locks.lock(lock)).hasMessageContaining("256 subscriptions");
     assertThatThrownBy(() -> ElectionGrpc.newBlockingStub(waiter).observe(name).next())
         .hasMessageContaining("256 subscriptions");
-    await()
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> Etcd.kv(admin).range(Etcd.under("app/lock").build()).getCount() == 1);
+    await().until(() -> Etcd.kv(admin).range(Etcd.under("app/lock").build()).getCount() == 1);
     var _ = Etcd.kv(admin).deleteRange(allUnder("app/lock"));
   }
 

@@ -25,6 +25,7 @@ import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
 import dev.ordinal.server.testing.HeldState;
 import dev.ordinal.server.testing.TestCluster;
@@ -81,13 +82,7 @@ class FollowerAccessTest {
   }
 
   private static ServerConfig encrypted(ServerConfig usual, Encryption tls) {
-    return new ServerConfig(
-        usual.node(),
-        usual.addressing(),
-        usual.consensus(),
-        usual.memory(),
-        usual.clientLimits(),
-        new ServerConfig.Tls(tls, tls));
+    return Configs.withTls(usual, new ServerConfig.Tls(tls, tls));
   }
 
   private TlsCredentials credentials(String name, Path folder) {

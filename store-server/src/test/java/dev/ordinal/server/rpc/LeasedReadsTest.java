@@ -10,6 +10,7 @@ import dev.ordinal.proto.store.v1.Linearizable;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.Set;
@@ -65,12 +66,6 @@ class LeasedReadsTest {
             usual.logBytesMax(),
             usual.rates(),
             usual.threading());
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
-        leased,
-        config.memory(),
-        config.clientLimits(),
-        config.tls());
+    return Configs.withConsensus(config, leased);
   }
 }

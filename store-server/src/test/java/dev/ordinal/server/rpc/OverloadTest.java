@@ -75,7 +75,14 @@ class OverloadTest {
     ServerConfig.ClientLimits door =
         new ServerConfig.ClientLimits(config.clientLimits().streamCredit(), 1, 1, 1);
     return new ServerConfig(
-        config.node(), config.addressing(), narrow, config.memory(), door, config.tls());
+        config.node(),
+        config.addressing(),
+        narrow,
+        config.memory(),
+        door,
+        config.tls(),
+        config.etcd(),
+        config.processors());
   }
 
   @Test

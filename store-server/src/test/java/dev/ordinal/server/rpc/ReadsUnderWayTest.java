@@ -55,7 +55,9 @@ class ReadsUnderWayTest {
         config.consensus(),
         config.memory(),
         narrow,
-        config.tls());
+        config.tls(),
+        config.etcd(),
+        config.processors());
   }
 
   @Test

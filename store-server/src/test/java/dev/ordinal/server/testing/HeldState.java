@@ -15,19 +15,15 @@ public final class HeldState implements Stores {
   /** Gives applying a thread of its own, so that a held replica still serves. */
   public static ServerConfig applyingApart(ServerConfig config) {
     ServerConfig.Consensus usual = config.consensus();
-    return new ServerConfig(
-        config.node(),
-        config.addressing(),
+    return Configs.withConsensus(
+        config,
         new ServerConfig.Consensus(
             usual.tick(),
             usual.timing(),
             usual.queue(),
             usual.logBytesMax(),
             usual.rates(),
-            Threading.SEPARATE),
-        config.memory(),
-        config.clientLimits(),
-        config.tls());
+            Threading.SEPARATE));
   }
 
   public void hold() {

@@ -25,7 +25,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,31 +37,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
-import org.awaitility.Awaitility;
 
 /**
  * Replicas in this process, with real RocksDB under a folder and real gRPC on loopback. {@link
  * #stop} is a graceful stop; what a killed process does is for tests with real processes.
  */
 public final class TestCluster implements AutoCloseable {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
-  }
-
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /** A pause of this process must not cost a leader its place. */
-  private static final ServerConfig.Consensus CALM =
-      new ServerConfig.Consensus(
-          ServerConfig.Consensus.DEFAULT.tick(),
-          new Timing(5, 80, 120, 10, 0),
-          ServerConfig.Consensus.DEFAULT.queue(),
-          ServerConfig.Consensus.DEFAULT.logBytesMax(),
-          ServerConfig.Consensus.DEFAULT.rates(),
-          ServerConfig.Consensus.DEFAULT.threading());
+  private static final Timing CALM = new Timing(5, 80, 120, 10, 0);
+
+  /** A single replica has no rival, so its first election may come sooner. */
+  private static final Timing ALONE = new Timing(5, 11, 120, 10, 0);
 
   private final Path folder;
   private final UUID id = UUID.randomUUID();
+  private final int processors = TestProcessors.ofCallingTest();
   private final Members members;
   private final UnaryOperator<ServerConfig> tuning;
   private final Map<Integer, ServerSupervisor> servers = new TreeMap<>();
@@ -93,6 +83,7 @@ public final class TestCluster implements AutoCloseable {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
       cluster.start(node, stores.apply(node));
     }
+    await().until(cluster::hasElected);
     int _ = cluster.awaitLeader();
     return cluster;
   }
@@ -116,14 +107,15 @@ public final class TestCluster implements AutoCloseable {
   public static UnaryOperator<ServerConfig> keepingLogOf(long bytes) {
     return config -> {
       ServerConfig.Consensus usual = config.consensus();
-      return new ServerConfig(
-          config.node(),
-          config.addressing(),
+      return Configs.withConsensus(
+          config,
           new ServerConfig.Consensus(
-              usual.tick(), usual.timing(), usual.queue(), bytes, usual.rates(), usual.threading()),
-          config.memory(),
-          config.clientLimits(),
-          config.tls());
+              usual.tick(),
+              usual.timing(),
+              usual.queue(),
+              bytes,
+              usual.rates(),
+              usual.threading()));
     };
   }
 
@@ -154,14 +146,23 @@ public final class TestCluster implements AutoCloseable {
 
   /** How replica {@code node} is started. */
   public ServerConfig config(int node) {
+    ServerConfig.Consensus usual = ServerConfig.Consensus.DEFAULT;
+    Timing timing = members.nodes().size() == 1 ? ALONE : CALM;
     return tuning.apply(
         new ServerConfig(
-            new ServerConfig.Node(dir(node), node, id),
-            Addressing.asConfigured(new Addressing.Metrics.At(new HostPort("127.0.0.1", 0))),
-            CALM,
-            MemoryPlan.of(Profile.SMALL),
-            ServerConfig.ClientLimits.DEFAULT,
-            ServerConfig.Tls.NONE));
+                new ServerConfig.Node(dir(node), node, id),
+                Addressing.asConfigured(new Addressing.Metrics.At(new HostPort("127.0.0.1", 0))),
+                new ServerConfig.Consensus(
+                    usual.tick(),
+                    timing,
+                    usual.queue(),
+                    usual.logBytesMax(),
+                    usual.rates(),
+                    usual.threading()),
+                MemoryPlan.of(Profile.SMALL),
+                ServerConfig.ClientLimits.DEFAULT,
+                ServerConfig.Tls.NONE)
+            .withProcessors(processors));
   }
 
   public UUID id() {
@@ -209,7 +210,9 @@ public final class TestCluster implements AutoCloseable {
             usual.consensus(),
             usual.memory(),
             usual.clientLimits(),
-            usual.tls());
+            usual.tls(),
+            usual.etcd(),
+            usual.processors());
     servers.put(node, ServerSupervisor.start(joining, (_, failure) -> failures.add(failure)));
   }
 
@@ -267,13 +270,18 @@ public final class TestCluster implements AutoCloseable {
   public int awaitLeader() {
     int[] leader = {0};
     await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofMillis(10))
         .until(() -> {
           leader[0] = agreedLeader();
           return leader[0] != 0;
         });
     return leader[0];
+  }
+
+  /** Needs no calls, which would cost more than the start while the election timeout runs. */
+  private boolean hasElected() {
+    requireHealthy();
+    return servers.keySet().stream()
+        .allMatch(node -> server(node).replica().consensus().leader() != 0);
   }
 
   private int agreedLeader() {

@@ -20,7 +20,7 @@ public final class FeedThread implements AutoCloseable {
    */
   private static final long MESSAGE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
-  /** The pause grows up to this limit, so that messages take a sixteenth of all processors. */
+  /** The longest delay that {@link #MACHINE_PARTS} may cause. */
   private static final long SPARING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(15);
 
   /**
@@ -31,8 +31,14 @@ public final class FeedThread implements AutoCloseable {
 
   private static final long PROGRESS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private static final long SPARING = 16 / Runtime.getRuntime().availableProcessors();
+  /**
+   * Messages may take about one part in this many of the machine, so that subscribers do not slow
+   * down commits. On p processors that is p/16 of this thread's time, so a pause lasts 16/p times
+   * the cost of its round.
+   */
+  private static final int MACHINE_PARTS = 16;
 
+  private final long pauseFactor;
   private final ConcurrencyLimit admission;
   private final Replies replies;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
@@ -45,7 +51,9 @@ public final class FeedThread implements AutoCloseable {
   private volatile boolean woken;
 
   /** {@code failStop} stops the process at the first storage error. */
-  public FeedThread(int subscribersMax, Outbound outbound, Consumer<RuntimeException> failStop) {
+  public FeedThread(
+      int subscribersMax, int processors, Outbound outbound, Consumer<RuntimeException> failStop) {
+    this.pauseFactor = MACHINE_PARTS / processors;
     this.replies = new Replies(failStop);
     this.admission = new ConcurrencyLimit("subscribers", subscribersMax);
     this.thread = Thread.ofPlatform().name("feed").daemon().start(this::run);
@@ -93,7 +101,7 @@ public final class FeedThread implements AutoCloseable {
       }
       if (messages > 0) {
         long cost = messages * MESSAGE_NANOS;
-        gather(Math.max(cost, Math.min(SPARING * cost, SPARING_NANOS_MAX)));
+        gather(Math.max(cost, Math.min(pauseFactor * cost, SPARING_NANOS_MAX)));
       } else if (areAllGathering()) {
         woken = true; // Commits need not wake the thread.
         LockSupport.parkNanos(this, restNanos);
