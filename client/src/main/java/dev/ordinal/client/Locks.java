@@ -3,6 +3,7 @@ package dev.ordinal.client;
 import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,7 +57,7 @@ final class Locks {
 
   /** Acquires {@code key} once it is free, within {@code timeout}. */
   Acquisition lock(Key key, Lease lease, Duration timeout) {
-    Value own = Value.of("lease %d, lock %s".formatted(lease.id(), unique()));
+    Value own = Value.of(String.format(Locale.ROOT, "lease %d, lock %s", lease.id(), unique()));
     return new Acquisition(lease, List.of(put(key, own, lease)), timeout);
   }
 

@@ -17,6 +17,8 @@ import dev.ordinal.proto.store.v1.Violation;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -205,7 +207,9 @@ final class RpcStatus {
       // gRPC describes the timer of one attempt, which is not the timeout that the user chose.
       text = "no answer in time";
     }
-    if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
+    if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
+      text += ": Connection refused"; // The system translates its own message.
+    } else if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
       text += ": " + cause.getMessage();
     }
     return address.isEmpty() ? text : text + " (" + address + ")";

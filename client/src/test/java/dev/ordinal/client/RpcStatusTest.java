@@ -16,6 +16,7 @@ import dev.ordinal.proto.store.v1.Overloaded;
 import dev.ordinal.proto.store.v1.Retained;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.net.ConnectException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -152,5 +153,12 @@ class RpcStatusTest {
 
   private static Failure.Remedy remedy(Status.Code code, Message... details) {
     return status(code, details).failure("a:1").remedy();
+  }
+
+  @Test
+  void aRefusedConnectionIsNamedInEnglishOnAnySystem() {
+    Status refused =
+        Status.UNAVAILABLE.withCause(new ConnectException("Verbindungsaufbau abgelehnt"));
+    assertThat(new RpcStatus(refused, null).text("a:1")).endsWith("Connection refused (a:1)");
   }
 }

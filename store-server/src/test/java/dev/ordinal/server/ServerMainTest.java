@@ -238,7 +238,8 @@ class ServerMainTest {
                 "--dir",
                 dir(),
                 "--node",
-                "1")
+                "1",
+                "--listen-metrics=off")
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();

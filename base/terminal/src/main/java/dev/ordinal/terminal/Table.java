@@ -4,6 +4,7 @@ import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -126,8 +127,8 @@ public final class Table {
 
   private static String text(Object cell) {
     return switch (cell) {
-      case Long number -> "%,d".formatted(number);
-      case Integer number -> "%,d".formatted(number);
+      case Long number -> String.format(Locale.ROOT, "%,d", number);
+      case Integer number -> String.format(Locale.ROOT, "%,d", number);
       default -> Printable.line(cell.toString());
     };
   }

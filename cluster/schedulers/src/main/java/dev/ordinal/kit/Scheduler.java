@@ -5,6 +5,7 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.SchedulerFigures;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 
 /**
@@ -48,7 +49,8 @@ public final class Scheduler implements AutoCloseable {
 
     /** The ID of the {@code index}th task, from 0, of the wish with this name. */
     public String taskId(String wish, int index) {
-      return TaskTemplate.id("%s/%s/%s/%d".formatted(group(), cluster, wish, index), 0);
+      return TaskTemplate.id(
+          String.format(Locale.ROOT, "%s/%s/%s/%d", group(), cluster, wish, index), 0);
     }
   }
 

@@ -229,7 +229,7 @@ class StateDirectoryTest {
         .isInstanceOfSatisfying(
             StorageFailure.class,
             failure -> assertThat(failure.kind()).isEqualTo(StorageFailure.Kind.STORAGE))
-        .hasMessageContaining("LOCK: Is a directory");
+        .hasMessageContaining("LOCK: ");
   }
 
   private static List<Path> files(Path dir, String suffix) throws IOException {

@@ -95,7 +95,7 @@ class LogsIT {
   @Test
   void followingATaskShowsEachLineOnceAndEndsWithIt() throws Exception {
     Path go = folder.resolve("go");
-    String script = "printf ready; until [ -e %s ]; do sleep 0.05; done; seq 20000".formatted(go);
+    String script = "printf ready; until [ -e '%s' ]; do sleep 0.05; done; seq 20000".formatted(go);
     LogReader reader = cluster.open(of(run("waits", script)).following());
     assertThat(next(reader)).isEqualTo("ready");
     Files.createFile(go);
@@ -130,7 +130,6 @@ class LogsIT {
       cluster.awaitStopped(task);
     }
     await()
-        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() ->
             assertThat(metrics(LoggingCluster.uri(cluster.manager().port())))
                 .contains("ordinal_manager_channels 0", "ordinal_manager_agent_channels 0"));

@@ -236,7 +236,7 @@ class SaveAndRestoreIT {
         .contains("00000000 is damaged", "--base " + (middle - 1));
     assertThat(
             backup("restore", copy, "--to", "latest", "--data", data, "--base", first).endedWith(0))
-        .contains("./ordinal up --data " + data);
+        .containsAnyOf("./ordinal up --data " + data, "./ordinal up --data '" + data + "'");
   }
 
   @Test

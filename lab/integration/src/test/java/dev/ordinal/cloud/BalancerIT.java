@@ -40,8 +40,6 @@ class BalancerIT {
   private static final ServiceScheduler.Pace PACE =
       new ServiceScheduler.Pace(Duration.ZERO, DRAINING);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   /** So many answers in a row tell who there is. */
   private static final int ROUND = 12;
 
@@ -89,7 +87,8 @@ class BalancerIT {
   @Test
   void noRequestIsLostWhileTasksGoAndOthersTakeTheirPlace() throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classes = HttpTask.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    Path classes =
+        Path.of(HttpTask.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     ecs.call(
         "RegisterTaskDefinition",
         """
@@ -104,16 +103,16 @@ class BalancerIT {
         {'serviceName': 'site', 'taskDefinition': 'site', 'desiredCount': 2, 'loadBalancers': [
           {'targetGroupArn': 'web', 'containerName': 'web', 'containerPort': 80}]}
         """);
-    await().atMost(PATIENCE).ignoreExceptions().until(() -> whoAnswers().size() == 2);
+    await().ignoreExceptions().until(() -> whoAnswers().size() == 2);
     SortedSet<String> both = whoAnswers();
 
     // From here on each request must be answered, or this fails.
     ecs.call("UpdateService", "{'service': 'site', 'desiredCount': 1}");
-    await().atMost(PATIENCE).until(() -> whoAnswers().size() == 1 && stopped() == 1);
+    await().until(() -> whoAnswers().size() == 1 && stopped() == 1);
     assertThat(both).containsAll(whoAnswers());
 
     ecs.call("UpdateService", "{'service': 'site', 'desiredCount': 2, 'forceNewDeployment': true}");
-    await().atMost(PATIENCE).until(() -> whoAnswers().size() == 2 && stopped() == 2);
+    await().until(() -> whoAnswers().size() == 2 && stopped() == 2);
     assertThat(whoAnswers()).doesNotContainAnyElementsOf(both);
   }
 

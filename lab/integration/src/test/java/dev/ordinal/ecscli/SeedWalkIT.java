@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,18 +61,24 @@ class SeedWalkIT {
 
   /** Exit code, output and errors of a command line without quotes. */
   private String run(String line) {
+    return run(Stream.of(line.split(" ", -1)));
+  }
+
+  private String run(Stream<String> words) {
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output, true);
     CommandLine command =
         EcsCliMain.commandLine(
             folder.resolve("home"),
             () -> Launcher.ofThisJvm(EcsCliMain.class.getName(), List.of("-Xmx128m")).words());
-    int code = command.setOut(out).setErr(out).execute(line.split(" "));
+    int code = command.setOut(out).setErr(out).execute(words.toArray(String[]::new));
     return code + "\n" + output;
   }
 
   private String project(String line) {
-    return run("compose --file " + compose + " " + line);
+    return run(
+        Stream.concat(
+            Stream.of("compose", "--file", compose.toString()), Stream.of(line.split(" ", -1))));
   }
 
   private static long count(String text, String part) {

@@ -2,9 +2,11 @@ package dev.ordinal.manager.logs;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +47,14 @@ class LogPrinterTest {
             1970-01-01T00:00:00.000Z 0123abcd/db | up\r
             """);
     assertThat(err.toString(ISO_8859_1)).endsWith("ordinal: 0123abcd/db: away \\x1b[2J\n");
+  }
+
+  @Test
+  void aReaderThatHasEndedIsRecognisedInTheLanguageOfTheSystem() throws Exception {
+    Process reader = new ProcessBuilder("head", "-c", "1").start();
+    OutputStream pipe = reader.getOutputStream();
+    IOException broken = catchIOException(() -> pipe.write(new byte[4 << 20]));
+    assertThat(LogPrinter.isBrokenPipe(broken)).isTrue();
+    assertThat(LogPrinter.isBrokenPipe(new IOException("No space left on device"))).isFalse();
   }
 }

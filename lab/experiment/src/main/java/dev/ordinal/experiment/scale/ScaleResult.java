@@ -4,6 +4,7 @@ import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.scheduler.submit.SchedulerReport;
 import dev.ordinal.scheduler.submit.SchedulerReport.Latency;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -72,27 +73,28 @@ record ScaleResult(
             ? "verified: the replicas agree, no instance is over its capacity, and the store holds"
                 + " what the schedulers were told"
             : "NOT VERIFIED:\n  " + String.join("\n  ", faults);
-    return """
-    placed       %,d tasks in %.1f s; %,d found no place
-    rate         %,.0f tasks and %,.0f transactions a second
-    last tenth   %.2f times as fast as the first
-    conflicts    %.2f %% of the tasks that were proposed
-    deciding     %s for each transaction
-    committing   %s
-    memory       %s MiB in the replicas
-    %s\
-    """
-        .formatted(
-            placed,
-            seconds,
-            unplaced,
-            tasksPerSecond,
-            transactionsPerSecond,
-            lastByFirstTenth,
-            100 * conflictFraction,
-            deciding,
-            committing,
-            residentMib.stream().map(String::valueOf).collect(Collectors.joining(", ")),
-            verdict);
+    return String.format(
+        Locale.ROOT,
+        """
+        placed       %,d tasks in %.1f s; %,d found no place
+        rate         %,.0f tasks and %,.0f transactions a second
+        last tenth   %.2f times as fast as the first
+        conflicts    %.2f %% of the tasks that were proposed
+        deciding     %s for each transaction
+        committing   %s
+        memory       %s MiB in the replicas
+        %s\
+        """,
+        placed,
+        seconds,
+        unplaced,
+        tasksPerSecond,
+        transactionsPerSecond,
+        lastByFirstTenth,
+        100 * conflictFraction,
+        deciding,
+        committing,
+        residentMib.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+        verdict);
   }
 }

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -41,9 +43,7 @@ final class StoreWithRules implements AutoCloseable {
     store.awaitLeader();
     // Records have a time only from this level on.
     try (OrdinalClient early = OrdinalClient.builder(store.addresses()).build()) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> "0.3".equals(early.health(address()).orElseThrow().featureLevel()));
+      await().until(() -> "0.3".equals(early.health(address()).orElseThrow().featureLevel()));
     }
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
@@ -93,13 +93,18 @@ final class StoreWithRules implements AutoCloseable {
         .toList();
   }
 
-  /** Runs a verb; {@code words} are separated by spaces. */
+  /** Runs a verb; {@code words} are separated by spaces, except in the path of the folder. */
   Result run(String identity, String words) {
     return run(OrdinalMain.commandLine(), identity, words);
   }
 
   Result backUp(String identity, Path destination) {
     return run(BackupMain.commandLine(), identity, "save " + destination);
+  }
+
+  private String[] split(String words) {
+    Pattern word = Pattern.compile("(?:" + Pattern.quote(folder.toString()) + "|[^ ])+");
+    return word.matcher(words).results().map(MatchResult::group).toArray(String[]::new);
   }
 
   private Result run(CommandLine program, String identity, String words) {
@@ -110,7 +115,7 @@ final class StoreWithRules implements AutoCloseable {
           program
               .setOut(new PrintWriter(text, true))
               .setErr(new PrintWriter(text, true))
-              .execute((words + " --addresses=" + address()).split(" ", -1));
+              .execute(split(words + " --addresses=" + address()));
       return new Result(code, text.toString());
     } finally {
       System.clearProperty(TOKEN_PROPERTY);

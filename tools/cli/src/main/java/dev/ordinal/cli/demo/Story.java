@@ -1,6 +1,7 @@
 package dev.ordinal.cli.demo;
 
 import dev.ordinal.terminal.Screen;
+import java.util.Locale;
 
 /** The demo's narrative for first-time users. Lines have at most 80 characters. */
 final class Story {
@@ -28,11 +29,12 @@ final class Story {
     }
     return String.join(
         System.lineSeparator(),
-        "%s placed %s in %.1f s, without a single lock."
-            .formatted(
-                count(report.schedulers().size(), "scheduler"),
-                count(report.placed(), "task"),
-                report.placingSeconds()),
+        String.format(
+            Locale.ROOT,
+            "%s placed %s in %.1f s, without a single lock.",
+            count(report.schedulers().size(), "scheduler"),
+            count(report.placed(), "task"),
+            report.placingSeconds()),
         otherTimes(report),
         "%s refused, and no node was ever overbooked."
             .formatted(
@@ -45,18 +47,21 @@ final class Story {
                 .formatted(
                     report.unplaced() == 1
                         ? "1 task waits"
-                        : "%,d tasks wait".formatted(report.unplaced())));
+                        : String.format(Locale.ROOT, "%,d tasks wait", report.unplaced())));
   }
 
   private static String otherTimes(DemoReport report) {
-    String setUp = "Setting up the store took another %.1f s".formatted(report.setUpSeconds());
+    String setUp =
+        String.format(
+            Locale.ROOT, "Setting up the store took another %.1f s", report.setUpSeconds());
     return report.electionSeconds() == 0
         ? setUp + "."
-        : "%s, and the election %.1f s.".formatted(setUp, report.electionSeconds());
+        : String.format(
+            Locale.ROOT, "%s, and the election %.1f s.", setUp, report.electionSeconds());
   }
 
   private static String count(long number, String thing) {
     String plural = thing.endsWith("h") ? "es" : "s";
-    return "%,d %s%s".formatted(number, thing, number == 1 ? "" : plural);
+    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : plural);
   }
 }
