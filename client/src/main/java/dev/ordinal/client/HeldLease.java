@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  */
 final class HeldLease implements Lease {
-  /** Keep-alives per time to live. */
-  private static final int KEEP_ALIVES_PER_TTL = 3;
 
   /** A denial that lasts longer is final: a renewed token would have been read by then. */
   private static final long DENIED_NANOS_MAX = Duration.ofMillis(1200).toNanos();
@@ -79,7 +77,7 @@ final class HeldLease implements Lease {
   }
 
   boolean isDue(long nowNanos) {
-    long pause = ttl.toNanos() / KEEP_ALIVES_PER_TTL;
+    long pause = ttl.toNanos() / keeper.keepAlivesPerTtl();
     return keptAlive
         && nowNanos - sentNanos >= (isDenied() ? Math.min(pause, DENIED_NANOS_MAX) : pause);
   }

@@ -40,9 +40,12 @@ final class LeaseKeeper {
   /** Checks per shortest time to live. */
   private static final int LOOKS_PER_TTL = 20;
 
+  private static final int KEEP_ALIVES_PER_TTL = 3;
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Calls calls;
+  private final int keepAlivesPerTtl;
 
   /** Only the loop changes it; other threads read it. */
   private final Map<Long, HeldLease> leases = new ConcurrentHashMap<>();
@@ -61,9 +64,18 @@ final class LeaseKeeper {
   private @Nullable String refusal;
 
   LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls) {
+    this(loop, replicas, calls, KEEP_ALIVES_PER_TTL);
+  }
+
+  LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls, int keepAlivesPerTtl) {
     this.loop = loop;
     this.replicas = replicas;
     this.calls = calls;
+    this.keepAlivesPerTtl = keepAlivesPerTtl;
+  }
+
+  int keepAlivesPerTtl() {
+    return keepAlivesPerTtl;
   }
 
   /** Grants a lease. If the wait fails, a lease that is granted later is revoked. */

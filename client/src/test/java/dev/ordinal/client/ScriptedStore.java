@@ -32,7 +32,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -41,16 +40,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 
 /**
  * One replica's door on loopback, in front of a {@link ModelJournal} that several doors may share.
  * It does what its {@link Script} says with each transaction, and is honest about the rest.
  */
 final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseable {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
-  }
 
   private final ModelJournal journal;
   private final ScriptedLeases leases;

@@ -147,9 +147,7 @@ class HeartbeatDayTest {
     assertThat(head.order().order() - floor).isLessThanOrEqualTo(kept);
     long through = Math.min(floor, head.horizon().order());
     // The past goes by generations, of which the last ones are not over.
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(() -> journal.collection().through() >= through - 2 * POLICY.ordersMax());
+    await().until(() -> journal.collection().through() >= through - 2 * POLICY.ordersMax());
     long collected = journal.collection().through();
     assertThat(versions(journal)).isLessThanOrEqualTo(NODES + head.order().order() - collected);
     long _ = journal.flush();

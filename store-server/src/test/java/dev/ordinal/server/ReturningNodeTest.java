@@ -18,7 +18,6 @@ import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One of three nodes loses what it had on its disk, and is a full member again by itself. */
 class ReturningNodeTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
@@ -69,9 +67,7 @@ class ReturningNodeTest {
       openLog(cluster.dir(victim));
 
       List.of(1, 2, 3).forEach(cluster::start);
-      await()
-          .atMost(PATIENCE)
-          .until(() -> !DataDirectory.identify(cluster.dir(victim)).disk().equals(before));
+      await().until(() -> !DataDirectory.identify(cluster.dir(victim)).disk().equals(before));
       awaitReturn(cluster, victim);
     }
   }
@@ -84,7 +80,7 @@ class ReturningNodeTest {
       for (int node = 1; node <= 3; node++) {
         long _ = cluster.server(node).replica().journal().flush();
       }
-      await().atMost(PATIENCE).until(() -> cluster.status(victim).getLogBase() > 0);
+      await().until(() -> cluster.status(victim).getLogBase() > 0);
       var before = DataDirectory.identify(cluster.dir(victim)).disk();
       cluster.stop(victim);
       Files.delete(cluster.dir(victim).resolve("state").resolve("CURRENT"));
@@ -101,14 +97,13 @@ class ReturningNodeTest {
   private static void awaitReturn(TestCluster cluster, int node) {
     fill(cluster, "after");
     await()
-        .atMost(PATIENCE)
         .until(() -> {
           Configuration now = cluster.server(node).replica().consensus().configuration();
           return now.isVoter(node)
               && now.names(node, DataDirectory.identify(cluster.dir(node)).disk());
         });
     long order = cluster.status(cluster.awaitLeader()).getCurrentOrder();
-    await().atMost(PATIENCE).until(() -> cluster.status(node).getCurrentOrder() >= order);
+    await().until(() -> cluster.status(node).getCurrentOrder() >= order);
     ReadRequest read =
         ReadRequest.newBuilder().addKeys(bytes("before/7")).addKeys(bytes("after/7")).build();
     assertThat(cluster.stub(node).read(read).getRowsList()).hasSize(2);

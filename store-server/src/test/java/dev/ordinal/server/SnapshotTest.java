@@ -11,13 +11,11 @@ import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that comes back too late for the log, over real gRPC and RocksDB. */
 class SnapshotTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
 
@@ -31,7 +29,7 @@ class SnapshotTest {
       cluster.start(late);
 
       long order = cluster.status(leader).getCurrentOrder();
-      await().atMost(PATIENCE).until(() -> cluster.status(late).getCurrentOrder() >= order);
+      await().until(() -> cluster.status(late).getCurrentOrder() >= order);
       StatusReply caughtUp = cluster.status(late);
       assertThat(caughtUp.getLogBase()).isPositive();
       assertThat(caughtUp.getDigest()).isEqualTo(cluster.status(leader).getDigest());
@@ -47,7 +45,7 @@ class SnapshotTest {
       cluster.stop(late);
       cluster.start(late);
       long later = cluster.status(cluster.awaitLeader()).getCurrentOrder();
-      await().atMost(PATIENCE).until(() -> cluster.status(late).getCurrentOrder() >= later);
+      await().until(() -> cluster.status(late).getCurrentOrder() >= later);
     }
   }
 
@@ -57,7 +55,7 @@ class SnapshotTest {
     long before = cluster.status(leader).getAppliedSlot();
     fill(cluster, leader, prefix);
     long _ = cluster.server(leader).replica().journal().flush();
-    await().atMost(PATIENCE).until(() -> cluster.status(leader).getLogBase() > before);
+    await().until(() -> cluster.status(leader).getLogBase() > before);
     return leader;
   }
 

@@ -19,7 +19,6 @@ import dev.ordinal.server.wiring.ServerExit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three members are gone for good, and a person decides that the third goes on. */
 class UnsafeRecoverTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
@@ -44,7 +42,7 @@ class UnsafeRecoverTest {
       int newcomer = survivor % 3 + 1;
       int former = newcomer % 3 + 1;
       long order = cluster.status(cluster.awaitLeader()).getCurrentOrder();
-      await().atMost(PATIENCE).until(() -> cluster.status(survivor).getCurrentOrder() >= order);
+      await().until(() -> cluster.status(survivor).getCurrentOrder() >= order);
       for (int node = 1; node <= 3; node++) {
         cluster.stop(node);
       }
@@ -67,13 +65,13 @@ class UnsafeRecoverTest {
       format(cluster, newcomer, "--history", second.toString());
       cluster.join(newcomer, survivor);
       admit(cluster, survivor, newcomer);
-      await().atMost(PATIENCE).until(() -> cluster.status(newcomer).getCurrentOrder() > order);
+      await().until(() -> cluster.status(newcomer).getCurrentOrder() > order);
       assertThat(rows(cluster, newcomer)).isEqualTo(2);
 
       cluster.start(former);
       write(cluster, survivor, "while one of the former history is back");
       long last = cluster.status(survivor).getCurrentOrder();
-      await().atMost(PATIENCE).until(() -> cluster.status(newcomer).getCurrentOrder() == last);
+      await().until(() -> cluster.status(newcomer).getCurrentOrder() == last);
       assertThat(cluster.status(former).getCurrentOrder()).isLessThanOrEqualTo(order);
     }
   }
@@ -109,7 +107,6 @@ class UnsafeRecoverTest {
     ChangeMembersRequest wish =
         ChangeMembersRequest.newBuilder().setAdd(Add.newBuilder().setNode(newcomer)).build();
     await()
-        .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() ->
             AdminGrpc.newBlockingStub(cluster.channel(leader))

@@ -262,6 +262,7 @@ class RocksLogCrashTest {
     List<String> java = new ArrayList<>();
     java.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     java.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
+    java.add("-XX:TieredStopAtLevel=1");
     java.add("-Djava.io.tmpdir=" + temporary);
     java.addAll(List.of("-cp", System.getProperty("java.class.path")));
     java.addAll(List.of(GroupWriter.class.getName(), dir.toString(), String.valueOf(growing)));

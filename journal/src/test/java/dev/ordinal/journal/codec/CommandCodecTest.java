@@ -1,6 +1,7 @@
 package dev.ordinal.journal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.transaction.Command;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Decoding is total: whatever the bytes, there is a command, and it is always the same one. */
 final class CommandCodecTest {
@@ -43,6 +45,7 @@ final class CommandCodecTest {
   }
 
   @Test
+  @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
   void damagedBytesNeverThrow() {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
     byte[] good = CommandCodec.submit(put(KEY, "value").setReadOrder(7).build().toByteString());

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -19,15 +20,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Whatever bytes a client sends, they mean what they mean to protobuf's own parser, down to the
  * reason of a refusal. Replicas of different versions would else come to different digests.
  */
 class TransactionDecoderTest {
+  private static final long SEED = Long.getLong("ordinal.seed", 1);
   private static final long[] NUMBERS = {0, 1, 1, 2, 2, 3, 1000, -1, 1L << 32};
 
   @Test
+  @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
   void bytesMeanWhatTheyMeanToProtobuf() {
     assertThat(
             countValid(
@@ -36,6 +40,7 @@ class TransactionDecoderTest {
   }
 
   @Test
+  @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
   void stepsMeanWhatTheyMeanToProtobuf() {
     assertThat(countValid(15_000, TransactionDecoderTest::conditional)).isGreaterThan(3_000);
   }
@@ -52,7 +57,7 @@ class TransactionDecoderTest {
 
   /** Compares the decoders on random transactions, and on damaged copies. */
   private static int countValid(int rounds, BiFunction<Random, Boolean, ByteString> transactions) {
-    Random random = new Random(1);
+    Random random = new Random(SEED);
     int valid = 0;
     for (int i = 0; i < rounds; i++) {
       ByteString transaction = transactions.apply(random, i % 2 == 0);
@@ -69,7 +74,7 @@ class TransactionDecoderTest {
 
   @Test
   void whatProtobufWritesIsReadInOnePass() throws IOException {
-    RandomCommands commands = new RandomCommands(new Random(1), 7);
+    RandomCommands commands = new RandomCommands(new Random(SEED), 7);
     for (int order = 0; order < 1_000; order++) {
       for (Command command : commands.next(order)) {
         if (command instanceof Command.Submit) {

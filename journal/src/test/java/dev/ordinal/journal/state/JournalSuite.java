@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
  * the same reads at every order ID, across crashes. One subclass a store.
  */
 public abstract class JournalSuite {
+  private static final long SEED_FROM = Long.getLong("ordinal.seed.from", 1);
+
   @TempDir Path directory;
 
   /** How many runs; each is a seed. */
@@ -37,7 +39,7 @@ public abstract class JournalSuite {
   @Test
   public void theJournalDoesWhatTheModelSays() {
     JournalCoverage coverage = new JournalCoverage();
-    for (long seed = 1; seed <= seeds(); seed++) {
+    for (long seed = SEED_FROM; seed < SEED_FROM + seeds(); seed++) {
       run(seed, coverage);
     }
     assertThat(missing(coverage)).as("kinds of outcomes that never occurred").isEmpty();

@@ -20,9 +20,14 @@ class StateStoreConformanceTest {
 
   @TempDir Path dir;
 
+  /** With this seed the format rises during the run. {@link StateStoreSeedsIT} has the others. */
+  List<Long> seeds() {
+    return List.of(2L);
+  }
+
   @Test
   void theStoreOnDiskAnswersAsItsTwin() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : seeds()) {
       try (Twins twins = new Twins(dir.resolve("state-" + seed), seed)) {
         twins.slots.countWrites();
         twins.run(seed);
@@ -36,7 +41,7 @@ class StateStoreConformanceTest {
   /** Whatever the released program wrote is answered, until the floor has passed it. */
   @Test
   void aStateOfFormatFourAnswersAsItsTwin() throws RocksDBException {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : seeds()) {
       try (Twins twins = new Twins(dir.resolve("former-" + seed), seed)) {
         twins.beginInFormatFour();
         twins.run(seed);

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.journal.transaction.Key;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.core.ThrowingRunnable;
@@ -124,7 +123,7 @@ class TableMergerTest {
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
+    await().untilAsserted(assertion);
   }
 
   private long firstOrder(StateFamily family) {

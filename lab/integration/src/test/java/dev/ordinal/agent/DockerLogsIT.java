@@ -15,7 +15,6 @@ import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +88,7 @@ class DockerLogsIT {
       RunningContainer running = start(first, task);
       FutureTask<ContainerExit> waiting = new FutureTask<>(() -> running.awaitExit(_ -> {}));
       Thread.startVirtualThread(waiting);
-      await().atMost(Duration.ofMinutes(1)).until(() -> !lines(first).isEmpty());
+      await().until(() -> !lines(first).isEmpty());
       boolean _ = waiting.cancel(true);
     }
     TestEngine.docker("exec", "--detach", engine.containers().getFirst(), "touch", "/go");

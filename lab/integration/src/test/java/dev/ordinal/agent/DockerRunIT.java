@@ -142,7 +142,6 @@ class DockerRunIT {
 
   private static void awaitHello(int port) {
     await()
-        .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .until(() -> {
           try (var page = URI.create("http://127.0.0.1:" + port).toURL().openStream()) {

@@ -202,10 +202,9 @@ class DockerTaskIT {
         "DeregisterContainerInstance",
         "{'containerInstance': '%s', 'force': true}".formatted(instance));
     startAgent();
-    await().atMost(Duration.ofMinutes(1)).until(() -> engine.containers().isEmpty());
+    await().until(() -> engine.containers().isEmpty());
     String cgroup = "ordinal-" + task.substring(task.lastIndexOf('/') + 1).replace("-", "");
     await()
-        .atMost(Duration.ofMinutes(1))
         .until(() ->
             !Files.exists(Path.of("/sys/fs/cgroup", cgroup))
                 && !Files.exists(Path.of("/sys/fs/cgroup/memory", cgroup)));

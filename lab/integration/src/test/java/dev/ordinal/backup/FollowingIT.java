@@ -44,7 +44,7 @@ class FollowingIT {
 
   private static long put(OrdinalClient client) {
     Transaction put = Transaction.blind().put(Key.of("k"), Value.of("v")).build();
-    await().pollDelay(Duration.ZERO).until(() -> client.commit(put) instanceof Outcome.Committed);
+    await().until(() -> client.commit(put) instanceof Outcome.Committed);
     return client.snapshot().order().value();
   }
 

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs from their submission to their end, with two schedulers that both look after them. */
 class BatchLifeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Two instances take two tasks each. */
   private static final int PLACES = 4;
@@ -70,7 +69,6 @@ class BatchLifeIT {
     fleet.add("t2.micro", "us-east-1a");
     fleet.add("t2.micro", "us-east-1b");
     await()
-        .atMost(PATIENCE)
         .until(() ->
             store.current().instanceStates("default").stream()
                     .filter(each -> each.agentConnected())
@@ -91,9 +89,7 @@ class BatchLifeIT {
   }
 
   private void awaitEnd() {
-    await()
-        .atMost(PATIENCE)
-        .until(() -> store.current().all(Job.SHELF).stream().allMatch(Job::isOver));
+    await().until(() -> store.current().all(Job.SHELF).stream().allMatch(Job::isOver));
   }
 
   private static List<Task> tasks(Catalog seen) {
@@ -117,7 +113,7 @@ class BatchLifeIT {
     try (SimulatedFleet _ = agents(ContainerLifetime.lasting(Duration.ofMillis(300)));
         BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
       try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
-        await().atMost(PATIENCE).until(() -> tasks(store.current()).size() > PLACES);
+        await().until(() -> tasks(store.current()).size() > PLACES);
       }
       awaitEnd();
     }
@@ -169,7 +165,7 @@ class BatchLifeIT {
       jobs.submit("wide", wish(PLACES - 1, false, "x"));
       awaitStarted("wide", PLACES - 1);
       jobs.submit("gang", wish(PLACES, true, "x"));
-      await().atMost(PATIENCE).until(() -> !store.current().held("default").isEmpty());
+      await().until(() -> !store.current().held("default").isEmpty());
       assertThat(ecs.call("RunTask", "{'taskDefinition': 'grade'}").toString())
           .contains("RESOURCE:CPU");
 
@@ -181,6 +177,6 @@ class BatchLifeIT {
   }
 
   private void awaitStarted(String job, int count) {
-    await().atMost(PATIENCE).until(() -> jobs.job(job).count(JobTask.State.STARTED) == count);
+    await().until(() -> jobs.job(job).count(JobTask.State.STARTED) == count);
   }
 }

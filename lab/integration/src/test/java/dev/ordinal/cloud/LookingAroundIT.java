@@ -37,8 +37,6 @@ class LookingAroundIT {
       ", 'deploymentConfiguration':"
           + " {'deploymentCircuitBreaker': {'enable': true, 'rollback': true}}";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
-
   private static TestManager manager;
   private static ServiceScheduler scheduler;
   private static EcsClient ecs;
@@ -104,7 +102,6 @@ class LookingAroundIT {
 
   private String awaitPending() {
     return await()
-        .atMost(PATIENCE)
         .until(() -> rows("tasks", "--status", "pending"), rows -> !rows.isEmpty())
         .getFirst()
         .substring(0, 8);
@@ -137,14 +134,12 @@ class LookingAroundIT {
 
   private void awaitWhy(String name, String... parts) {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> assertThat(verbs.out(here("why", name, "--tail", "0"))).contains(parts));
   }
 
   private void awaitState(String state) {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () -> assertThat(rows("services").getFirst()).startsWith("web " + state + " "));
   }
@@ -176,7 +171,7 @@ class LookingAroundIT {
   @Test
   void aMissingSecretIsNamed() {
     createService("'memory': 16, 'secrets': [{'name': 'A', 'valueFrom': 'db-password'}]", 1, "");
-    await().atMost(PATIENCE).until(() -> !rows("tasks", "--status", "stopping").isEmpty());
+    await().until(() -> !rows("tasks", "--status", "stopping").isEmpty());
     report(rows("tasks").getFirst().substring(0, 8), "'status': 'STOPPED'");
 
     awaitWhy("web", "cannot start: container app:", "db-password");
@@ -277,9 +272,7 @@ class LookingAroundIT {
       awaitWhy("web", ":2 was stopped by the circuit breaker.", "was rolled back to", "code 3");
       List<JsonNode> events = eventsUntil("after=0", "SERVICE_STEADY_STATE", 2);
       assertThat(
-              events.stream()
-                  .map(LookingAroundIT::name)
-                  .filter(each -> !each.contains("IMPAIRED")))
+              events.stream().map(LookingAroundIT::name).filter(each -> !each.contains("IMPAIRED")))
           .containsExactly(
               "SERVICE_DEPLOYMENT_IN_PROGRESS",
               "SERVICE_DEPLOYMENT_COMPLETED",
@@ -295,7 +288,6 @@ class LookingAroundIT {
               ids(eventsUntil("after=" + events.get(2).path("order"), "SERVICE_STEADY_STATE", 1)))
           .isEqualTo(ids.subList(3, ids.size()));
       await()
-          .atMost(PATIENCE)
           .until(
               () -> ids(receiver.events().stream().filter(this::isOfService).toList()),
               ids::equals);

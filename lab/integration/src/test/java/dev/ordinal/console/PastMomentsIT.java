@@ -16,7 +16,6 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A moment is derived from others that were shown, and looks the same whichever those were. */
 class PastMomentsIT {
-  private final Random chance = new Random(1);
+  private final Random chance = new Random(Long.getLong("ordinal.seed", 1));
   private TestManager manager;
   private EcsClient ecs;
   private FakeInstance instance;
@@ -121,15 +120,12 @@ class PastMomentsIT {
     String _ = run();
     long dropped = now();
     String _ = run();
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> visitor.view("pulse").at("/history/oldest").asLong(-1) == 0);
+    await().until(() -> visitor.view("pulse").at("/history/oldest").asLong(-1) == 0);
     assertThat(tasks("&at=" + dropped)).isEqualTo(1);
 
     var _ = client.retention().moveFloor(OrderId.of(now()));
 
     await()
-        .atMost(Duration.ofMinutes(1))
         .until(() -> visitor.get("/api/fleet?cluster=default&at=" + dropped).statusCode() == 410);
   }
 

@@ -57,7 +57,6 @@ class ComposeCommandsIT {
       agent.start();
       Map<String, String> connected = Map.of("filter", "agentConnected == true");
       await()
-          .atMost(Duration.ofMinutes(1))
           .until(() ->
               !api.list("ListContainerInstances", "containerInstanceArns", connected).isEmpty());
     }

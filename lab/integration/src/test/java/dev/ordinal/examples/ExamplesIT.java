@@ -17,7 +17,6 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Both examples at once, in one cluster, and a second copy of one. */
 class ExamplesIT {
   private static final int FIT_ON_ONE = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @TempDir private Path folder;
 
@@ -57,7 +55,6 @@ class ExamplesIT {
           Scheduler copy = start(manager, "by-type", byType);
           Scheduler cheapest = start(manager, "cheapest", Cheapest::wishes)) {
         await()
-            .atMost(PATIENCE)
             .until(() ->
                 store.latest().tasks("default").count() == 14
                     && store.latest().schedulers().size() == 3
@@ -75,7 +72,7 @@ class ExamplesIT {
             .containsExactly("by-type", "by-type", "cheapest");
         assertThat(one.figures().tasks().placed() + copy.figures().tasks().placed()).isEqualTo(10);
       }
-      await().atMost(PATIENCE).until(() -> store.latest().schedulers().isEmpty());
+      await().until(() -> store.latest().schedulers().isEmpty());
     }
   }
 

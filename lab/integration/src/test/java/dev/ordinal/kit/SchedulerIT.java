@@ -19,7 +19,6 @@ import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Rules;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On one instance, on which three tasks fit. */
 class SchedulerIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Choice FIRST = fitting -> fitting.stream().findFirst();
 
   @TempDir private Path folder;
@@ -78,7 +76,7 @@ class SchedulerIT {
                 Wish.run("typo", "helo", FIRST)));
     Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
     try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> queue.get())) {
-      await().atMost(PATIENCE).until(() -> scheduler.waiting().size() == 2);
+      await().until(() -> scheduler.waiting().size() == 2);
       assertThat(scheduler.waiting())
           .containsEntry("gang", "1 instances: 1 × RESOURCE:CPU")
           .containsEntry("typo", "there is no task definition helo");
@@ -86,7 +84,7 @@ class SchedulerIT {
 
       Task first = tasks(store.current()).getFirst();
       queue.set(List.of(Wish.stop(first), queue.get().get(1)));
-      await().atMost(PATIENCE).until(() -> tasks(store.latest()).size() == 4);
+      await().until(() -> tasks(store.latest()).size() == 4);
       assertThat(scheduler.figures().conflicts()).isEmpty();
     }
   }

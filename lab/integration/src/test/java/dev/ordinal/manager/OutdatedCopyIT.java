@@ -87,7 +87,7 @@ class OutdatedCopyIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await().pollInterval(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).until(condition);
+    await().pollInterval(Duration.ofMillis(1)).until(condition);
   }
 
   /** Lets the copy catch up once the store has refused a launch. */

@@ -18,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -239,9 +238,7 @@ class TaskApiIT {
             """
                 .formatted(arn, health);
         WebSocket _ = socket.sendText(frame, true).join();
-        Awaitility.await()
-            .atMost(Duration.ofMinutes(1))
-            .until(() -> task(arn).path("healthStatus").asString().equals(health));
+        Awaitility.await().until(() -> task(arn).path("healthStatus").asString().equals(health));
       }
     } finally {
       http.shutdownNow();

@@ -36,7 +36,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -76,7 +75,6 @@ class BackupServiceTest {
       CommitRequest request = commit(transaction(put("key/" + i, value)));
       // Near its quota, the store refuses writes until it has flushed.
       await()
-          .pollDelay(Duration.ZERO)
           .pollInSameThread()
           .ignoreException(StatusRuntimeException.class)
           .until(() -> store.stub(1).commit(request).hasCommitted());

@@ -25,11 +25,13 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys, chains and authorities as other programs write and renew them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForeignFilesTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -62,8 +64,8 @@ class ForeignFilesTest {
     PrivateKey key = node.keys().getPrivate();
     var curve = PrivateKeyInfo.getInstance(key.getEncoded()).getPrivateKeyAlgorithm();
     var secret = ((ECPrivateKey) key).getS();
-    var inside = new org.bouncycastle.asn1.sec.ECPrivateKey(384, secret, curve.getParameters());
-    var bare = new org.bouncycastle.asn1.sec.ECPrivateKey(384, secret);
+    var inside = new org.bouncycastle.asn1.sec.ECPrivateKey(256, secret, curve.getParameters());
+    var bare = new org.bouncycastle.asn1.sec.ECPrivateKey(256, secret);
     String beside =
         pem(new PemObject("EC PARAMETERS", curve.getParameters().toASN1Primitive().getEncoded()));
     for (String text :

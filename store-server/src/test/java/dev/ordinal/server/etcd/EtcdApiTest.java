@@ -248,9 +248,7 @@ class EtcdApiTest {
   }
 
   private void awaitKeys(String name, int count) {
-    await()
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> Etcd.kv(etcd).range(Etcd.under(name).build()).getCount() == count);
+    await().until(() -> Etcd.kv(etcd).range(Etcd.under(name).build()).getCount() == count);
   }
 
   @Test

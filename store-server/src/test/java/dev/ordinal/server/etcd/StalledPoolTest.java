@@ -17,7 +17,6 @@ import dev.ordinal.server.etcd.call.EtcdMessages;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Channel;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,7 +68,7 @@ class StalledPoolTest {
     String holding = cancelRetry("free", lease);
     String queued = cancelRetry("taken", lease);
 
-    await().pollInterval(Duration.ofMillis(5)).until(() -> writesOf(queued) == 0);
+    await().until(() -> writesOf(queued) == 0);
     assertThat(writesOf(holding)).isEqualTo(2);
   }
 
@@ -79,7 +78,7 @@ class StalledPoolTest {
     var _ = Etcd.kv(etcd).put(Etcd.putOf(key, "").setLease(lease).build());
     var request = LockRequest.newBuilder().setName(Etcd.bytes(name)).setLease(lease).build();
     var retry = LockGrpc.newFutureStub(etcd).lock(request);
-    await().pollInterval(Duration.ofMillis(5)).until(() -> writesOf(key) == 2);
+    await().until(() -> writesOf(key) == 2);
     retry.cancel(true);
     return key;
   }

@@ -239,7 +239,7 @@ class WriteRouterTest {
   void writesWaitThroughRefusedHandshakesAndThenTravelTogether() {
     refusal = Status.UNAVAILABLE;
     List<CompletableFuture<Object>> results = IntStream.range(0, 100).mapToObj(_ -> put()).toList();
-    await().pollInterval(Duration.ofMillis(5)).until(() -> handshakes.get() > 1);
+    await().until(() -> handshakes.get() > 1);
     refusal = null;
     results.forEach(_ -> next().answer(DECIDED));
 

@@ -24,7 +24,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients that hold a replica's memory, over real connections. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClientMemoryTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final int MIB = 1 << 20;
 
   private final List<ManagedChannel> channels = new ArrayList<>();
@@ -55,7 +53,7 @@ class ClientMemoryTest {
     assertThat(cluster.stub(1).commit(commit(transaction(put("a", "1")))).hasCommitted()).isTrue();
     channels.forEach(ManagedChannel::shutdownNow);
     channels.clear();
-    await().atMost(PATIENCE).until(() -> ledger().heapBytes() < MIB);
+    await().until(() -> ledger().heapBytes() < MIB);
     firstEnd = new CompletableFuture<>();
   }
 
@@ -100,7 +98,7 @@ class ClientMemoryTest {
     for (int i = 0; i < 240; i++) {
       begin(client, StoreGrpc.getCommitMethod()).sendMessage(large);
     }
-    await().atMost(PATIENCE).until(() -> ledger().shed() > before);
+    await().until(() -> ledger().shed() > before);
   }
 
   @Test
@@ -116,12 +114,9 @@ class ClientMemoryTest {
       call.request(1_000);
       call.sendMessage(large.build());
       call.halfClose();
-      await()
-          .pollInterval(Duration.ofMillis(5))
-          .atMost(PATIENCE)
-          .until(() -> firstEnd.isDone() || ledger().heapBytes() >= held);
+      await().until(() -> firstEnd.isDone() || ledger().heapBytes() >= held);
     }
-    await().atMost(PATIENCE).until(firstEnd::isDone);
+    await().until(firstEnd::isDone);
     assertThat(reason(firstEnd.join())).isEqualTo("OVERLOADED");
   }
 
@@ -133,7 +128,7 @@ class ClientMemoryTest {
         begin(client, StoreGrpc.getReadMethod());
       }
     }
-    await().atMost(PATIENCE).until(firstEnd::isDone);
+    await().until(firstEnd::isDone);
     assertThat(reason(firstEnd.join())).isEqualTo("OVERLOADED");
   }
 

@@ -16,7 +16,6 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -195,9 +194,7 @@ class SubscribeTest {
       List<Long> orders =
           IntStream.rangeClosed(1, 20).mapToObj(i -> committed("crowd/" + i, "value")).toList();
 
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> all.stream().allMatch(told -> told.records().size() >= orders.size()));
+      await().until(() -> all.stream().allMatch(told -> told.records().size() >= orders.size()));
       assertThat(all)
           .allSatisfy(
               told -> assertThat(told.records()).extracting(Record::getOrder).isEqualTo(orders));

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record ForeignCertificate(X509Certificate certificate, KeyPair keys) {
   private static final AtomicLong SERIALS = new AtomicLong();
 
-  /** By default: for loopback, with every usage and an EC key, valid for a month. */
+  /** By default: for loopback, with every usage and a P-256 key, valid for a month. */
   public static Draft of(String subject) {
     return new Draft(subject);
   }
@@ -81,7 +81,7 @@ public record ForeignCertificate(X509Certificate certificate, KeyPair keys) {
     private final X500Principal subject;
     private final List<GeneralName> names =
         new ArrayList<>(List.of(new GeneralName(GeneralName.iPAddress, "127.0.0.1")));
-    private String algorithm = "EC";
+    private String algorithm = "P-256";
     private @Nullable KeyPurposeId usage;
     private boolean authority;
     private Duration from = Duration.ofDays(-2);
@@ -124,7 +124,7 @@ public record ForeignCertificate(X509Certificate certificate, KeyPair keys) {
     /** {@code issuer}: null for a root. */
     public ForeignCertificate signedBy(@Nullable ForeignCertificate issuer) {
       try {
-        KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        KeyPair keys = generateKeys();
         var signing = (issuer == null ? keys : issuer.keys()).getPrivate();
         String signature =
             switch (signing.getAlgorithm()) {
@@ -139,6 +139,18 @@ public record ForeignCertificate(X509Certificate certificate, KeyPair keys) {
       } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
         throw new IllegalStateException(e);
       }
+    }
+
+    /** The JDK's default sizes, P-384 for "EC" and 3,072 bits for RSA, cost several times more. */
+    private KeyPair generateKeys() throws GeneralSecurityException {
+      boolean smallCurve = algorithm.equals("P-256");
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(smallCurve ? "EC" : algorithm);
+      if (smallCurve) {
+        generator.initialize(256);
+      } else if (algorithm.startsWith("RSA")) {
+        generator.initialize(2048);
+      }
+      return generator.generateKeyPair();
     }
 
     private JcaX509v3CertificateBuilder builder(X500Principal issuer, KeyPair keys)

@@ -68,14 +68,13 @@ class ProcessRuntimeTest {
   }
 
   private String awaitFirstLine() throws IOException {
-    await().atMost(Duration.ofMinutes(1)).until(() -> !output().isEmpty());
+    await().until(() -> !output().isEmpty());
     return output().getFirst();
   }
 
   /** A zombie counts as ended: only its new parent can remove it. */
   private static void awaitEnd(String process) {
     await()
-        .atMost(Duration.ofMinutes(1))
         .until(() ->
             ProcessHandle.of(Long.parseLong(process)).flatMap(it -> it.info().command()).isEmpty());
   }

@@ -71,7 +71,6 @@ public final class LoggingCluster implements AutoCloseable {
   public void stopAgent() {
     agent.close();
     await()
-        .atMost(Duration.ofMinutes(1))
         .until(() ->
             ecs.call("ListContainerInstances", "{'filter': 'agentConnected == true'}")
                 .path("containerInstanceArns")
@@ -125,7 +124,6 @@ public final class LoggingCluster implements AutoCloseable {
   public String awaitStopped(String task) {
     await()
         .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofMillis(20))
         .until(() ->
             ecs.call("DescribeTasks", "{'tasks': ['%s']}".formatted(task))
                 .at("/tasks/0/lastStatus")

@@ -58,11 +58,7 @@ public final class OneInstance implements AutoCloseable {
   }
 
   public static void until(Callable<Boolean> condition) {
-    await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofMinutes(2))
-        .until(condition);
+    await().atMost(Duration.ofMinutes(2)).until(condition);
   }
 
   public void restartAgent() {

@@ -20,7 +20,6 @@ import dev.ordinal.server.testing.TestCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What followers say when another history answers at the addresses that they know. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NewHistoryIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
@@ -52,15 +50,15 @@ class NewHistoryIT {
                   client.snapshot().history(), OrderId.NONE, List.of(), endingIn(ended))) {
         var _ = mirror.awaitOrder(put(client, "gone")).join();
         CompletableFuture<Integer> watch = watch(both, printed);
-        await().atMost(PATIENCE).until(() -> printed.toString().contains("gone = 1"));
+        await().until(() -> printed.toString().contains("gone = 1"));
         lost.stop(1);
         restored.start(1);
 
         assertThat(ended.join().newHistory()).contains(present);
-        await().atMost(PATIENCE).until(() -> mirror.view().history().equals(present));
+        await().until(() -> mirror.view().history().equals(present));
         assertThat(mirror.view().scan(KeyRange.all()).map(Row::key))
             .containsExactly(Key.of("kept"));
-        await().atMost(PATIENCE).until(() -> printed.toString().contains("kept = 1"));
+        await().until(() -> printed.toString().contains("kept = 1"));
         put(writer, "next");
         assertThat(watch.join()).isZero();
         assertThat(printed.toString()).containsSubsequence("has a new history", "kept", "next");

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SceneIT {
   private static final String CLUSTER = "default";
 
-  private final Random chance = new Random(1);
+  private final Random chance = new Random(Long.getLong("ordinal.seed", 1));
   private final List<FakeInstance> instances = new ArrayList<>();
   private final List<String> live = new ArrayList<>();
   private TestManager manager;

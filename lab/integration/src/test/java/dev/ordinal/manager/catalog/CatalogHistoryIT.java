@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Consistency;
+import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
@@ -300,7 +301,22 @@ class CatalogHistoryIT {
   }
 
   private Catalog stored(OrderId order, Documents documents) {
-    return new Catalog(api.client().snapshot(Consistency.at(order)), documents);
+    ReadView snapshot = api.client().snapshot(Consistency.at(order));
+    List<Row> rows = snapshot.scan(KeyRange.prefix(Keys.ROOT)).toList();
+    return new Catalog(new ScannedRows(snapshot.history(), order, rows), documents);
+  }
+
+  /** One scan of the store answers all reads at its order ID. */
+  private record ScannedRows(HistoryId history, OrderId order, List<Row> rows) implements ReadView {
+    @Override
+    public Optional<Row> get(Key key) {
+      return rows.stream().filter(row -> row.key().equals(key)).findFirst();
+    }
+
+    @Override
+    public Stream<Row> scan(KeyRange range) {
+      return rows.stream().filter(row -> range.contains(row.key()));
+    }
   }
 
   private static List<Object> contents(Catalog state) {

@@ -3,7 +3,6 @@ package dev.ordinal.manager.testing;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
-import java.time.Duration;
 import org.awaitility.Awaitility;
 
 /** A connected container instance that runs nothing: the test sends its agent's reports. */
@@ -44,7 +43,6 @@ public final class FakeInstance implements AutoCloseable {
             .join();
     String described = "{'cluster': '%s', 'containerInstances': ['%s']}".formatted(cluster, arn);
     Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
         .until(() ->
             ecs.call("DescribeContainerInstances", described)
                 .at("/containerInstances/0/agentConnected")
