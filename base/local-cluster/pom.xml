@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
     </dependency>

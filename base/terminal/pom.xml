@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-client</artifactId>
+      <artifactId>ordinal-common</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -131,7 +131,7 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
-                  <sourcepath>${project.basedir}/../../client/src/main/java</sourcepath>
+                  <sourcepath>${project.basedir}/../../client/src/main/java:${project.basedir}/../../base/common/src/main/java</sourcepath>
                   <subpackages>dev.ordinal.client</subpackages>
                   <!-- Broken references and HTML fail the build. A tag that would only repeat a name may be left out. -->
                   <doclint>all,-missing</doclint>
@@ -157,8 +157,10 @@
                 </goals>
                 <configuration>
                   <target>
-                    <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar"
-                         basedir="${project.basedir}/../../client/src/main/java"/>
+                    <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar">
+                      <fileset dir="${project.basedir}/../../client/src/main/java"/>
+                      <fileset dir="${project.basedir}/../../base/common/src/main/java"/>
+                    </zip>
                     <attachartifact file="${project.build.directory}/${project.build.finalName}-sources.jar"
                                     classifier="sources" type="jar"/>
                   </target>

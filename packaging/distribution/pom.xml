@@ -28,10 +28,6 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-backup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-store-server</artifactId>
     </dependency>
   </dependencies>
@@ -97,6 +93,34 @@
 
   <!-- The other programs. All are built, but with -Donly just the named ones: `./ordinal VERB` has only those made that it needs. -->
   <profiles>
+    <profile>
+      <id>console</id>
+      <activation>
+        <property>
+          <name>!only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-console</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>backup</id>
+      <activation>
+        <property>
+          <name>!only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-backup</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>simulation</id>
       <activation>

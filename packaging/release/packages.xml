@@ -97,6 +97,7 @@
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster" folder="cluster/core"/>
     <publish module="terminal" folder="base/terminal"/>
+    <publish module="common" folder="base/common"/>
     <publish module="proto"/>
     <!-- Maven 4 refuses a file without a checksum. -->
     <checksum algorithm="SHA-1" fileext=".sha1">

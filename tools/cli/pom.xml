@@ -15,15 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-backup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-console</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

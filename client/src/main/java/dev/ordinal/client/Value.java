@@ -72,6 +72,9 @@ public final class Value implements Content {
   public String toString() {
     return bytes.size() <= SHOWN_MAX
         ? Printable.of(bytes.toByteArray())
-        : Printable.beginning(bytes.asReadOnlyByteBuffer(), SHOWN_MAX) + "… (" + bytes.size() + " bytes)";
+        : Printable.beginning(bytes.asReadOnlyByteBuffer(), SHOWN_MAX)
+            + "… ("
+            + bytes.size()
+            + " bytes)";
   }
 }

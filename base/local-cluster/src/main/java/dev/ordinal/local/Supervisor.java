@@ -1,5 +1,6 @@
 package dev.ordinal.local;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Printable;
 import java.time.Duration;
 import java.util.Set;
@@ -35,7 +36,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** Supervises a running replica, until it is stopped or killed through its own methods. */
   public void watch(ReplicaProcess replica) {
-    watch(replica, PAUSE_MIN);
+    watch(replica, new Backoff(PAUSE_MIN, PAUSE_MAX));
   }
 
   /** Stops supervising, and leaves the replicas running. */
@@ -44,12 +45,12 @@ public final class Supervisor implements AutoCloseable {
     thread.shutdownNow();
   }
 
-  private void watch(ReplicaProcess replica, Duration pause) {
+  private void watch(ReplicaProcess replica, Backoff backoff) {
     long startedNanos = System.nanoTime();
-    var _ = replica.onExit().thenAccept(code -> ended(replica, code, startedNanos, pause));
+    var _ = replica.onExit().thenAccept(code -> ended(replica, code, startedNanos, backoff));
   }
 
-  private void ended(ReplicaProcess replica, int code, long startedNanos, Duration pause) {
+  private void ended(ReplicaProcess replica, int code, long startedNanos, Backoff backoff) {
     if (thread.isShutdown() || !replica.isWanted()) {
       return;
     }
@@ -59,25 +60,21 @@ public final class Supervisor implements AutoCloseable {
               .formatted(replica.node(), code, replica.output()));
       return;
     }
-    boolean healthy = System.nanoTime() - startedNanos > HEALTHY.toNanos();
-    Duration now = healthy ? PAUSE_MIN : pause;
+    if (System.nanoTime() - startedNanos > HEALTHY.toNanos()) {
+      backoff.reset();
+    }
+    Duration pause = backoff.next();
     say.accept(
         "replica %d ended with exit code %d, starts again in %d ms; its log: %s"
-            .formatted(replica.node(), code, now.toMillis(), replica.output()));
+            .formatted(replica.node(), code, pause.toMillis(), replica.output()));
     var _ =
-        thread.schedule(() -> restart(replica, next(now)), now.toMillis(), TimeUnit.MILLISECONDS);
+        thread.schedule(() -> restart(replica, backoff), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void restart(ReplicaProcess replica, Duration nextPause) {
+  private void restart(ReplicaProcess replica, Backoff backoff) {
     if (replica.startAgain()) {
       say.accept("replica %d started, pid %d".formatted(replica.node(), replica.pid()));
-      watch(replica, nextPause);
+      watch(replica, backoff);
     }
-  }
-
-  /** Twice as long, but not longer than 10 s. */
-  static Duration next(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : twice;
   }
 }

@@ -1,9 +1,5 @@
 package dev.ordinal.terminal;
 
-import dev.ordinal.client.OrderId;
-import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.StoreMoment;
 import dev.ordinal.common.Printable;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,7 +8,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -27,7 +22,7 @@ public sealed interface MomentArgument {
   record Latest() implements MomentArgument {}
 
   /** The transaction with this order ID. */
-  record AtOrder(OrderId order) implements MomentArgument {}
+  record AtOrder(long order) implements MomentArgument {}
 
   /** The last transaction whose time is at or before {@code time}. */
   record AtTime(Instant time) implements MomentArgument {}
@@ -60,9 +55,9 @@ public sealed interface MomentArgument {
     }
   }
 
-  private static OrderId orderId(String digits) {
+  private static long orderId(String digits) {
     try {
-      return OrderId.of(Long.parseLong(digits.replace(",", "")));
+      return Long.parseLong(digits.replace(",", ""));
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("is too large for an order ID", e);
     }
@@ -85,37 +80,6 @@ public sealed interface MomentArgument {
   static String text(Instant time) {
     return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
         .format(time.atOffset(ZoneOffset.UTC));
-  }
-
-  /** A moment as commands print it, such as {@code order ID 1,042 (2026-12-27T13:03:00.250Z)}. */
-  static String text(StoreMoment moment) {
-    return String.format(Locale.ROOT, "order ID %,d", moment.order().value())
-        + moment.time().map(time -> " (" + text(time) + ")").orElse("");
-  }
-
-  /**
-   * Finds this moment in the retained history of a store. A store of version 0.2 or older has no
-   * times, and finds only order IDs.
-   *
-   * @throws OrdinalException if it is not there; the message says why
-   */
-  default StoreMoment findIn(OrdinalClient client) {
-    return switch (this) {
-      case Latest() -> withTime(client.snapshot().order(), client);
-      case AtOrder(OrderId order) -> withTime(order, client);
-      case AtTime(Instant time) -> client.timeline().at(time);
-    };
-  }
-
-  private static StoreMoment withTime(OrderId order, OrdinalClient client) {
-    try {
-      return client.timeline().at(order);
-    } catch (OrdinalException failure) {
-      if (failure.kind() != OrdinalException.Kind.INVALID) {
-        throw failure;
-      }
-      return new StoreMoment(order, Optional.empty());
-    }
   }
 
   /** The {@code converter} of an option or a parameter of this type. */

@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypedTime {
   private static final Pattern EPOCH_SECONDS = Pattern.compile("@(\\d{1,12})");
-  private static final String AMOUNT = "(\\d{1,9}) ?([a-zA-Z]+)";
-  private static final Pattern AMOUNTS = Pattern.compile("(?i)-?((?:" + AMOUNT + " ?)+?)( ago)?");
+  private static final Pattern SIGN_OR_AGO = Pattern.compile("(?i)^-| ago$");
   private static final Pattern ISO_DATE =
       Pattern.compile("(?<!\\d)(\\d{4})[-/](\\d\\d?)[-/](\\d\\d?)(?!\\d)(?:[Tt_](?=\\d))?");
   private static final Pattern LOCAL_DATE = Pattern.compile("\\d\\d?[./-]\\d\\d?[./-]\\d{2,4}");
@@ -50,43 +50,19 @@ final class TypedTime {
     if (seconds.matches()) {
       return Instant.ofEpochSecond(Long.parseLong(seconds.group(1)));
     }
-    Matcher amounts = AMOUNTS.matcher(text);
-    if (amounts.matches()) {
-      Duration span = span(amounts.group(1));
+    String amounts = SIGN_OR_AGO.matcher(text).replaceAll("");
+    Optional<Duration> span = Durations.sum(amounts);
+    if (span.isPresent()) {
       if (!text.toLowerCase(Locale.ROOT).endsWith(" ago") || text.startsWith("-")) {
-        throw new IllegalArgumentException(
-            "is not a moment; write '%s ago'".formatted(amounts.group(1).strip()));
+        throw new IllegalArgumentException("is not a moment; write '%s ago'".formatted(amounts));
       }
-      return clock.instant().minus(span);
+      return clock.instant().minus(span.get());
     }
     try {
       return new TypedTime(text, clock).instant();
     } catch (DateTimeException e) {
       throw new IllegalArgumentException("is not a valid time: " + e.getMessage(), e);
     }
-  }
-
-  private static Duration span(String amounts) {
-    return Pattern.compile(AMOUNT)
-        .matcher(amounts)
-        .results()
-        .map(amount -> unit(amount.group(2)).multipliedBy(Long.parseLong(amount.group(1))))
-        .reduce(Duration.ZERO, Duration::plus);
-  }
-
-  private static Duration unit(String name) {
-    return switch (name.equals("M") ? name : name.toLowerCase(Locale.ROOT)) {
-      case "ms" -> Duration.ofMillis(1);
-      case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(1);
-      case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(1);
-      case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(1);
-      case "d", "day", "days" -> Duration.ofDays(1);
-      case "w", "week", "weeks" -> Duration.ofDays(7);
-      default ->
-          throw new IllegalArgumentException(
-              "has the unknown unit '%s'; use ms, s, m, h, d or w, as in '10m ago'"
-                  .formatted(name));
-    };
   }
 
   private Instant instant() {

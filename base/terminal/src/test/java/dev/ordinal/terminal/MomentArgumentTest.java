@@ -3,7 +3,6 @@ package dev.ordinal.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.client.OrderId;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -71,7 +70,7 @@ class MomentArgumentTest {
   @Test
   void aNumberIsAnOrderIdAlsoAsCommandsPrintIt() {
     assertThat(List.of("1042", "1,042", "order ID 1,042"))
-        .allMatch(text -> parse(text).equals(new MomentArgument.AtOrder(OrderId.of(1042))));
+        .allMatch(text -> parse(text).equals(new MomentArgument.AtOrder(1042)));
     assertThat(parse("latest")).isEqualTo(new MomentArgument.Latest());
   }
 

@@ -7,6 +7,7 @@ import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
@@ -42,7 +43,7 @@ import tools.jackson.databind.JsonNode;
 public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
   private static final String REGISTER = "RegisterContainerInstance";
-  private static final long PAUSE_MILLIS = 500;
+  private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
   private static final long READY_PAUSE_MILLIS = 50;
   private static final long MENDING_MILLIS = 5_000;
   private static final long REMEMBERED_MILLIS = 60_000;
@@ -191,6 +192,8 @@ public final class Agent implements AutoCloseable {
   private void live() throws InterruptedException {
     String instance = known(manager.call(REGISTER, registration()));
     threads.execute(this::tidy);
+    // Jitter spreads the agents of a lost manager. The calls below have a growing backoff.
+    Backoff backoff = new Backoff(RECONNECT_PAUSE, RECONNECT_PAUSE);
     while (true) {
       JsonNode endpoints =
           insist(
@@ -205,7 +208,7 @@ public final class Agent implements AutoCloseable {
       } catch (ExecutionException lost) {
         LOG.atDebug().setCause(lost).log("connection to the manager lost");
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      Thread.sleep(backoff.next());
       if (isOverbooked) {
         hasFreedRoom = false;
         instance = known(insist(REGISTER, registration()));

@@ -7,6 +7,7 @@ import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -17,8 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,8 +32,6 @@ import picocli.CommandLine.Parameters;
         "Prints the output of a task, or of the tasks of a service or job, also after they have"
             + " stopped. Standard output and standard error stay apart, and the bytes unchanged.")
 final class LogsVerb extends Verb {
-  private static final Pattern AGE = Pattern.compile("(\\d{1,6})([smhd])");
-
   @Parameters(
       paramLabel = "TASK|SERVICE|JOB",
       description = "A name, an ARN, or the first four or more characters of a task's ID.")
@@ -97,10 +95,9 @@ final class LogsVerb extends Verb {
 
   /** Reads the value of {@code --since}. */
   static Instant time(String text, Instant now) {
-    Matcher age = AGE.matcher(text);
-    if (age.matches()) {
-      String amount = age.group(2).equals("d") ? "P" + text : "PT" + text;
-      return now.minus(Duration.parse(amount));
+    Optional<Duration> age = Durations.parse(text);
+    if (age.isPresent()) {
+      return now.minus(age.get());
     }
     Clock clock = Clock.fixed(now, ZoneId.systemDefault());
     if (MomentArgument.parse(text, clock) instanceof MomentArgument.AtTime(Instant time)) {

@@ -100,7 +100,7 @@ class SaveAndRestoreIT {
     List<Row> rows = new ArrayList<>();
     try (Archive archive = Archive.open(new FolderDestination(backup), null);
         BackupSnapshot past =
-            BackupSnapshot.open(archive, new MomentArgument.AtOrder(OrderId.of(order)), _ -> {})) {
+            BackupSnapshot.open(archive, new MomentArgument.AtOrder(order), _ -> {})) {
       past.scan(ALL, info -> rows.add(info.row()));
     }
     return rows;

@@ -1,6 +1,7 @@
 package dev.ordinal.server.peer;
 
 import dev.ordinal.client.tls.TlsFailure;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Printable;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
@@ -14,6 +15,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-  private static final long BACK_OFF_MILLIS_MIN = 20;
-  private static final long BACK_OFF_MILLIS_MAX = 1_000;
 
   private final int peer;
   private final Lane lane;
@@ -43,7 +43,7 @@ final class PeerLink implements AutoCloseable {
   private final Outbox outbox = new Outbox();
   private @Nullable Attempt attempt;
   private @Nullable Future<?> redial;
-  private long backOffMillis = BACK_OFF_MILLIS_MIN;
+  private final Backoff backoff = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
   private String lastProblem = "";
   private boolean closed;
   private volatile @Nullable String refusal;
@@ -142,7 +142,7 @@ final class PeerLink implements AutoCloseable {
             ? null
             : "not admitted by node %d: this node %s".formatted(peer, answer.getWaits());
     by.greeted = true;
-    backOffMillis = BACK_OFF_MILLIS_MIN;
+    backoff.reset();
     lastProblem = "";
     LOG.atDebug().addKeyValue("peer", peer).addKeyValue("lane", lane).log("peer connected");
     return true;
@@ -167,8 +167,7 @@ final class PeerLink implements AutoCloseable {
             ? "refused by node %d: this node %s".formatted(peer, status.getDescription())
             : null;
     explain(status);
-    redial = timer.schedule(this::open, backOffMillis, TimeUnit.MILLISECONDS);
-    backOffMillis = Math.min(2 * backOffMillis, BACK_OFF_MILLIS_MAX);
+    redial = timer.schedule(this::open, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
     return by.greeted;
   }
 

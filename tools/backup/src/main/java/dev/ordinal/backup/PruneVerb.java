@@ -2,6 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.terminal.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -20,7 +21,7 @@ final class PruneVerb extends BackupVerb {
       names = "--keep",
       required = true,
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = Durations.Converter.class,
       description = "Keep every moment of this much of the past, such as 36h or 7d.")
   private Duration keep;
 

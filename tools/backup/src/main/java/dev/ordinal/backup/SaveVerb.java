@@ -9,6 +9,7 @@ import dev.ordinal.backup.save.FollowingBackup;
 import dev.ordinal.backup.save.SourceStore;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -45,21 +46,21 @@ final class SaveVerb extends BackupVerb {
   @Option(
       names = "--base-every",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = Durations.Converter.class,
       description = "With --follow: how often to copy the whole store. Default: 1d.")
   private @Nullable Duration baseEvery;
 
   @Option(
       names = "--keep",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = Durations.Converter.class,
       description = "With --follow: prune to this much of the past, such as 7d. Default: keep all.")
   private @Nullable Duration keep;
 
   @Option(
       names = "--hold",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
+      converter = Durations.Converter.class,
       description =
           "With --follow: how long the store keeps changes for a backup that has stopped, from 1m"
               + " to 7d. Default: 1d.")
@@ -106,7 +107,7 @@ final class SaveVerb extends BackupVerb {
     if (held.compareTo(HOLD_MIN) < 0 || held.compareTo(HOLD_MAX) > 0) {
       throw usage("--hold must be from 1m to 7d, was %,d s".formatted(held.toSeconds()));
     }
-    if (baseEvery != null && baseEvery.isZero()) {
+    if (baseEvery != null && baseEvery.toSeconds() == 0) {
       throw usage("--base-every must be at least 1s");
     }
     return new FollowPolicy(

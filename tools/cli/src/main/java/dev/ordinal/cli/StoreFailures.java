@@ -1,9 +1,9 @@
 package dev.ordinal.cli;
 
-import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.local.ReplicaEnded;
+import dev.ordinal.terminal.ExpectedFailure;
 import dev.ordinal.terminal.Failures;
 import java.io.IOException;
 import java.util.OptionalInt;
@@ -12,8 +12,8 @@ import java.util.OptionalInt;
 final class StoreFailures implements Failures {
   @Override
   public OptionalInt exitCode(Exception failure) {
-    if (failure instanceof BackupException backup) {
-      return OptionalInt.of(backup.kind().exitCode());
+    if (failure instanceof ExpectedFailure expected) {
+      return OptionalInt.of(expected.exitCode());
     }
     ExitCode code =
         switch (failure) {

@@ -1,10 +1,10 @@
 package dev.ordinal.cli;
 
 import dev.ordinal.common.Printable;
-import dev.ordinal.console.Console;
-import dev.ordinal.console.ConsoleOptions;
+import dev.ordinal.local.ConsoleOptions;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.LocalConsole;
 import dev.ordinal.local.LocalTls;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.ReplicaProcess;
@@ -86,14 +86,14 @@ public final class UpVerb extends Verb {
     cluster.replicas().forEach(supervisor::watch);
     list(cluster);
     listEtcd(cluster.etcdEndpoints());
-    Optional<Console> console = consoleOptions.start(cluster.addresses());
+    Optional<LocalConsole> console = consoleOptions.start(cluster.addresses());
     console.ifPresent(each -> System.out.printf("console %s%n", each.url()));
     String steps = firstSteps(cluster.addresses(), tls ? data.resolve(CERTIFICATES) : null);
     return serve(
         "%s%nend with Ctrl-C; the data stays in %s".formatted(steps, Printable.of(data.toString())),
         () -> {
           supervisor.close();
-          console.ifPresent(Console::close);
+          console.ifPresent(LocalConsole::close);
           cluster.close();
           // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());

@@ -1,10 +1,10 @@
 package dev.ordinal.cloud;
 
 import dev.ordinal.agent.runtime.ImagePull;
-import dev.ordinal.console.Console;
-import dev.ordinal.console.ConsoleOptions;
+import dev.ordinal.local.ConsoleOptions;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.LocalConsole;
 import dev.ordinal.local.LocalTls;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.Supervisor;
@@ -136,12 +136,12 @@ final class CloudUp extends Verb {
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
-    Optional<Console> console =
+    Optional<LocalConsole> console =
         consoleOptions.start(store.addresses(), URI.create(cloud.endpoint()));
     // The wait is long if Docker does not answer, so Ctrl-C must already stop everything.
     store.beforeStopping(() -> {
       supervisor.close();
-      console.ifPresent(Console::close);
+      console.ifPresent(LocalConsole::close);
       cloud.close();
     });
     cloud.awaitReady();
@@ -164,7 +164,7 @@ final class CloudUp extends Verb {
     }
   }
 
-  private String firstSteps(Cloud cloud, Optional<Console> console, Path certificates) {
+  private String firstSteps(Cloud cloud, Optional<LocalConsole> console, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
     String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();

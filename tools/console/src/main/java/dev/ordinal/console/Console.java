@@ -10,6 +10,7 @@ import dev.ordinal.console.http.Proofs;
 import dev.ordinal.console.http.SiteGuard;
 import dev.ordinal.console.page.LiveLogs;
 import dev.ordinal.console.source.Sources;
+import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
@@ -27,10 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A running console: the web server for one store. */
-public final class Console implements AutoCloseable {
-  /** The port that the console takes unless it is told otherwise. */
-  public static final int PORT = 7400;
-
+public final class Console implements LocalConsole {
   /** The types of subject alternative names that are host names and IP addresses (RFC 5280). */
   private static final Set<Integer> HOST_NAME_TYPES = Set.of(2, 7);
 
@@ -180,6 +178,7 @@ public final class Console implements AutoCloseable {
   }
 
   /** The address of the first page. Without a login but with credentials, it has a secret. */
+  @Override
   public String url() {
     return url;
   }

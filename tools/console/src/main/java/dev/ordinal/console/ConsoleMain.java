@@ -1,6 +1,7 @@
 package dev.ordinal.console;
 
 import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.Signer;
@@ -36,7 +37,7 @@ public final class ConsoleMain extends Verb {
       names = "--listen",
       paramLabel = "HOST:PORT",
       converter = ListenAddress.class,
-      defaultValue = "127.0.0.1:" + Console.PORT,
+      defaultValue = "127.0.0.1:" + LocalConsole.PORT,
       description =
           "Where browsers connect (default: ${DEFAULT-VALUE}). Any address but loopback needs"
               + " --login and --tls-cert.")

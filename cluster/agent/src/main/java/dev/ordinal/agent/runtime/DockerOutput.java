@@ -4,12 +4,12 @@ import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.output.ContainerLog;
 import dev.ordinal.agent.output.OutputBatch;
 import dev.ordinal.agent.output.OutputStore;
+import dev.ordinal.common.Backoff;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,10 +21,8 @@ final class DockerOutput {
   private static final Duration END_PATIENCE = Duration.ofSeconds(5);
 
   private static final int ATTEMPTS_MAX = 3;
-  private static final long PAUSE_MILLIS = 200;
-
-  /** Of the pause, while a log stays unreadable. */
-  private static final int DOUBLINGS_MAX = 5;
+  private static final Backoff BACKOFF =
+      new Backoff(Duration.ofMillis(200), Duration.ofMillis(6_400));
 
   private final Engine engine;
   private final String id;
@@ -78,8 +76,7 @@ final class DockerOutput {
         if (hasExited && (failure.isEmpty() || failures >= ATTEMPTS_MAX)) {
           return;
         } else if (isRunning()) {
-          TimeUnit.MILLISECONDS.sleep(
-              PAUSE_MILLIS << Math.clamp(failures - ATTEMPTS_MAX, 0, DOUBLINGS_MAX));
+          Thread.sleep(BACKOFF.delay(Math.max(1, failures - ATTEMPTS_MAX + 1)));
         }
       }
     } catch (Engine.Refused forGood) {

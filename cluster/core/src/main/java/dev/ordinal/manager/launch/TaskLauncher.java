@@ -1,5 +1,6 @@
 package dev.ordinal.manager.launch;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
@@ -14,6 +15,7 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.placement.Needs;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +26,6 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
@@ -37,9 +38,8 @@ import java.util.random.RandomGenerator;
 public record TaskLauncher(
     ClusterStore store, Realm realm, InstantSource clock, RandomGenerator chance) {
   private static final int ATTEMPTS_MAX = 30;
-
-  /** No pause is longer than 256 ms. */
-  private static final int PAUSE_BITS_MAX = 8;
+  private static final Duration PAUSE_MIN = Duration.ofMillis(1);
+  private static final Duration PAUSE_MAX = Duration.ofMillis(256);
 
   /** With the clock of this machine. */
   public TaskLauncher(ClusterStore store, Realm realm) {
@@ -174,7 +174,7 @@ public record TaskLauncher(
    */
   private void giveWay(int attempt) {
     try {
-      TimeUnit.MILLISECONDS.sleep(chance.nextInt(1 << Math.min(attempt, PAUSE_BITS_MAX)));
+      Thread.sleep(new Backoff(PAUSE_MIN, PAUSE_MAX, chance).delay(attempt));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new EcsException(EcsException.Kind.SERVER, "This program is shutting down.");

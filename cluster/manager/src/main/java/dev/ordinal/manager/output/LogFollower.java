@@ -1,6 +1,6 @@
 package dev.ordinal.manager.output;
 
-import com.google.common.collect.Comparators;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.OutputRequest;
@@ -46,7 +46,8 @@ final class LogFollower implements Runnable {
   @Override
   public void run() {
     try {
-      Duration quiet = PAUSE;
+      // The shortest delay is half of the first ceiling, and awaitChange needs a whole pause.
+      Backoff backoff = new Backoff(PAUSE.multipliedBy(2), QUIET_PAUSE_MAX);
       while (out.isOpen()) {
         Optional<Task.Progress> progress = progress();
         long before = request.positions().from();
@@ -56,7 +57,10 @@ final class LogFollower implements Runnable {
         }
         // A container that has yet to start, or has exited, may stay so for weeks.
         boolean hasMoved = request.positions().from() > before;
-        quiet = hasMoved ? PAUSE : Comparators.min(quiet.multipliedBy(2), QUIET_PAUSE_MAX);
+        if (hasMoved) {
+          backoff.reset();
+        }
+        Duration quiet = hasMoved ? PAUSE : backoff.next();
         awaitChange(progress, told.isEmpty() ? quiet : FAILURE_PAUSE);
       }
     } catch (ChannelException | InterruptedException callerHasLeft) {

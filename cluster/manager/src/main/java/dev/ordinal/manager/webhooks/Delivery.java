@@ -1,9 +1,9 @@
 package dev.ordinal.manager.webhooks;
 
-import com.google.common.collect.Comparators;
 import dev.ordinal.client.Lock;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.RetainedRange;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.api.EventLines;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
@@ -63,8 +63,7 @@ final class Delivery implements AutoCloseable {
 
   /** The pause between two attempts, which doubles each time. */
   static Duration pause(int failures) {
-    long factor = 1L << Math.clamp(failures - 1, 0, Integer.SIZE);
-    return Comparators.min(PAUSE_MIN.multipliedBy(factor), PAUSE_MAX);
+    return Backoff.ceiling(PAUSE_MIN, PAUSE_MAX, failures);
   }
 
   private void run() {

@@ -1,7 +1,9 @@
 package dev.ordinal.services.plan;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -16,12 +18,10 @@ import java.util.List;
  */
 public record TrackRecord(
     int failures, long lastFailureMillis, boolean isProven, long longestMillis) {
-  private static final long PAUSE_MILLIS_MIN = 1_000;
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
   /** A quarter of an hour, as in ECS. */
-  private static final long PAUSE_MILLIS_MAX = 900_000;
-
-  private static final int DOUBLINGS_MAX = 20;
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(15);
 
   /** Returns the record of the {@code tasks} that belong to {@code deployment}. */
   public static TrackRecord of(String deployment, List<Task> tasks, Health health) {
@@ -58,7 +58,7 @@ public record TrackRecord(
       return 0;
     }
     int rounds = Math.ceilDiv(failures, Math.max(1, together));
-    long pause = PAUSE_MILLIS_MIN << Math.min(rounds - 1, DOUBLINGS_MAX);
-    return Math.max(0, lastFailureMillis + Math.min(pause, PAUSE_MILLIS_MAX) - now.millis());
+    long pause = Backoff.ceiling(PAUSE_MIN, PAUSE_MAX, rounds).toMillis();
+    return Math.max(0, lastFailureMillis + pause - now.millis());
   }
 }

@@ -1,9 +1,10 @@
 package dev.ordinal.backup.error;
 
+import dev.ordinal.terminal.ExpectedFailure;
 import org.jspecify.annotations.Nullable;
 
 /** An expected failure. Its message names what failed, and says what to do. */
-public final class BackupException extends RuntimeException {
+public final class BackupException extends RuntimeException implements ExpectedFailure {
   /** What went wrong. The exit codes are those of all verbs. */
   public enum Kind {
     /** The destination belongs to another store or process, or denies access. */
@@ -43,5 +44,10 @@ public final class BackupException extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  @Override
+  public int exitCode() {
+    return kind.exitCode();
   }
 }

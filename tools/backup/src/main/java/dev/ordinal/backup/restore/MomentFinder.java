@@ -9,7 +9,6 @@ import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Frames;
-import dev.ordinal.client.OrderId;
 import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeList;
 import dev.ordinal.proto.store.v1.Record;
@@ -45,7 +44,7 @@ public final class MomentFinder {
     long order =
         switch (moment) {
           case MomentArgument.Latest() -> catalog.lastOrder();
-          case MomentArgument.AtOrder(OrderId given) -> given.value();
+          case MomentArgument.AtOrder(long given) -> given;
           case MomentArgument.AtTime(Instant time) -> orderAt(time);
         };
     Chain chain =

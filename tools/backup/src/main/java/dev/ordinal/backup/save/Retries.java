@@ -2,6 +2,7 @@ package dev.ordinal.backup.save;
 
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.common.Backoff;
 import java.time.Duration;
 
 /** Which failures are worth another attempt, and when. */
@@ -9,10 +10,8 @@ final class Retries {
   /** Each attempt goes to the next replica, so this many reach all of the largest usual store. */
   static final int REPLICAS_MAX = 7;
 
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-
-  /** The longest pause is 1.6 s. */
-  private static final int DOUBLINGS_MAX = 5;
+  private static final Backoff BACKOFF =
+      new Backoff(Duration.ofMillis(50), Duration.ofMillis(1_600));
 
   private Retries() {}
 
@@ -27,7 +26,7 @@ final class Retries {
   }
 
   static void pause(int failures) throws InterruptedException {
-    Thread.sleep(FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_MAX)));
+    Thread.sleep(BACKOFF.delay(failures));
   }
 
   /** Runs a step that a backup can do without: a hold expires, and leftovers are pruned. */

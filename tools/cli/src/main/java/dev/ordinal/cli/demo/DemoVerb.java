@@ -5,8 +5,8 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.console.Console;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.LocalConsole;
 import dev.ordinal.scheduler.cluster.PendingTask;
 import dev.ordinal.scheduler.cluster.Placement;
 import dev.ordinal.scheduler.stored.ClusterRegistration;
@@ -84,7 +84,7 @@ public final class DemoVerb extends Verb {
 
   private int watched(PlacementWorkload workload, LocalCluster cluster, Timeline timeline)
       throws Exception {
-    try (Console console = Console.local(cluster.addresses(), Console.PORT)) {
+    try (LocalConsole console = LocalConsole.start(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());
@@ -96,7 +96,7 @@ public final class DemoVerb extends Verb {
   }
 
   /** A signal is the normal way to stop, so the exit code is that of the result. */
-  private static void stop(Console console, LocalCluster cluster, int code) {
+  private static void stop(LocalConsole console, LocalCluster cluster, int code) {
     console.close();
     cluster.close();
     Runtime.getRuntime().halt(code);

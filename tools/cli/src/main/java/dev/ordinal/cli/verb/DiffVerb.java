@@ -50,10 +50,8 @@ public final class DiffVerb extends StoreVerb {
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
     try (PastRows before = past.open(first, client, store)) {
-      StoreMoment after = second.findIn(client);
-      store.say(
-          "from %s to %s"
-              .formatted(MomentArgument.text(before.moment()), MomentArgument.text(after)));
+      StoreMoment after = Moments.find(second, client);
+      store.say("from %s to %s".formatted(Moments.text(before.moment()), Moments.text(after)));
       boolean holdsFirst = !past.isBackup() && before.moment().order().isBefore(after.order());
       OrderId oldest = holdsFirst ? before.moment().order() : after.order();
       DifferenceLines lines = new DifferenceLines(out);

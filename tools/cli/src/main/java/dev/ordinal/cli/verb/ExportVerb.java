@@ -64,7 +64,7 @@ public final class ExportVerb extends StoreVerb {
               .formatted(
                   exported.count(),
                   exported.count() == 1 ? "key" : "keys",
-                  MomentArgument.text(rows.moment())));
+                  Moments.text(rows.moment())));
     }
     return ExitCode.OK;
   }

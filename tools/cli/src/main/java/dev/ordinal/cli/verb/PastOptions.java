@@ -1,18 +1,12 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.backup.archive.ArchiveOptions;
-import dev.ordinal.backup.restore.BackupSnapshot;
+import dev.ordinal.cli.undo.BackupReader;
 import dev.ordinal.cli.undo.PastRows;
-import dev.ordinal.client.HistoryId;
-import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
-import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +19,7 @@ final class PastOptions {
       description = "Read the moment from this backup: a folder, or s3://BUCKET/PATH.")
   private @Nullable String backup;
 
-  @Mixin private ArchiveOptions archive = new ArchiveOptions();
+  @Mixin private BackupReader reader = BackupReader.load();
 
   boolean isBackup() {
     return backup != null;
@@ -33,13 +27,13 @@ final class PastOptions {
 
   PastRows open(MomentArgument moment, OrdinalClient client, Store store) {
     if (backup != null) {
-      return new BackupRows(BackupSnapshot.open(archive, backup, moment, store::say));
+      return reader.open(backup, moment, store::say);
     }
-    if (archive.isGiven()) {
+    if (reader.hasOptions()) {
       throw store.usage("--key-file and the --s3 options need a backup; name it with --from");
     }
     try {
-      return PastRows.retained(client, moment.findIn(client));
+      return PastRows.retained(client, Moments.find(moment, client));
     } catch (OrdinalException failure) {
       if (failure.retained().filter(kept -> !kept.floor().equals(OrderId.NONE)).isPresent()) {
         store.say("--from reads a moment that is no longer retained from a backup");
@@ -58,34 +52,5 @@ final class PastOptions {
                 + " before a restore")
             .formatted(rows.history(), present.history()));
     return false;
-  }
-
-  private record BackupRows(BackupSnapshot snapshot) implements PastRows {
-    @Override
-    public StoreMoment moment() {
-      return snapshot.moment();
-    }
-
-    @Override
-    public HistoryId history() {
-      return snapshot.history();
-    }
-
-    @Override
-    public void scan(String prefix, Consumer<Row> each) {
-      if (!prefix.isEmpty()) {
-        snapshot.scan(Key.of(prefix), info -> each.accept(info.row()));
-        return;
-      }
-      // No key is empty, so all keys are those with any first byte.
-      for (int first = 0; first <= 0xff; first++) {
-        snapshot.scan(Key.of(new byte[] {(byte) first}), info -> each.accept(info.row()));
-      }
-    }
-
-    @Override
-    public void close() {
-      snapshot.close();
-    }
   }
 }

@@ -90,8 +90,7 @@ public final class RevertVerb extends StoreVerb {
       }
       OrderId from = present.order();
       store.say(
-          "from order ID %,d back to %s"
-              .formatted(from.value(), MomentArgument.text(target.moment())));
+          "from order ID %,d back to %s".formatted(from.value(), Moments.text(target.moment())));
       try (HistoryHold _ = new HistoryHold(client, "revert", past.isBackup() ? from : to)) {
         return revert(client, out, target, present);
       }

@@ -1,4 +1,4 @@
-package dev.ordinal.console;
+package dev.ordinal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.ordinal.console;
+package dev.ordinal.local;
 
 import dev.ordinal.terminal.Within;
 import java.net.URI;
@@ -15,21 +15,21 @@ public final class ConsoleOptions {
       description =
           "The console's port on 127.0.0.1 (default: ${DEFAULT-VALUE}); any free one if it is in"
               + " use.")
-  private int port = Console.PORT;
+  private int port = LocalConsole.PORT;
 
   @Option(names = "--no-console", description = "Do not serve the console.")
   private boolean isOff;
 
   /** Refuses options that contradict each other. Call it before anything starts. */
   public void check() {
-    if (isOff && port != Console.PORT) {
+    if (isOff && port != LocalConsole.PORT) {
       throw new IllegalArgumentException(
           "--console-port %d has no effect with --no-console; give one of them".formatted(port));
     }
   }
 
-  /** Starts the console as {@link Console#local} does; empty with {@code --no-console}. */
-  public Optional<Console> start(List<String> store, URI... managers) {
-    return isOff ? Optional.empty() : Optional.of(Console.local(store, port, managers));
+  /** Starts the console as {@link LocalConsole#start} does; empty with {@code --no-console}. */
+  public Optional<LocalConsole> start(List<String> store, URI... managers) {
+    return isOff ? Optional.empty() : Optional.of(LocalConsole.start(store, port, managers));
   }
 }

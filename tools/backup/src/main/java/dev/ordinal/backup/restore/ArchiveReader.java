@@ -1,0 +1,56 @@
+package dev.ordinal.backup.restore;
+
+import dev.ordinal.backup.archive.ArchiveOptions;
+import dev.ordinal.cli.undo.BackupReader;
+import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.StoreMoment;
+import dev.ordinal.terminal.MomentArgument;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+
+/** Reads backups for {@code diff}, {@code revert} and {@code export}. */
+public final class ArchiveReader implements BackupReader {
+  @Mixin private ArchiveOptions archive = new ArchiveOptions();
+
+  @Override
+  public boolean hasOptions() {
+    return archive.isGiven();
+  }
+
+  @Override
+  public PastRows open(String address, MomentArgument moment, Consumer<String> progress) {
+    return new BackupRows(BackupSnapshot.open(archive, address, moment, progress));
+  }
+
+  private record BackupRows(BackupSnapshot snapshot) implements PastRows {
+    @Override
+    public StoreMoment moment() {
+      return snapshot.moment();
+    }
+
+    @Override
+    public HistoryId history() {
+      return snapshot.history();
+    }
+
+    @Override
+    public void scan(String prefix, Consumer<Row> each) {
+      if (!prefix.isEmpty()) {
+        snapshot.scan(Key.of(prefix), info -> each.accept(info.row()));
+        return;
+      }
+      // No key is empty, so all keys are those with any first byte.
+      for (int first = 0; first <= 0xff; first++) {
+        snapshot.scan(Key.of(new byte[] {(byte) first}), info -> each.accept(info.row()));
+      }
+    }
+
+    @Override
+    public void close() {
+      snapshot.close();
+    }
+  }
+}
