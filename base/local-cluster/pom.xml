@@ -14,6 +14,14 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

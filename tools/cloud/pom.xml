@@ -15,6 +15,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-agent</artifactId>
     </dependency>
     <dependency>
@@ -28,6 +36,7 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-console</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
