@@ -25,6 +25,7 @@
     <module>journal</module>
     <module>lab/lint</module>
     <module>base/terminal</module>
+    <module>base/http</module>
     <module>store-server</module>
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
@@ -196,6 +197,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -96,6 +96,7 @@
     <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster" folder="cluster/core"/>
+    <publish module="http" folder="base/http"/>
     <publish module="terminal" folder="base/terminal"/>
     <publish module="common" folder="base/common"/>
     <publish module="proto"/>

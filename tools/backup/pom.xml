@@ -37,6 +37,14 @@
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-terminal</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
     <!-- Only `restore` and `verify` write data directories. A program that just reads backups does without. -->
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -1,10 +1,10 @@
 package dev.ordinal.blox;
 
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.TaskLauncher;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.Realm;
 import java.net.InetSocketAddress;
 import java.time.Duration;

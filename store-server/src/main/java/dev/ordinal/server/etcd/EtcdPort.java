@@ -1,6 +1,7 @@
 package dev.ordinal.server.etcd;
 
 import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.common.ListenFailure;
 import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.call.EtcdGate;
@@ -16,7 +17,6 @@ import dev.ordinal.server.etcd.watch.WatchFigures;
 import dev.ordinal.server.etcd.watch.WatchService;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
-import dev.ordinal.server.net.ListenFailure;
 import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.net.SharedPort;
 import dev.ordinal.server.outbound.Outbound;

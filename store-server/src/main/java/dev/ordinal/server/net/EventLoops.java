@@ -3,6 +3,7 @@ package dev.ordinal.server.net;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.common.ListenFailure;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;

@@ -1,5 +1,6 @@
 package dev.ordinal.server.wiring;
 
+import dev.ordinal.common.ListenFailure;
 import dev.ordinal.consensus.core.InvariantViolation;
 import dev.ordinal.consensus.driver.StateMismatch;
 import dev.ordinal.consensus.log.DirectoryRefused;
@@ -9,7 +10,6 @@ import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.data.Damage;
 import dev.ordinal.server.data.Part;
-import dev.ordinal.server.net.ListenFailure;
 import java.io.UncheckedIOException;
 
 /** The exit codes of a server. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.common.ListenFailure;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;
@@ -24,7 +25,6 @@ import dev.ordinal.server.membership.NodePolicy;
 import dev.ordinal.server.membership.Roster;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
-import dev.ordinal.server.net.ListenFailure;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;

@@ -4,16 +4,17 @@ import com.google.common.net.HostAndPort;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.common.ListenFailure;
 import dev.ordinal.console.access.Logins;
 import dev.ordinal.console.http.ConsoleRoutes;
 import dev.ordinal.console.http.Proofs;
-import dev.ordinal.console.http.SiteGuard;
 import dev.ordinal.console.page.LiveLogs;
 import dev.ordinal.console.source.Sources;
+import dev.ordinal.http.HttpLimits;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.channel.ManagerChannels;
-import dev.ordinal.manager.listener.HttpListener;
-import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.Signer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,17 +83,18 @@ public final class Console implements LocalConsole {
 
   private Console(Settings settings) {
     Optional<TlsCredentials> tls = settings.login().flatMap(Login::tls);
-    SiteGuard guard = new SiteGuard(hosts(settings));
+    OriginCheck origins = OriginCheck.forBrowsers(hosts(settings));
     this.sources = new Sources(settings.store(), settings.keepsMirrors());
     this.logins = new Logins(settings.store(), mode(settings));
     ConsoleRoutes routes =
         new ConsoleRoutes(
-            guard, logins, sources, new LiveLogs(settings.managers().map(Managers::channels)));
+            origins, logins, sources, new LiveLogs(settings.managers().map(Managers::channels)));
     try {
       this.listener =
           HttpListener.start(
               settings.listen(),
               tls.map(Proofs::tls).orElseGet(() -> new HttpTls(Encryption.ofProcess())::guard),
+              HttpLimits.ofProcess(),
               workers -> () -> routes.handler(workers));
     } catch (RuntimeException failure) {
       logins.close();
@@ -109,7 +111,7 @@ public final class Console implements LocalConsole {
   /**
    * Starts a console. The store need not run yet.
    *
-   * @throws EcsException if another program uses the port
+   * @throws ListenFailure if another program uses the port
    */
   public static Console start(Settings settings) {
     return new Console(settings);
@@ -128,7 +130,7 @@ public final class Console implements LocalConsole {
             : Optional.of(new Managers(List.of(managers), Optional.empty()));
     try {
       return start(new Settings(store, loopback(port), Optional.empty(), channels, false));
-    } catch (EcsException inUse) {
+    } catch (ListenFailure inUse) {
       return start(new Settings(store, loopback(0), Optional.empty(), channels, false));
     }
   }

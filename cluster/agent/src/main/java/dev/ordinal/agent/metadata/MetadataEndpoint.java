@@ -2,8 +2,9 @@ package dev.ordinal.agent.metadata;
 
 import com.google.common.net.InetAddresses;
 import dev.ordinal.agent.runtime.TaskSandbox;
-import dev.ordinal.manager.listener.HttpListener;
-import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.common.ListenFailure;
+import dev.ordinal.http.HttpLimits;
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -131,12 +132,11 @@ public final class MetadataEndpoint implements AutoCloseable {
     IntStream ports = IntStream.range(PORT_MIN, PORT_MIN + PORTS);
     for (int port : IntStream.concat(preferred.stream(), ports).toArray()) {
       try {
-        return HttpListener.startSmall(
+        return HttpListener.startPlaintext(
             new InetSocketAddress(address, port),
-            CONNECTIONS_MAX,
-            HELD_BYTES_MAX,
+            HttpLimits.of(CONNECTIONS_MAX, HELD_BYTES_MAX),
             workers -> () -> new MetadataHandler(callers, workers));
-      } catch (EcsException taken) {
+      } catch (ListenFailure taken) {
         LOG.atDebug().setCause(taken).log("trying the next port");
       }
     }

@@ -1,7 +1,7 @@
 package dev.ordinal.agent.metadata;
 
 import dev.ordinal.agent.metadata.MetadataEndpoint.Caller;
-import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.http.HttpListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.program;
 
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.common.ListenFailure;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.terminal.Failures;
 import java.io.IOException;
@@ -22,7 +23,7 @@ public final class PlainErrors implements Failures {
       case IllegalArgumentException _ -> OptionalInt.of(WRONG_ARGUMENTS);
       case OrdinalException _ -> OptionalInt.of(NO_STORE);
       case EcsException refusal -> OptionalInt.of(refusal.isOfTheService() ? NO_STORE : REFUSED);
-      case IOException _ -> OptionalInt.of(REFUSED);
+      case IOException _, ListenFailure _ -> OptionalInt.of(REFUSED);
       default -> OptionalInt.empty();
     };
   }

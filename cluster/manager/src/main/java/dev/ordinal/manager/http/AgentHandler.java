@@ -1,9 +1,10 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.http.ErrorText;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.api.AgentReports;
-import dev.ordinal.manager.listener.ErrorText;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.AgentPaths;
@@ -11,6 +12,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +30,7 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
   /** Takes over the connection and {@code message}. */
   void open(ChannelHandlerContext context, FullHttpRequest message, SignedRequest request) {
     try {
-      ChannelHandler handler = admit(request);
+      ChannelHandler handler = admit(message.headers(), request);
       context.executor().execute(() -> shakeHands(context, message, handler));
     } catch (EcsException refusal) {
       message.release();
@@ -39,9 +41,8 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
     }
   }
 
-  private ChannelHandler admit(SignedRequest request) {
-    if (!request.header("origin").isEmpty()) {
-      // Browsers let any page open a websocket to any address, also to loopback.
+  private ChannelHandler admit(HttpHeaders headers, SignedRequest request) {
+    if (OriginCheck.isSocketFromPage(headers)) {
       throw EcsException.client("A web page cannot connect as an agent.");
     }
     authorizer.admit(request, true);

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.http.ErrorText;
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
@@ -7,8 +9,6 @@ import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
-import dev.ordinal.manager.listener.ErrorText;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;

@@ -1,6 +1,9 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.http.ErrorText;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -9,12 +12,11 @@ import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelSocket;
-import dev.ordinal.manager.listener.ErrorText;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
@@ -60,7 +62,7 @@ final class ChannelGate {
   /** Takes over the connection and {@code message}. */
   void open(ChannelHandlerContext context, FullHttpRequest message, SignedRequest request) {
     try {
-      CallerSocket socket = new CallerSocket(admit(context, request));
+      CallerSocket socket = new CallerSocket(admit(context, message.headers(), request));
       takePlace(context);
       context.executor().execute(() -> shakeHands(context, message, socket));
     } catch (EcsException refusal) {
@@ -73,9 +75,9 @@ final class ChannelGate {
     }
   }
 
-  private ChannelMultiplexer.Acceptor admit(ChannelHandlerContext context, SignedRequest request) {
-    if (!request.header("origin").isEmpty()) {
-      // Browsers let any page open a websocket to any address, also to loopback.
+  private ChannelMultiplexer.Acceptor admit(
+      ChannelHandlerContext context, HttpHeaders headers, SignedRequest request) {
+    if (OriginCheck.isSocketFromPage(headers)) {
       throw EcsException.client("A web page cannot open a channel.");
     }
     String digest = request.parameter(ChannelSocket.DIGEST).orElse("");

@@ -2,9 +2,9 @@ package dev.ordinal.manager.http;
 
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.EventLines;
-import dev.ordinal.manager.listener.LineStream;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.EventFormat;
+import dev.ordinal.manager.stream.LineStream;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Optional;
 

@@ -1,19 +1,19 @@
 package dev.ordinal.manager.http;
 
-import static dev.ordinal.manager.listener.HttpListener.send;
-import static dev.ordinal.manager.listener.HttpListener.text;
+import static dev.ordinal.http.HttpListener.send;
+import static dev.ordinal.http.HttpListener.text;
 
 import dev.ordinal.client.AccessControl;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
-import dev.ordinal.manager.listener.HttpListener;
-import dev.ordinal.manager.listener.LineStream;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.stream.LineStream;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
@@ -37,8 +37,6 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
   private static final String NO_WEB_PAGES =
       "A web page cannot call a manager without access keys. Send the request without the header"
           + " Origin.";
-
-  private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
   private final ApiHandler api;
   private final AgentHandler agents;
@@ -88,9 +86,7 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
     }
     SignedRequest request = request(message);
     boolean keepAlive = HttpUtil.isKeepAlive(message);
-    if (message.headers().contains(HttpHeaderNames.ORIGIN)
-        && api.isMeant(request)
-        && api.isOpen()) {
+    if (OriginCheck.isFromPage(message.headers()) && api.isMeant(request) && api.isOpen()) {
       send(context, text(HttpResponseStatus.FORBIDDEN, NO_WEB_PAGES), false);
     } else if (api.isMeant(request)) {
       workers.execute(() -> {
@@ -106,12 +102,8 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
       FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
       workers.execute(() -> channels.open(context, kept, request));
     } else if (request.uri().equals("/metrics")) {
-      workers.execute(() ->
-          send(
-              context,
-              HttpListener.answer(
-                  HttpResponseStatus.OK, METRICS, channels.metrics() + api.metrics()),
-              keepAlive));
+      workers.execute(
+          () -> send(context, HttpListener.metrics(channels.metrics() + api.metrics()), keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);
     }

@@ -1,6 +1,6 @@
 package dev.ordinal.manager.http;
 
-import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.http.HttpListener;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

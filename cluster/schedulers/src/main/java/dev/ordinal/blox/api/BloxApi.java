@@ -1,7 +1,7 @@
 package dev.ordinal.blox.api;
 
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.api.ApiContext;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.listener.HttpListener;
-import dev.ordinal.manager.listener.LineStream;
 import dev.ordinal.manager.program.Signer;
+import dev.ordinal.manager.stream.LineStream;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import io.netty.channel.ChannelHandlerContext;

@@ -2,6 +2,7 @@ package dev.ordinal.server.etcd.gateway;
 
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.kv.EtcdFailure;
 import dev.ordinal.server.etcd.service.UnservedMethods;
@@ -9,6 +10,7 @@ import dev.ordinal.server.net.SharedPort;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -24,6 +26,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.stream.ChunkedWriteHandler;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -50,7 +53,7 @@ public final class JsonGateway implements SharedPort.Http {
   private final Outbound outbound;
   private final Map<String, Route> routes = new HashMap<>();
   private final HealthPages pages;
-  private final BrowserCheck browsers;
+  private final OriginCheck origins;
   private final ConnectionQuota quota;
 
   /**
@@ -65,7 +68,7 @@ public final class JsonGateway implements SharedPort.Http {
     this.backend = backend;
     this.outbound = outbound;
     this.pages = new HealthPages(backend);
-    this.browsers = new BrowserCheck(advertisedHost);
+    this.origins = OriginCheck.forPrograms(advertisedHost);
     this.quota = new ConnectionQuota(backend.access());
     served.forEach(each -> routes.put(each.method.getMethodDescriptor().getFullMethodName(), each));
   }
@@ -133,10 +136,7 @@ public final class JsonGateway implements SharedPort.Http {
       if (request.decoderResult().isFailure()) {
         throw EtcdFailure.own(Code.INVALID_ARGUMENT, "the request is not valid HTTP/1.1");
       }
-      String objection = browsers.objection(request.headers(), attributes);
-      if (objection != null) {
-        throw EtcdFailure.own(Code.PERMISSION_DENIED, objection);
-      }
+      refuseWebPages(request.headers());
       QueryStringDecoder uri = decode(request.uri());
       String method = GatewayPaths.methodAt(uri.path());
       if (method == null) {
@@ -152,6 +152,25 @@ public final class JsonGateway implements SharedPort.Http {
         start(definition, JsonMessages.requests(body, prototype), request.headers(), reply);
       } else {
         refuse(UnservedMethods.refusal(method), reply);
+      }
+    }
+
+    private void refuseWebPages(HttpHeaders headers) {
+      if (OriginCheck.isFromPage(headers)) {
+        throw EtcdFailure.own(
+            Code.PERMISSION_DENIED,
+            "requests of web pages are refused: this one has the header Origin");
+      }
+      // With DNS rebinding, a page reaches loopback under its own name. TLS would expose that.
+      boolean exposed =
+          attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null
+              && attributes.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR) instanceof InetSocketAddress local
+              && local.getAddress().isLoopbackAddress();
+      if (exposed && !origins.acceptsHost(headers)) {
+        throw EtcdFailure.own(
+            Code.PERMISSION_DENIED,
+            "on loopback, the header Host must be localhost, an IP address, or the host of"
+                + " --advertise-etcd");
       }
     }
 

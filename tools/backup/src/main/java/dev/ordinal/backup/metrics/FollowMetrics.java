@@ -1,16 +1,15 @@
 package dev.ordinal.backup.metrics;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.ordinal.backup.catalog.JournalHead;
+import dev.ordinal.common.ListenFailure;
+import dev.ordinal.http.HttpLimits;
+import dev.ordinal.http.HttpListener;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ public final class FollowMetrics implements AutoCloseable {
   private volatile JournalHead head = JournalHead.NONE;
   private volatile long objects;
   private volatile long bytes;
-  private @Nullable HttpServer server;
+  private @Nullable HttpListener server;
 
   public FollowMetrics() {
     gauge("order", "The last order ID in the backup", () -> head.order());
@@ -50,19 +49,16 @@ public final class FollowMetrics implements AutoCloseable {
 
   /** Serves {@code /metrics} until this is closed. */
   public void serve(InetSocketAddress address) throws IOException {
-    HttpServer started = HttpServer.create(address, 0, "/metrics", this::answer);
-    // A client that sends half a request must not block the others.
-    started.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    started.start();
-    server = started;
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      byte[] body = registry.scrape().getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
+    try {
+      server =
+          HttpListener.startPlaintext(
+              address,
+              HttpLimits.METRICS,
+              workers -> () -> new ScrapeHandler(registry::scrape, workers));
+    } catch (ListenFailure e) {
+      throw e.getCause() instanceof IOException cause
+          ? cause
+          : new IOException("cannot listen at %s; check the host name".formatted(address), e);
     }
   }
 
@@ -90,7 +86,7 @@ public final class FollowMetrics implements AutoCloseable {
   @Override
   public void close() {
     if (server != null) {
-      server.stop(0);
+      server.close();
     }
     registry.close();
   }

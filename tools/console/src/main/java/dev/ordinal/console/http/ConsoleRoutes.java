@@ -8,13 +8,15 @@ import dev.ordinal.console.page.LiveLogs;
 import dev.ordinal.console.page.PageRequest;
 import dev.ordinal.console.page.PageTable;
 import dev.ordinal.console.source.Sources;
-import dev.ordinal.manager.listener.HttpListener;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
@@ -37,7 +39,7 @@ public final class ConsoleRoutes {
   /** The most views that are computed at a time, which bounds their memory. */
   private static final int VIEWS_MAX = 32;
 
-  private final SiteGuard guard;
+  private final OriginCheck origins;
   private final Logins logins;
   private final Sources sources;
   private final ClusterActions actions;
@@ -57,8 +59,8 @@ public final class ConsoleRoutes {
    */
   private record Entry(Logins.Mode mode, @Nullable Object pulse, @Nullable String message) {}
 
-  public ConsoleRoutes(SiteGuard guard, Logins logins, Sources sources, LiveLogs logs) {
-    this.guard = guard;
+  public ConsoleRoutes(OriginCheck origins, Logins logins, Sources sources, LiveLogs logs) {
+    this.origins = origins;
     this.logins = logins;
     this.sources = sources;
     this.actions = new ClusterActions(sources);
@@ -89,16 +91,16 @@ public final class ConsoleRoutes {
   /** Empty if a stream has taken over the connection. */
   private Optional<FullHttpResponse> answer(Call call) {
     try {
-      guard.checkHost(call.headers());
+      checkHost(call.headers());
       String path = new QueryStringDecoder(call.uri()).rawPath();
       if (call.method().equals(HttpMethod.POST) && path.startsWith(API)) {
-        guard.checkChange(call.headers());
+        checkChange(call.headers());
         return Optional.of(change(path.substring(API.length()), call));
       } else if (!call.method().equals(HttpMethod.GET)) {
         throw new Denied(
             Denied.Reason.INVALID, "The console takes no %s here.".formatted(call.method()));
       } else if (path.startsWith(API)) {
-        guard.checkRead(call.headers());
+        checkRead(call.headers());
         return read(path.substring(API.length()), call);
       }
       WebFiles.WebFile file =
@@ -108,6 +110,33 @@ public final class ConsoleRoutes {
       return Optional.of(Replies.file(file, WebFiles.isLasting(path)));
     } catch (RuntimeException failure) {
       return Optional.of(Replies.failure(failure));
+    }
+  }
+
+  private void checkHost(HttpHeaders headers) {
+    if (!origins.acceptsHost(headers)) {
+      throw new Denied(
+          Denied.Reason.FORBIDDEN,
+          "The console does not answer to the host %s. Its option --host adds a name."
+              .formatted(headers.getAll(HttpHeaderNames.HOST)));
+    }
+  }
+
+  private static void checkRead(HttpHeaders headers) {
+    if (OriginCheck.isCrossOrigin(headers)) {
+      throw new Denied(
+          Denied.Reason.FORBIDDEN, "The console takes requests only from its own pages.");
+    }
+  }
+
+  /** No form of another site can send JSON. */
+  private static void checkChange(HttpHeaders headers) {
+    checkRead(headers);
+    if (!OriginCheck.isFromPage(headers)
+        || !"application/json".equals(headers.get(HttpHeaderNames.CONTENT_TYPE))) {
+      throw new Denied(
+          Denied.Reason.FORBIDDEN,
+          "A change needs the console's Origin and the Content-Type application/json.");
     }
   }
 

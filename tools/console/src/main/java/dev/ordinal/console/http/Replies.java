@@ -2,9 +2,9 @@ package dev.ordinal.console.http;
 
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.http.ErrorText;
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.json.Times;
-import dev.ordinal.manager.listener.ErrorText;
-import dev.ordinal.manager.listener.HttpListener;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;

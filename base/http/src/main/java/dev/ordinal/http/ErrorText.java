@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import dev.ordinal.common.Printable;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

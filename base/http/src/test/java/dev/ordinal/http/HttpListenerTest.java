@@ -1,9 +1,9 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.common.ListenFailure;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -42,7 +42,7 @@ class HttpListenerTest {
         HttpListener.start(ANYWHERE, _ -> ChannelInboundHandlerAdapter::new)) {
       InetSocketAddress taken = new InetSocketAddress(ANYWHERE.getAddress(), first.port());
       assertThatThrownBy(() -> HttpListener.start(taken, _ -> ChannelInboundHandlerAdapter::new))
-          .isInstanceOf(EcsException.class)
+          .isInstanceOf(ListenFailure.class)
           .hasMessageContaining("cannot listen at localhost:%d: ", first.port());
     }
   }

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +32,14 @@ class HttpConnectionTest {
   private final List<Runnable> work = new ArrayList<>();
 
   private static ConnectionLimits limits(int connections, long heldBytes, long workedBytes) {
-    return new ConnectionLimits(new ConnectionLimits.Bounds(connections, heldBytes, workedBytes));
+    return new ConnectionLimits(
+        new HttpLimits(
+            connections,
+            heldBytes,
+            workedBytes,
+            HttpLimits.BODY_BYTES_MAX,
+            false,
+            HttpTimeouts.API));
   }
 
   private EmbeddedChannel connect() {
@@ -43,7 +50,7 @@ class HttpConnectionTest {
         .addLast(
             new HttpServerCodec(),
             new HttpConnection(client, limits),
-            new HttpObjectAggregator(RequestFault.BODY_BYTES_MAX, true),
+            new HttpObjectAggregator(limits.bounds().bodyBytes(), true),
             new Door());
     return client;
   }
@@ -216,6 +223,49 @@ class HttpConnectionTest {
     assertThat(clients)
         .extracting(EmbeddedChannel::isOpen)
         .containsExactly(true, false, true, true);
+  }
+
+  @Test
+  void aMetricsPortAnswersPipelinedRequestsInOrder() {
+    limits = new ConnectionLimits(HttpLimits.METRICS);
+    EmbeddedChannel client = connect();
+    send(client, post(1) + post(2) + post(3));
+    for (int bytes = 1; bytes <= 3; bytes++) {
+      answerAll();
+      assertThat(told(client)).endsWith("it had " + bytes + "\n").doesNotContain("close");
+    }
+  }
+
+  @Test
+  void aMetricsPortClosesAfterTooManyPipelinedRequests() {
+    limits = new ConnectionLimits(HttpLimits.METRICS);
+    EmbeddedChannel client = connect();
+    send(client, post(0).repeat(100));
+    answerAll();
+    assertThat(told(client)).contains("connection: close");
+    assertThat(work).isEmpty();
+  }
+
+  @Test
+  void aMetricsPortAdmitsAProbeWhileAllConnectionsWaitForScrapes() {
+    limits = new ConnectionLimits(HttpLimits.METRICS);
+    List<EmbeddedChannel> scrapers = IntStream.range(0, 64).mapToObj(_ -> connect()).toList();
+    scrapers.forEach(scraper -> send(scraper, post(0)));
+    assertThat(connect().isOpen()).isTrue();
+    assertThat(scrapers).filteredOn(EmbeddedChannel::isOpen).isEqualTo(scrapers.subList(1, 64));
+  }
+
+  @Test
+  void aMetricsPortHasItsOwnTimeoutAndBodyLimit() {
+    limits = new ConnectionLimits(HttpLimits.METRICS);
+    EmbeddedChannel large = connect();
+    send(large, post(8 * KIB + 1));
+    assertThat(told(large)).startsWith("HTTP/1.1 413");
+    EmbeddedChannel silent = connect();
+    wait(silent, 74);
+    assertThat(silent.isOpen()).isTrue();
+    wait(silent, 1);
+    assertThat(silent.isOpen()).isFalse();
   }
 
   @Test

@@ -1,6 +1,7 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.manager.stream;
 
 import dev.ordinal.client.Subscription;
+import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.ChangeFollower;
 import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.ClusterStore;

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
@@ -16,25 +16,22 @@ import java.util.Optional;
  * @param text the message for the client
  */
 record RequestFault(HttpResponseStatus status, String text) {
-  /** The largest request of the API has about a tenth of this. */
-  static final int BODY_BYTES_MAX = 1 << 20;
-
   /**
    * Checks a request that is still arriving.
    *
    * @param part the part that arrived last
    * @param bytesBefore the length of the body before it
    */
-  static Optional<RequestFault> of(HttpObject part, long bytesBefore) {
+  static Optional<RequestFault> of(HttpObject part, long bytesBefore, int bodyBytesMax) {
     if (part.decoderResult().isFailure()) {
       return Optional.of(of(part.decoderResult().cause()));
     }
-    return bodyBytes(part, bytesBefore) <= BODY_BYTES_MAX
+    return bodyBytes(part, bytesBefore) <= bodyBytesMax
         ? Optional.empty()
         : Optional.of(
             new RequestFault(
                 HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                "The body of a request has at most %d bytes.".formatted(BODY_BYTES_MAX)));
+                "The body of a request has at most %d bytes.".formatted(bodyBytesMax)));
   }
 
   /** The length of the body, as far as it is known. */

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -20,7 +20,10 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,10 @@ final class HttpConnection extends ChannelDuplexHandler {
   /** The memory that a request takes in addition to its body. */
   private static final int HEADER_BYTES = 1 << 10;
 
+  /** A request without a body has two parts: its head and its end. */
+  private static final int PIPELINED_PARTS_MAX = 128;
+
+  private final Queue<HttpObject> pipelined = new ArrayDeque<>();
   private final Channel channel;
   private final ConnectionLimits limits;
   private Phase phase = Phase.IDLE;
@@ -42,10 +49,7 @@ final class HttpConnection extends ChannelDuplexHandler {
   /** Whether the bytes received last contained at least a whole header. */
   private boolean isUnderstood;
 
-  /**
-   * Whether the client sent more before it had its answer. That is discarded, so the connection
-   * must close.
-   */
+  /** Whether a pipelined request was discarded, so that the connection must close. */
   private boolean isLast;
 
   private long heldBytes;
@@ -58,30 +62,24 @@ final class HttpConnection extends ChannelDuplexHandler {
     this.limits = limits;
   }
 
-  /** What the connection waits for, and how many seconds at most; 0: no limit. */
+  /** What the connection waits for. */
   enum Phase {
-    /** No request has begun. Clients keep such connections for up to 90 s. */
-    IDLE(120),
+    /** No request has begun. */
+    IDLE,
     /** Part of a request has arrived. */
-    REQUEST(30),
+    REQUEST,
     /** The request has arrived and waits for its turn. */
-    TURN(0),
-    WORK(0),
-    /** The client reads its answer. The limit is the time in which it reads nothing. */
-    ANSWER(30),
+    TURN,
+    WORK,
+    /** The client reads its answer. */
+    ANSWER,
     /**
      * The last answer was sent. The client may still be sending, and would lose the answer if the
      * connection closed now.
      */
-    FAREWELL(5),
+    FAREWELL,
     /** An endless answer is sent, as fast as the client reads it. */
-    STREAM(0);
-
-    private final int secondsMax;
-
-    Phase(int secondsMax) {
-      this.secondsMax = secondsMax;
-    }
+    STREAM
   }
 
   Phase phase() {
@@ -115,6 +113,8 @@ final class HttpConnection extends ChannelDuplexHandler {
     stopClock();
     phase = Phase.FAREWELL;
     forget();
+    pipelined.forEach(ReferenceCountUtil::release);
+    pipelined.clear();
     limits.left(this);
   }
 
@@ -144,10 +144,24 @@ final class HttpConnection extends ChannelDuplexHandler {
   }
 
   private void startClock(ChannelHandlerContext context) {
-    if (phase.secondsMax > 0) {
+    Duration timeout = timeout();
+    if (timeout.isPositive()) {
       deadline =
-          context.executor().schedule(() -> expire(context), phase.secondsMax, TimeUnit.SECONDS);
+          context
+              .executor()
+              .schedule(() -> expire(context), timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
+  }
+
+  private Duration timeout() {
+    HttpTimeouts timeouts = limits.bounds().timeouts();
+    return switch (phase) {
+      case IDLE -> timeouts.idle();
+      case REQUEST -> timeouts.request();
+      case ANSWER -> timeouts.answer();
+      case FAREWELL -> timeouts.linger();
+      case TURN, WORK, STREAM -> Duration.ZERO;
+    };
   }
 
   private void expire(ChannelHandlerContext context) {
@@ -156,7 +170,7 @@ final class HttpConnection extends ChannelDuplexHandler {
           context,
           HttpResponseStatus.REQUEST_TIMEOUT,
           "A request must arrive within %d s. Part of this one is missing."
-              .formatted(phase.secondsMax));
+              .formatted(timeout().toSeconds()));
     } else if (phase == Phase.ANSWER && isTaken()) {
       startClock(context);
     } else {
@@ -177,11 +191,18 @@ final class HttpConnection extends ChannelDuplexHandler {
     isUnderstood = true;
     switch (phase) {
       case IDLE, REQUEST -> take(context, (HttpObject) message);
-      case TURN, WORK, ANSWER -> {
-        isLast = true;
-        ReferenceCountUtil.release(message);
-      }
+      case TURN, WORK, ANSWER -> postpone((HttpObject) message);
       case FAREWELL, STREAM -> ReferenceCountUtil.release(message);
+    }
+  }
+
+  /** The client has sent more before it had its answer. */
+  private void postpone(HttpObject part) {
+    if (limits.bounds().isReadOnly() && !isLast && pipelined.size() < PIPELINED_PARTS_MAX) {
+      pipelined.add(part);
+    } else {
+      isLast = true;
+      ReferenceCountUtil.release(part);
     }
   }
 
@@ -199,7 +220,8 @@ final class HttpConnection extends ChannelDuplexHandler {
     if (phase == Phase.IDLE) {
       enter(context, Phase.REQUEST);
     }
-    Optional<RequestFault> fault = RequestFault.of(part, body.readableBytes());
+    Optional<RequestFault> fault =
+        RequestFault.of(part, body.readableBytes(), limits.bounds().bodyBytes());
     if (fault.isPresent()) {
       ReferenceCountUtil.release(part);
       refuse(context, fault.get().status(), fault.get().text());
@@ -283,5 +305,8 @@ final class HttpConnection extends ChannelDuplexHandler {
       var _ = duplex.shutdownOutput();
     }
     channel.config().setAutoRead(true);
+    while (!pipelined.isEmpty() && (phase == Phase.IDLE || phase == Phase.REQUEST)) {
+      take(context, pipelined.remove());
+    }
   }
 }

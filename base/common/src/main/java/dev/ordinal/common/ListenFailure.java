@@ -1,4 +1,4 @@
-package dev.ordinal.server.net;
+package dev.ordinal.common;
 
 import java.io.Serial;
 

@@ -1,10 +1,9 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.sun.management.UnixOperatingSystemMXBean;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.common.ListenFailure;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -31,7 +30,6 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -56,17 +54,6 @@ public final class HttpListener implements AutoCloseable {
   private static final DateTimeFormatter HTTP_DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
 
-  /** The process needs the other files for the store and for its own use. */
-  private static final int FILES_A_CONNECTION = 2;
-
-  /** The part of the heap for requests and answers: a quarter. */
-  private static final int HELD_PART = 4;
-
-  /**
-   * Allows only one of the largest requests at a time, so that small ones find a free processor.
-   */
-  private static final long WORKED_BYTES_MAX = RequestFault.BODY_BYTES_MAX * 5 / 4;
-
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final EventLoopGroup loops =
@@ -81,9 +68,9 @@ public final class HttpListener implements AutoCloseable {
   private HttpListener(
       InetSocketAddress address,
       Consumer<Channel> tls,
-      Function<Executor, Supplier<ChannelHandler>> doors,
-      ConnectionLimits.Bounds bounds) {
-    Supplier<ChannelHandler> door = doors.apply(workers);
+      Function<Executor, Supplier<ChannelHandler>> handlers,
+      HttpLimits bounds) {
+    Supplier<ChannelHandler> handler = handlers.apply(workers);
     ConnectionLimits limits = new ConnectionLimits(bounds);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -107,69 +94,54 @@ public final class HttpListener implements AutoCloseable {
                         .addLast(
                             new HttpServerCodec(),
                             new HttpConnection(connection, limits),
-                            new HttpObjectAggregator(RequestFault.BODY_BYTES_MAX, true),
-                            door.get());
+                            new HttpObjectAggregator(bounds.bodyBytes(), true),
+                            handler.get());
                   }
                 })
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       var _ = loops.shutdownGracefully();
-      throw EcsException.client(
-          "cannot listen at %s:%d: %s",
-          address.getHostString(), address.getPort(), bound.cause().getMessage());
+      throw new ListenFailure(
+          "cannot listen at %s:%d: %s"
+              .formatted(address.getHostString(), address.getPort(), bound.cause().getMessage()),
+          bound.cause());
     }
     this.channel = bound.channel();
-  }
-
-  private static ConnectionLimits.Bounds bounds() {
-    long files =
-        ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
-            .getMaxFileDescriptorCount();
-    return new ConnectionLimits.Bounds(
-        files / FILES_A_CONNECTION, Runtime.getRuntime().maxMemory() / HELD_PART, WORKED_BYTES_MAX);
   }
 
   /**
    * Listens on {@code address}; port 0: any free one.
    *
-   * @param doors gets the executor for slow work, and returns what creates the handler of a
+   * @param handlers gets the executor for slow work, and returns what creates the handler of a
    *     connection
-   * @throws EcsException if another program uses the port
+   * @throws ListenFailure if another program uses the port
    */
   public static HttpListener start(
-      InetSocketAddress address, Function<Executor, Supplier<ChannelHandler>> doors) {
-    return start(address, new HttpTls(Encryption.ofProcess())::guard, doors);
+      InetSocketAddress address, Function<Executor, Supplier<ChannelHandler>> handlers) {
+    return start(
+        address, new HttpTls(Encryption.ofProcess())::guard, HttpLimits.ofProcess(), handlers);
   }
 
   /**
-   * The same with other TLS than that of the process.
+   * The same with other TLS and limits than those of the process.
    *
    * @param tls gets each new connection while its pipeline is empty
    */
   public static HttpListener start(
       InetSocketAddress address,
       Consumer<Channel> tls,
-      Function<Executor, Supplier<ChannelHandler>> doors) {
-    return new HttpListener(address, tls, doors, bounds());
+      HttpLimits limits,
+      Function<Executor, Supplier<ChannelHandler>> handlers) {
+    return new HttpListener(address, tls, handlers, limits);
   }
 
-  /**
-   * The same without TLS and with small limits, for a process whose main work needs its files and
-   * its heap.
-   *
-   * @param heldBytesMax for all unanswered requests and unread answers together
-   */
-  public static HttpListener startSmall(
+  /** The same without TLS. */
+  public static HttpListener startPlaintext(
       InetSocketAddress address,
-      int connectionsMax,
-      long heldBytesMax,
-      Function<Executor, Supplier<ChannelHandler>> doors) {
-    return new HttpListener(
-        address,
-        _ -> {},
-        doors,
-        new ConnectionLimits.Bounds(connectionsMax, heldBytesMax, WORKED_BYTES_MAX));
+      HttpLimits limits,
+      Function<Executor, Supplier<ChannelHandler>> handlers) {
+    return start(address, _ -> {}, limits, handlers);
   }
 
   /**
@@ -182,10 +154,7 @@ public final class HttpListener implements AutoCloseable {
       FullHttpResponse response,
       boolean keepAlive,
       Runnable undelivered) {
-    HttpUtil.setContentLength(response, response.content().readableBytes());
-    HttpUtil.setKeepAlive(response, keepAlive);
-    context
-        .writeAndFlush(response)
+    write(context, response, keepAlive)
         .addListener(sent -> {
           if (!sent.isSuccess()) {
             undelivered.run();
@@ -196,12 +165,24 @@ public final class HttpListener implements AutoCloseable {
   /** The same, for an answer that nobody misses if it is lost. */
   public static void send(
       ChannelHandlerContext context, FullHttpResponse response, boolean keepAlive) {
-    send(context, response, keepAlive, () -> {});
+    var _ = write(context, response, keepAlive);
+  }
+
+  private static ChannelFuture write(
+      ChannelHandlerContext context, FullHttpResponse response, boolean keepAlive) {
+    HttpUtil.setContentLength(response, response.content().readableBytes());
+    HttpUtil.setKeepAlive(response, keepAlive);
+    return context.writeAndFlush(response);
   }
 
   /** An answer with a line of text. */
   public static FullHttpResponse text(HttpResponseStatus status, @Nullable String text) {
     return answer(status, "text/plain; charset=utf-8", ErrorText.of(text) + "\n");
+  }
+
+  /** An answer with metrics in the text format of Prometheus. */
+  public static FullHttpResponse metrics(String text) {
+    return answer(HttpResponseStatus.OK, "text/plain; version=0.0.4; charset=utf-8", text);
   }
 
   public static FullHttpResponse answer(
@@ -231,6 +212,9 @@ public final class HttpListener implements AutoCloseable {
   /** Accepts no new requests, answers the current ones, and closes all connections. */
   @Override
   public void close() {
+    if (loops.isShuttingDown()) {
+      return;
+    }
     channel.close().syncUninterruptibly();
     workers.shutdown();
     boolean _ = Uninterruptibles.awaitTerminationUninterruptibly(workers, PATIENCE);

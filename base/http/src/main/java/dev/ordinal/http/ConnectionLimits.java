@@ -1,4 +1,4 @@
-package dev.ordinal.manager.listener;
+package dev.ordinal.http;
 
 import io.netty.channel.Channel;
 import java.util.Comparator;
@@ -13,7 +13,7 @@ import java.util.SequencedSet;
  * only on their shared event loop.
  */
 final class ConnectionLimits {
-  private final Bounds bounds;
+  private final HttpLimits bounds;
 
   /** Connections that can be dropped, the one waiting longest first. */
   private final SequencedSet<HttpConnection> waiting = new LinkedHashSet<>();
@@ -24,18 +24,13 @@ final class ConnectionLimits {
   private long heldBytes;
   private long workedBytes;
 
-  ConnectionLimits(Bounds bounds) {
+  ConnectionLimits(HttpLimits bounds) {
     this.bounds = bounds;
   }
 
-  /**
-   * The limits.
-   *
-   * @param connections of any kind; each uses a file of this process
-   * @param heldBytes of unanswered requests and unread answers
-   * @param workedBytes of requests processed at once; parsed JSON can take fifty times its bytes
-   */
-  record Bounds(long connections, long heldBytes, long workedBytes) {}
+  HttpLimits bounds() {
+    return bounds;
+  }
 
   void opened(HttpConnection connection, Channel channel) {
     open++;
@@ -50,7 +45,12 @@ final class ConnectionLimits {
     waiting.remove(connection);
     switch (connection.phase()) {
       case IDLE, REQUEST, TURN, ANSWER, FAREWELL -> waiting.add(connection);
-      case WORK, STREAM -> {}
+      case WORK -> {
+        if (bounds.isReadOnly()) {
+          waiting.add(connection);
+        }
+      }
+      case STREAM -> {}
     }
     if (connection.phase() != HttpConnection.Phase.WORK) {
       end(connection);
