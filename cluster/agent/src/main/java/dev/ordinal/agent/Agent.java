@@ -1,7 +1,6 @@
 package dev.ordinal.agent;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
@@ -9,6 +8,7 @@ import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.channel.ChannelService;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -18,6 +18,7 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class Agent implements AutoCloseable {
   private static final long REMEMBERED_MILLIS = 60_000;
   private static final Duration TIDY_PAUSE = Duration.ofMinutes(10);
 
-  private final ManagerCalls manager;
+  private final ManagerClient manager;
   private final Machine machine;
   private final ContainerRuntime runtime;
   private final Identity identity;
@@ -79,11 +80,11 @@ public final class Agent implements AutoCloseable {
    * @param identity a file that makes it the same instance after a restart; empty: always a new one
    */
   public Agent(
-      ManagerCalls manager, Machine machine, ContainerRuntime runtime, Optional<Path> identity) {
+      ManagerClient manager, Machine machine, ContainerRuntime runtime, Optional<Path> identity) {
     this(manager, machine, runtime, new Identity(identity));
   }
 
-  Agent(ManagerCalls manager, Machine machine, ContainerRuntime runtime, Identity identity) {
+  Agent(ManagerClient manager, Machine machine, ContainerRuntime runtime, Identity identity) {
     this.manager = manager;
     this.machine = machine;
     this.runtime = runtime;
@@ -156,7 +157,7 @@ public final class Agent implements AutoCloseable {
   }
 
   /** The manager stores a connection only after it has accepted it. */
-  private boolean isDescribedAsConnected(ManagerCalls limited) throws InterruptedException {
+  private boolean isDescribedAsConnected(ManagerClient limited) throws InterruptedException {
     try {
       return limited
           .call(
@@ -200,8 +201,8 @@ public final class Agent implements AutoCloseable {
               "DiscoverPollEndpoint",
               Map.of("cluster", machine.cluster(), "containerInstance", instance));
       String endpoint = endpoints.path("endpoint").asString();
-      try (ManagerSocket socket =
-          manager.open(endpoint, machine.cluster(), instance, this::take, services)) {
+      URI uri = ManagerSocket.uri(endpoint, machine.cluster(), instance);
+      try (ManagerSocket socket = new ManagerSocket(manager, uri, this::take, services)) {
         connection = socket;
         reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
         socket.awaitEnd();

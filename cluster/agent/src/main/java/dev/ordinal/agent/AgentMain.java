@@ -1,6 +1,5 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.output.OutputLimits;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.runtime.ContainerRuntime;
@@ -8,6 +7,7 @@ import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
@@ -175,7 +175,7 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     HttpClient http = HttpTls.client();
     Agent agent =
         new Agent(
-            new ManagerCalls(http, managers, signer()),
+            new ManagerClient(http, managers, signer()),
             new Agent.Machine(cluster, cpu, memory, allAttributes(), gpus),
             runtime,
             Optional.of(folder.resolve("instance")));

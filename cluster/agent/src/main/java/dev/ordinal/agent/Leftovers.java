@@ -1,7 +1,7 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
@@ -11,11 +11,11 @@ import tools.jackson.databind.JsonNode;
 
 /** Deletes the tasks that an earlier agent left in the runtime, and that no manager will send. */
 final class Leftovers {
-  private final ManagerCalls manager;
+  private final ManagerClient manager;
   private final String cluster;
   private final ContainerRuntime runtime;
 
-  Leftovers(ManagerCalls manager, String cluster, ContainerRuntime runtime) {
+  Leftovers(ManagerClient manager, String cluster, ContainerRuntime runtime) {
     this.manager = manager;
     this.cluster = cluster;
     this.runtime = runtime;

@@ -1,8 +1,8 @@
 package dev.ordinal.agent;
 
 import com.google.common.collect.Iterables;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.output.TaskOutput;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** Deletes the output of the tasks that managers no longer describe. */
-record OutputRetention(ManagerCalls manager, String cluster, TaskOutput output) {
+record OutputRetention(ManagerClient manager, String cluster, TaskOutput output) {
   private static final int TASKS_A_CALL = 100;
 
   void sweep() throws InterruptedException {

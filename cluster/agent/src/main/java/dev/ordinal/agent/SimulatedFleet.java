@@ -1,9 +1,9 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +21,7 @@ public final class SimulatedFleet implements AutoCloseable {
 
   private final HttpClient http = HttpTls.client();
   private final String cluster;
-  private final ManagerCalls manager;
+  private final ManagerClient manager;
   private final ContainerLifetime life;
 
   private final List<Place> places = new ArrayList<>();
@@ -31,7 +31,7 @@ public final class SimulatedFleet implements AutoCloseable {
 
   public SimulatedFleet(String cluster, List<URI> managers, ContainerLifetime life) {
     this.cluster = cluster;
-    this.manager = new ManagerCalls(http, managers);
+    this.manager = new ManagerClient(http, managers);
     this.life = life;
   }
 
@@ -48,7 +48,7 @@ public final class SimulatedFleet implements AutoCloseable {
 
   /** A machine, which can have several agents one after the other. */
   private record Place(Agent.Machine machine, SimulatedRuntime runtime, Identity identity) {
-    Agent agent(ManagerCalls manager) {
+    Agent agent(ManagerClient manager) {
       return new Agent(manager, machine, runtime, identity);
     }
   }

@@ -5,8 +5,8 @@ import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.logs.LogPrinter;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
-import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Verb;
@@ -73,8 +73,8 @@ final class LogsVerb extends Verb {
   @Override
   public Integer call() throws IOException, InterruptedException {
     long sinceMillis = since == null ? 0 : time(since, Instant.now()).toEpochMilli();
-    try (ManagerClient client = managers.connect()) {
-      NamedTasks named = client.resolve(target);
+    try (RemoteCluster cluster = managers.connect()) {
+      NamedTasks named = cluster.resolve(target);
       boolean isOne =
           named.kind() == TaskSelection.Kind.TASK
               && (container != null
@@ -85,8 +85,8 @@ final class LogsVerb extends Verb {
               new FileOutputStream(FileDescriptor.err),
               !isOne && !noPrefix,
               timestamps);
-      LogQuery query = new LogQuery(client.cluster(), target, container, sinceMillis, tail, follow);
-      try (LogReader reader = LogReader.open(client.channels(), query)) {
+      LogQuery query = new LogQuery(cluster.name(), target, container, sinceMillis, tail, follow);
+      try (LogReader reader = LogReader.open(cluster.channels(), query)) {
         printer.printAll(reader);
       }
       return 0;

@@ -3,8 +3,8 @@ package dev.ordinal.manager;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.json.Times;
-import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -46,12 +46,12 @@ abstract class TableVerb<T> extends Verb {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (ManagerClient client = manager.connect()) {
+    try (RemoteCluster cluster = manager.connect()) {
       Summaries<T> found =
-          read(client.call(operation, query(client.cluster(), limit), JsonNode.class));
+          read(cluster.call(operation, query(cluster.name(), limit), JsonNode.class));
       out().println(table(found).text());
       if (found.total() == 0) {
-        err().printf("no such %s in the cluster %s%n", noun, Printable.of(client.cluster()));
+        err().printf("no such %s in the cluster %s%n", noun, Printable.of(cluster.name()));
       } else if (found.total() > found.rows().size()) {
         err()
             .printf(

@@ -10,8 +10,8 @@ import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.logs.LogSource;
-import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.util.Optional;
@@ -44,21 +44,21 @@ final class WhyVerb extends Verb {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (ManagerClient client = manager.connect()) {
+    try (RemoteCluster cluster = manager.connect()) {
       Diagnosis diagnosis =
-          client.call(
-              Diagnosis.OPERATION, new NamedTasks.Query(client.cluster(), name), Diagnosis.class);
+          cluster.call(
+              Diagnosis.OPERATION, new NamedTasks.Query(cluster.name(), name), Diagnosis.class);
       diagnosis.sentences().forEach(sentence -> out().println(Printable.line(sentence)));
       if (diagnosis.output() != null && tail > 0) {
         out().println();
-        printOutput(client, diagnosis.output());
+        printOutput(cluster, diagnosis.output());
       }
       return 0;
     }
   }
 
   /** The diagnosis stands without the output, so a failure to read it is no error. */
-  private void printOutput(ManagerClient client, Diagnosis.Output output)
+  private void printOutput(RemoteCluster cluster, Diagnosis.Output output)
       throws InterruptedException {
     String whose =
         "container %s in task %s".formatted(output.container(), Phrases.shortId(output.task()));
@@ -67,7 +67,7 @@ final class WhyVerb extends Verb {
             .withContainer(output.container())
             .withTail(tail);
     Queue<String> lines = EvictingQueue.create(tail);
-    try (LogReader reader = LogReader.open(client.channels(), query)) {
+    try (LogReader reader = LogReader.open(cluster.channels(), query)) {
       for (Optional<LogEntry> entry = reader.next(); entry.isPresent(); entry = reader.next()) {
         lines.add(shown(entry.get()));
       }

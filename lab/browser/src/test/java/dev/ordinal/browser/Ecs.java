@@ -2,7 +2,7 @@ package dev.ordinal.browser;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
+import dev.ordinal.manager.client.ManagerClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -11,9 +11,9 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /** The calls of the ECS API that the tests make. */
-record Ecs(ManagerCalls calls) {
+record Ecs(ManagerClient calls) {
   Ecs(HttpClient http, URI manager) {
-    this(new ManagerCalls(http, List.of(manager)));
+    this(new ManagerClient(http, List.of(manager)));
   }
 
   JsonNode call(String operation, Map<String, Object> body) throws InterruptedException {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.server.testing.TestCluster;
 import java.net.InetAddress;
@@ -35,8 +35,9 @@ class RestoredManagerTest {
   @TempDir private Path folder;
 
   private final int port = Ports.free(1).getFirst();
-  private final ManagerCalls ecs =
-      new ManagerCalls(HttpClient.newHttpClient(), List.of(URI.create("http://127.0.0.1:" + port)));
+  private final ManagerClient ecs =
+      new ManagerClient(
+          HttpClient.newHttpClient(), List.of(URI.create("http://127.0.0.1:" + port)));
 
   @Test
   void itFindsItsTasksAgainAndLeavesLaterOnesRunning() throws Exception {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.runtime.DockerRuntime;
@@ -13,6 +12,7 @@ import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.SamplePayloads;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.agent.testing.TestRegistry;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container.NetworkBinding;
@@ -60,7 +60,7 @@ class DockerRunIT {
       new MetadataEndpoint(
           Optional.empty(),
           new ResourceTags(
-              new ManagerCalls(HttpClient.newHttpClient(), List.of()), Optional::empty));
+              new ManagerClient(HttpClient.newHttpClient(), List.of()), Optional::empty));
 
   @AutoClose private final DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder);
 

@@ -3,10 +3,10 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
@@ -50,7 +50,7 @@ class DockerTaskIT {
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
     agent =
         new Agent(
-            new ManagerCalls(http, List.of(endpoint)),
+            new ManagerClient(http, List.of(endpoint)),
             new Agent.Machine("default", 1_024, 2_000, List.of()),
             engine.runtime(ImagePull.NEVER, folder),
             Optional.of(folder.resolve("instance")));
@@ -220,7 +220,7 @@ class DockerTaskIT {
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
     try (DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder)) {
       Leftovers leftovers =
-          new Leftovers(new ManagerCalls(http, List.of(endpoint)), "default", runtime);
+          new Leftovers(new ManagerClient(http, List.of(endpoint)), "default", runtime);
       Predicate<String> ofOtherTests = task -> !task.contains(engine.name());
       leftovers.delete(ofOtherTests);
     }

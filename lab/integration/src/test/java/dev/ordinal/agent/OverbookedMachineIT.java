@@ -2,8 +2,8 @@ package dev.ordinal.agent;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
@@ -80,7 +80,7 @@ class OverbookedMachineIT {
     Identity identity = new Identity(Optional.empty());
     identity.write(instance);
     return new Agent(
-        new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+        new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
         new Agent.Machine("default", 1_024, MEMORY, List.of()),
         new SimulatedRuntime(task -> exit(task.arn())),
         identity);

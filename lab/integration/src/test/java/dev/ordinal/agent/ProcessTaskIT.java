@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.audit.Promises;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.manager.program.Signer;
@@ -63,7 +63,7 @@ class ProcessTaskIT {
   private Agent agent(int memory, ContainerRuntime runtime) {
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
     return new Agent(
-        new ManagerCalls(http, List.of(endpoint)),
+        new ManagerClient(http, List.of(endpoint)),
         new Agent.Machine(
             "default", 1_024, memory, List.of(Attribute.of("ecs.availability-zone", "a"))),
         runtime,
@@ -114,7 +114,7 @@ class ProcessTaskIT {
 
   private Agent fresh(List<URI> managers, String cluster) {
     return new Agent(
-        new ManagerCalls(http, managers),
+        new ManagerClient(http, managers),
         new Agent.Machine(cluster, 1_024, 1_000, List.of()),
         new ProcessRuntime(folder.resolve(cluster), Duration.ZERO),
         Optional.empty());
@@ -259,7 +259,7 @@ class ProcessTaskIT {
       Optional<Signer> signer = Optional.of(new Signer("KEY", "secret", "us-east-1"));
       Agent signing =
           new Agent(
-              new ManagerCalls(http, endpoint, signer),
+              new ManagerClient(http, endpoint, signer),
               new Agent.Machine("default", 1, 1, List.of()),
               new ProcessRuntime(folder.resolve("other-tasks"), Duration.ofSeconds(5)),
               Optional.empty());

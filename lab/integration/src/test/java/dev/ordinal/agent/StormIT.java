@@ -3,11 +3,11 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.audit.Promises;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
@@ -83,7 +83,7 @@ class StormIT {
       for (int client = 0; client < CLIENTS; client++) {
         ends.add(
             clients.submit(() -> {
-              ManagerCalls calls = new ManagerCalls(http, managers);
+              ManagerClient calls = new ManagerClient(http, managers);
               for (int i = 0; i < REQUESTS; i++) {
                 JsonNode answer =
                     calls.call("RunTask", Map.of("taskDefinition", "app", "count", 4));

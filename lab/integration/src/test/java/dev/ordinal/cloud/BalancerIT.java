@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ProcessRuntime;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
@@ -60,7 +60,7 @@ class BalancerIT {
     ecs.call("CreateCluster", "{}");
     agent =
         new Agent(
-            new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+            new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
             new Agent.Machine("default", 1_024, 1_024, List.of()),
             new ProcessRuntime(folder.resolve("tasks"), Duration.ofSeconds(5)),
             Optional.empty());

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretStore;
@@ -65,7 +65,7 @@ class CloudRestartIT {
       scheduler = ServiceScheduler.start(store.addresses(), REALM, ServiceScheduler.Pace.USUAL);
       agent =
           new Agent(
-              new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+              new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
               LocalMachine.USUAL.in("default", 0, "t2.micro"),
               engine.runtime(ImagePull.NEVER, folder),
               Optional.of(folder.resolve("instance")));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
@@ -73,7 +73,7 @@ class DockerDeploymentIT {
   private record Site(EcsClient ecs, HttpClient http, URI front) {
     Agent agent(TestManager manager, TestEngine engine, Path folder) {
       return new Agent(
-          new ManagerCalls(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+          new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
           new Agent.Machine(
               "default", 1_024, 1_024, List.of(Attribute.of(Traffic.ADDRESS, "127.0.0.1"))),
           engine.runtime(ImagePull.NEVER, folder),

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.cloud.LocalMachine;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
 import java.io.ByteArrayOutputStream;
@@ -48,7 +48,7 @@ class ComposeCommandsIT {
     http = HttpClient.newHttpClient();
     agent =
         new Agent(
-            new ManagerCalls(http, List.of(endpoint)),
+            new ManagerClient(http, List.of(endpoint)),
             LocalMachine.USUAL.in("default", 0, "t2.micro"),
             new ProcessRuntime(folder.resolve("instance"), Duration.ofSeconds(5)),
             Optional.empty());

@@ -1,7 +1,6 @@
 package dev.ordinal.cloud;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
@@ -9,6 +8,7 @@ import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.blox.Blox;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Realm;
@@ -37,7 +37,7 @@ final class Cloud implements AutoCloseable {
   private final ServiceScheduler services;
   private final Blox daemons;
   private final HttpClient http = HttpTls.client();
-  private final ManagerCalls calls;
+  private final ManagerClient calls;
   private final List<Agent> agents = new ArrayList<>();
 
   /**
@@ -60,7 +60,7 @@ final class Cloud implements AutoCloseable {
                 secretKey));
     this.services = ServiceScheduler.start(store, REALM, ServiceScheduler.Pace.USUAL);
     this.daemons = Blox.start(store, loopback(bloxPort), REALM, Health.HEALTHY_AFTER);
-    this.calls = new ManagerCalls(http, List.of(URI.create(endpoint())));
+    this.calls = new ManagerClient(http, List.of(URI.create(endpoint())));
     var _ = calls.call("CreateCluster", Map.of("clusterName", CLUSTER));
   }
 

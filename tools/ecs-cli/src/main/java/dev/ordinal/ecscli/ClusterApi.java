@@ -1,9 +1,8 @@
 package dev.ordinal.ecscli;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.EcsException;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
@@ -28,8 +26,7 @@ final class ClusterApi implements AutoCloseable {
 
   private final String cluster;
   private final HttpClient http = HttpTls.client();
-  private final ManagerCalls calls;
-  private final ManagerChannels channels;
+  private final ManagerClient calls;
 
   /**
    * @throws EcsException if nothing listens at {@code endpoint}
@@ -42,8 +39,7 @@ final class ClusterApi implements AutoCloseable {
           endpoint);
     }
     this.cluster = cluster;
-    this.calls = new ManagerCalls(http, List.of(endpoint)).within(PATIENCE);
-    this.channels = new ManagerChannels(http, List.of(endpoint), Optional.empty());
+    this.calls = new ManagerClient(http, List.of(endpoint)).within(PATIENCE);
   }
 
   static boolean answers(URI endpoint) {
@@ -115,7 +111,7 @@ final class ClusterApi implements AutoCloseable {
   }
 
   LogReader logs(LogQuery query) throws IOException, InterruptedException {
-    return LogReader.open(channels, query);
+    return LogReader.open(calls.channels(), query);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.ordinal.ecscli;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.cloud.LocalMachine;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.net.URI;
@@ -60,7 +60,7 @@ final class FleetProcess {
       URI endpoint = URI.create(wanted.endpoint());
       if (ClusterApi.answers(endpoint)) {
         answered = System.nanoTime();
-        if (follow(wanted, new ManagerCalls(http, List.of(endpoint))) && wanted.size() == 0) {
+        if (follow(wanted, new ManagerClient(http, List.of(endpoint))) && wanted.size() == 0) {
           return;
         }
       }
@@ -74,7 +74,7 @@ final class FleetProcess {
    *
    * @return false if the manager did not answer in time
    */
-  private boolean follow(FleetFolder.Wanted wanted, ManagerCalls manager)
+  private boolean follow(FleetFolder.Wanted wanted, ManagerClient manager)
       throws IOException, InterruptedException {
     int present = Math.max(agents.size(), folder.registered().size());
     for (int index = present; index > wanted.size(); index--) {
@@ -99,7 +99,7 @@ final class FleetProcess {
     return true;
   }
 
-  private boolean leave(int index, String cluster, ManagerCalls manager)
+  private boolean leave(int index, String cluster, ManagerClient manager)
       throws IOException, InterruptedException {
     if (!Files.exists(folder.identity(index))) {
       return true;

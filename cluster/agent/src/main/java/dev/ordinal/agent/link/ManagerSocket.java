@@ -5,6 +5,7 @@ import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.channel.FrameAssembler;
 import dev.ordinal.manager.channel.SocketSender;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.protocol.Ack;
 import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.protocol.Frame;
@@ -36,15 +37,22 @@ public final class ManagerSocket implements AutoCloseable {
 
   private final Receiver receiver;
 
-  ManagerSocket(
-      WebSocket.Builder builder,
+  /**
+   * Connects an instance to the manager at {@code uri}, and calls {@code tasks} for each payload.
+   *
+   * @param uri see {@link #uri}
+   * @param services serve the channels that the manager opens, by their kind
+   * @throws ExecutionException if the connection fails
+   */
+  public ManagerSocket(
+      ManagerClient manager,
       URI uri,
       Consumer<PayloadMessage> tasks,
       Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
     this.receiver = new Receiver(tasks, services);
     try {
-      WebSocket _ = builder.buildAsync(uri, receiver).get();
+      WebSocket _ = manager.webSocket(uri).buildAsync(uri, receiver).get();
     } catch (InterruptedException e) {
       close(); // The handshake goes on, and may still succeed.
       throw e;
@@ -52,7 +60,7 @@ public final class ManagerSocket implements AutoCloseable {
   }
 
   /** The URL from which an instance receives its tasks. */
-  static URI uri(String endpoint, String cluster, String instance) {
+  public static URI uri(String endpoint, String cluster, String instance) {
     return URI.create(
         "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=%s&seqNum=1&%s=1"
             .formatted(

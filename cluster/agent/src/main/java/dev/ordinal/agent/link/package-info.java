@@ -1,4 +1,4 @@
-/** The agent's connection to its manager: calls of the ECS API, and a websocket for tasks. */
+/** The agent's websocket to its manager, for tasks and channels. */
 @NullMarked
 package dev.ordinal.agent.link;
 

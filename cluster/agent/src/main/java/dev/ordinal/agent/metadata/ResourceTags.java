@@ -1,6 +1,6 @@
 package dev.ordinal.agent.metadata;
 
-import dev.ordinal.agent.link.ManagerCalls;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import java.time.Duration;
 import java.util.Map;
@@ -14,13 +14,13 @@ public final class ResourceTags {
   private static final String OPERATION = "ListTagsForResource";
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private final ManagerCalls manager;
+  private final ManagerClient manager;
   private final Supplier<Optional<String>> instance;
 
   /**
    * @param instance returns the ARN of this instance
    */
-  public ResourceTags(ManagerCalls manager, Supplier<Optional<String>> instance) {
+  public ResourceTags(ManagerClient manager, Supplier<Optional<String>> instance) {
     this.manager = manager.within(PATIENCE);
     this.instance = instance;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.manager.channel.ChannelSocket;
+import dev.ordinal.manager.client.ManagerClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,9 +56,14 @@ class InterruptedHandshakeTest {
 
   @Test
   void anAgentDropsTheConnection() throws Exception {
-    ManagerCalls calls = new ManagerCalls(http, List.of(address));
+    ManagerClient calls = new ManagerClient(http, List.of(address));
     try (Socket socket =
-        acceptTooLate(() -> calls.open(address.toString(), "default", "one", _ -> {}, Map.of()))) {
+        acceptTooLate(() ->
+            new ManagerSocket(
+                calls,
+                ManagerSocket.uri(address.toString(), "default", "one"),
+                _ -> {},
+                Map.of()))) {
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }
   }

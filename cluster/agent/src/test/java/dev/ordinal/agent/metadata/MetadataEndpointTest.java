@@ -4,8 +4,8 @@ import static dev.ordinal.agent.testing.SamplePayloads.container;
 import static dev.ordinal.agent.testing.SamplePayloads.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ProcessRuntime;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.Socket;
 import java.net.URI;
@@ -34,7 +34,7 @@ class MetadataEndpointTest {
   private MetadataEndpoint endpoint() {
     return new MetadataEndpoint(
         Optional.of(folder.resolve("data/metadata")),
-        new ResourceTags(new ManagerCalls(http, List.of()), Optional::empty));
+        new ResourceTags(new ManagerClient(http, List.of()), Optional::empty));
   }
 
   private Optional<URI> uri(MetadataEndpoint endpoint) throws Exception {

@@ -3,8 +3,8 @@ package dev.ordinal.manager.exec;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.ExecRequest;
-import dev.ordinal.manager.remote.ManagerClient;
 import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Verb;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -58,8 +58,8 @@ public final class ExecVerb extends Verb {
   @Override
   public Integer call() throws InterruptedException {
     boolean isRemoteTerminal = hasTerminal == null ? LocalTerminal.isPresent() : hasTerminal;
-    try (ManagerClient client = managers.connect();
-        ExecSession session = ExecSession.start(client.channels(), request(isRemoteTerminal))) {
+    try (RemoteCluster cluster = managers.connect();
+        ExecSession session = ExecSession.start(cluster.channels(), request(isRemoteTerminal))) {
       if (isRemoteTerminal && LocalTerminal.isPresent()) {
         return interact(session);
       }

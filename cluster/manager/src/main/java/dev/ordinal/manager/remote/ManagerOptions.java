@@ -46,9 +46,9 @@ public final class ManagerOptions extends TlsOptions {
     return cluster;
   }
 
-  /** A client for these managers; the caller closes it. */
-  public ManagerClient connect() {
-    return new ManagerClient(HttpTls.client(), managers(), signer(), cluster);
+  /** The cluster at these managers; the caller closes it. */
+  public RemoteCluster connect() {
+    return new RemoteCluster(HttpTls.client(), managers(), signer(), cluster);
   }
 
   private List<URI> managers() {

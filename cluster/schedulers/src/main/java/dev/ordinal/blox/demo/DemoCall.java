@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.client.ManagerClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -12,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Sends one request and prints the answer. */
 public final class DemoCall {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final String ECS = "AmazonEC2ContainerServiceV20141113.";
   private static final int OK = 200;
   private static final int REFUSED = 1;
   private static final int NO_ANSWER = 3;
@@ -68,25 +69,20 @@ public final class DemoCall {
   }
 
   public int get(String path) {
-    return print(request(path).build(), true);
+    return print(request(path).build());
   }
 
   /** Sends {@code body} as JSON. */
   public int post(String path, Object body) {
     HttpRequest.BodyPublisher json =
         HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(body));
-    return print(request(path).POST(json).build(), true);
+    return print(request(path).POST(json).build());
   }
 
   /** Calls an ECS operation of a cluster manager. */
   public int ecs(String operation, String body) {
-    HttpRequest request =
-        request("/")
-            .header("X-Amz-Target", ECS + operation)
-            .header("Content-Type", "application/x-amz-json-1.1")
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    return print(request, false);
+    List<URI> manager = List.of(URI.create(target.address() + "/"));
+    return print(http -> new ManagerClient(http, manager).send(operation, body, PATIENCE), false);
   }
 
   private HttpRequest.Builder request(String path) {
@@ -103,16 +99,25 @@ public final class DemoCall {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  private int print(HttpRequest request, boolean withStatus) {
+  /** One request and its answer. */
+  private interface Exchange {
+    HttpResponse<String> over(HttpClient http) throws IOException, InterruptedException;
+  }
+
+  private int print(HttpRequest request) {
+    return print(http -> http.send(request, HttpResponse.BodyHandlers.ofString()), true);
+  }
+
+  private int print(Exchange exchange, boolean withStatus) {
     System.out.printf("== Blox Demo CLI - %s ==%n%n", title);
     try (HttpClient http = HttpTls.client()) {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response = exchange.over(http);
       if (response.statusCode() != OK) {
         System.err.printf(
             "Error: %d on %s %s%n%s%n",
             response.statusCode(),
-            request.method(),
-            request.uri(),
+            response.request().method(),
+            response.uri(),
             Printable.line(response.body().strip()));
         return REFUSED;
       }

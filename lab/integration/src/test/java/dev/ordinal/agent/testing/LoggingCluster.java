@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.output.OutputLimits;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.Realm;
@@ -64,8 +64,8 @@ public final class LoggingCluster implements AutoCloseable {
     return started;
   }
 
-  public ManagerCalls calls() {
-    return new ManagerCalls(http, List.of(uri(manager.port())));
+  public ManagerClient calls() {
+    return new ManagerClient(http, List.of(uri(manager.port())));
   }
 
   public void stopAgent() {

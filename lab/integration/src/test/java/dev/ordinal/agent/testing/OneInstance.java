@@ -3,9 +3,9 @@ package dev.ordinal.agent.testing;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.Agent;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.exec.ExecSession;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.testing.EcsClient;
@@ -49,7 +49,7 @@ public final class OneInstance implements AutoCloseable {
   private void startAgent() {
     agent =
         new Agent(
-            new ManagerCalls(http, channels(manager.port()).managers()),
+            new ManagerClient(http, channels(manager.port()).managers()),
             new Agent.Machine("default", 4_096, 4_000, List.of()),
             runtime.get(),
             Optional.of(folder.resolve("instance")));

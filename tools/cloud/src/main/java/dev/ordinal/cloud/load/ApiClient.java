@@ -37,9 +37,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Calls the ECS API over a pool of connections, with a fraction of the processor time that the
- * JDK's HTTP client needs. A call is retried at the next manager until one answers. All state
- * belongs to the event loop.
+ * Calls the ECS API over a pool of connections. A call is retried at the next manager until one
+ * answers. All state belongs to the event loop.
+ *
+ * <p>The load generator does not use {@code ManagerClient}. The JDK's HTTP client needs much more
+ * processor time, which the measured managers on the same machine would lack.
  */
 final class ApiClient {
   static final JsonMapper MAPPER = Times.SECONDS.mapper();

@@ -1,11 +1,11 @@
 package dev.ordinal.cloud.together;
 
 import dev.ordinal.agent.SimulatedFleet;
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.program.Auditor;
 import java.net.http.HttpClient;
@@ -61,7 +61,7 @@ public final class Together {
         HttpClient http = HttpClient.newHttpClient();
         SimulatedFleet fleet =
             new SimulatedFleet(Workload.CLUSTER, programs.managers(), Workload.life(released))) {
-      ManagerCalls manager = new ManagerCalls(http, programs.managers().reversed());
+      ManagerClient manager = new ManagerClient(http, programs.managers().reversed());
       Workload workload = new Workload(manager, store, instances);
       workload.prepare();
       boolean isDone =
@@ -106,7 +106,7 @@ public final class Together {
    * Stops agents. Half of them return to their instances, the others to new ones, as the old ones
    * are deregistered.
    */
-  private boolean loseAgents(ClusterStore store, ManagerCalls manager, SimulatedFleet fleet)
+  private boolean loseAgents(ClusterStore store, ManagerClient manager, SimulatedFleet fleet)
       throws InterruptedException {
     int returning = instances / 20;
     List<String> left = IntStream.range(0, 2 * returning).mapToObj(fleet::instance).toList();

@@ -1,6 +1,5 @@
 package dev.ordinal.cloud.together;
 
-import dev.ordinal.agent.link.ManagerCalls;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
@@ -9,6 +8,7 @@ import dev.ordinal.batch.model.Queue;
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -54,13 +54,13 @@ final class Workload {
 
   private static final ContainerLifetime SOON = ContainerLifetime.lasting(Duration.ofMillis(200));
 
-  private final ManagerCalls manager;
+  private final ManagerClient manager;
   private final ClusterStore store;
   private final InstantSource clock = InstantSource.system();
   private final Jobs jobs;
   private final int instances;
 
-  Workload(ManagerCalls manager, ClusterStore store, int instances) {
+  Workload(ManagerClient manager, ClusterStore store, int instances) {
     this.manager = manager;
     this.store = store;
     this.jobs = new Jobs(store, clock);

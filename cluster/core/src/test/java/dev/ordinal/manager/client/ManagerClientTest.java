@@ -1,6 +1,7 @@
-package dev.ordinal.agent.link;
+package dev.ordinal.manager.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -9,19 +10,20 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class ManagerCallsTest {
+class ManagerClientTest {
 
   @Test
   void aManagerThatDoesNotServeIsAskedOnlyOnce() throws Exception {
     try (Door broken = new Door(503);
         Door sound = new Door(200);
         HttpClient http = HttpClient.newHttpClient()) {
-      ManagerCalls calls = new ManagerCalls(http, List.of(broken.address(), sound.address()));
+      ManagerClient calls = new ManagerClient(http, List.of(broken.address(), sound.address()));
       for (int i = 0; i < 3; i++) {
         assertThat(calls.call("ListClusters", Map.of()).isObject()).isTrue();
       }
@@ -35,9 +37,41 @@ class ManagerCallsTest {
     try (Door proxy = new Door(408, "The request came too slowly.");
         Door sound = new Door(200);
         HttpClient http = HttpClient.newHttpClient()) {
-      ManagerCalls calls = new ManagerCalls(http, List.of(proxy.address(), sound.address()));
+      ManagerClient calls = new ManagerClient(http, List.of(proxy.address(), sound.address()));
       assertThat(calls.call("ListClusters", Map.of()).isObject()).isTrue();
       assertThat(proxy.calls).hasValue(1);
+    }
+  }
+
+  @Test
+  void aPersonsCallTriesEachManagerOnceAndNamesEveryFailure() throws Exception {
+    try (Door broken = new Door(500, "{\"message\": \"no store\"}");
+        Door proxy = new Door(502, "Bad gateway");
+        HttpClient http = HttpClient.newHttpClient()) {
+      ManagerClient client = new ManagerClient(http, List.of(broken.address(), proxy.address()));
+
+      assertThatThrownBy(() -> client.callOrFail("ListClusters", Map.of(), Object.class))
+          .hasMessageContaining("%s: no store", broken.address())
+          .hasMessageContaining("%s: its answer is not that of", proxy.address());
+      assertThat(broken.calls).hasValue(1);
+      assertThat(proxy.calls).hasValue(1);
+    }
+  }
+
+  @Test
+  void aRefusalIsNotRetried() throws Exception {
+    String error = "{\"__type\": \"UnknownOperationException\", \"message\": \"no\"}";
+    try (Door old = new Door(400, error);
+        Door sound = new Door(200);
+        HttpClient http = HttpClient.newHttpClient()) {
+      ManagerClient client = new ManagerClient(http, List.of(old.address(), sound.address()));
+
+      assertThatThrownBy(() -> client.call("Why", Map.of()))
+          .hasMessage("UnknownOperationException: no");
+      assertThatThrownBy(() -> client.callOrFail("Why", Map.of(), Object.class))
+          .hasMessageEndingWith("has no operation Why; upgrade that manager");
+      assertThat(client.send("Why", "{}", Duration.ofMinutes(1)).body()).isEqualTo(error);
+      assertThat(sound.calls).hasValue(0);
     }
   }
 

@@ -1,0 +1,183 @@
+package dev.ordinal.manager.client;
+
+import dev.ordinal.common.Backoff;
+import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.Signer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Calls the ECS API of cluster managers. It stays with one manager while that one answers. */
+public final class ManagerClient {
+  private static final Logger LOG = LoggerFactory.getLogger(ManagerClient.class);
+  private static final JsonMapper MAPPER = Times.SECONDS.mapper();
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private static final int OK = 200;
+  private static final int SERVER_ERROR = 500;
+
+  private final HttpClient http;
+  private final List<URI> managers;
+  private final Optional<Signer> signer;
+  private final Optional<Duration> limit;
+
+  /** The manager to call next: the last one that answered, or the next one after a failure. */
+  private final AtomicInteger asked = new AtomicInteger();
+
+  /** Without signatures. */
+  public ManagerClient(HttpClient http, List<URI> managers) {
+    this(http, managers, Optional.empty());
+  }
+
+  /**
+   * @param http can be shared by many agents
+   * @param managers the first one is used while it answers, then the next
+   * @param signer empty: requests are not signed
+   */
+  public ManagerClient(HttpClient http, List<URI> managers, Optional<Signer> signer) {
+    this(http, managers, signer, Optional.empty());
+  }
+
+  private ManagerClient(
+      HttpClient http, List<URI> managers, Optional<Signer> signer, Optional<Duration> limit) {
+    this.http = http;
+    this.managers = List.copyOf(managers);
+    this.signer = signer;
+    this.limit = limit;
+  }
+
+  /** Returns the same with a time limit for each {@link #call}. */
+  public ManagerClient within(Duration time) {
+    return new ManagerClient(http, managers, signer, Optional.of(time));
+  }
+
+  /**
+   * Calls an operation, and retries until a manager answers. All attempts have the same ID, so the
+   * call takes effect once.
+   *
+   * @throws EcsException if the manager refuses the call, or there is no answer within the time
+   *     limit
+   */
+  public JsonNode call(String operation, Object body) throws InterruptedException {
+    String content = MAPPER.writeValueAsString(body);
+    String name = UUID.randomUUID().toString();
+    long begun = System.nanoTime();
+    for (int attempt = 1; ; attempt++) {
+      int index = asked.get();
+      URI manager = managers.get(index);
+      HttpRequest.Builder request =
+          request(manager, operation, content).header("amz-sdk-invocation-id", name);
+      try {
+        HttpResponse<String> response = exchange(request);
+        if (response.statusCode() == OK) {
+          return MAPPER.readTree(response.body());
+        } else if (response.statusCode() < SERVER_ERROR) {
+          throw Refusals.verbatim(MAPPER.readTree(response.body()));
+        }
+      } catch (IOException | JacksonException e) {
+        // An answer without JSON is not from the API: the request was too slow, or it is from a
+        // proxy.
+        LOG.atDebug().addKeyValue("manager", manager).setCause(e).log("no answer");
+      }
+      if (limit.isPresent() && System.nanoTime() - begun > limit.get().toNanos()) {
+        throw new EcsException(
+            EcsException.Kind.SERVER, "%s does not answer; is its store running?", manager);
+      }
+      boolean _ = asked.compareAndSet(index, (index + 1) % managers.size());
+      if (attempt % managers.size() == 0) {
+        Thread.sleep(BACKOFF.delay(attempt / managers.size()));
+      }
+    }
+  }
+
+  /**
+   * Calls an operation, and tries each manager only once. The call may take effect twice if a
+   * manager fails meanwhile.
+   *
+   * @throws EcsException if a manager refuses the call, or none answers
+   */
+  public <T> T callOrFail(String operation, Object body, Class<T> answer)
+      throws InterruptedException {
+    String content = MAPPER.writeValueAsString(body);
+    List<String> failures = new ArrayList<>();
+    int first = asked.get();
+    for (int i = 0; i < managers.size(); i++) {
+      int index = (first + i) % managers.size();
+      URI manager = managers.get(index);
+      try {
+        HttpResponse<String> response = exchange(request(manager, operation, content));
+        if (response.statusCode() == OK) {
+          T result = MAPPER.readValue(response.body(), answer);
+          asked.set(index);
+          return result;
+        }
+        EcsException refusal =
+            Refusals.explained(manager, operation, MAPPER.readTree(response.body()));
+        if (!refusal.isOfTheService()) {
+          throw refusal;
+        }
+        failures.add(manager + ": " + refusal.getMessage());
+      } catch (IOException e) {
+        failures.add(manager + ": " + Objects.requireNonNullElse(e.getMessage(), "no connection"));
+      } catch (JacksonException e) {
+        failures.add(manager + ": its answer is not that of a cluster manager");
+      }
+    }
+    throw new EcsException(
+        EcsException.Kind.SERVER,
+        "no manager answers (%s); start one with 'ordinal cloud up', or give --manager",
+        String.join("; ", failures));
+  }
+
+  /** Sends {@code json} once to the current manager, and returns its answer with any status. */
+  public HttpResponse<String> send(String operation, String json, Duration timeout)
+      throws IOException, InterruptedException {
+    return exchange(request(managers.get(asked.get()), operation, json).timeout(timeout));
+  }
+
+  /** Opens streams, such as logs, with the same managers and key. */
+  public ManagerChannels channels() {
+    return new ManagerChannels(http, managers, signer);
+  }
+
+  /** Prepares a websocket whose handshake is signed for {@code uri}. */
+  public WebSocket.Builder webSocket(URI uri) {
+    WebSocket.Builder socket = http.newWebSocketBuilder().connectTimeout(PATIENCE);
+    signer.ifPresent(known -> known.sign(uri, socket::header));
+    return socket;
+  }
+
+  private HttpRequest.Builder request(URI manager, String operation, String content) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(manager)
+            .version(HttpClient.Version.HTTP_1_1)
+            .timeout(PATIENCE)
+            .header("Content-Type", "application/x-amz-json-1.1")
+            .header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation)
+            .POST(HttpRequest.BodyPublishers.ofString(content));
+    signer.ifPresent(known -> known.sign(manager, content, request::header));
+    return request;
+  }
+
+  private HttpResponse<String> exchange(HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+}
