@@ -23,7 +23,6 @@ final class Purity {
     "java.net..",
     "java.util.concurrent..",
     "java.util.logging..",
-    "java.util.stream..parallel..",
     "java.lang.reflect..",
     "java.lang.foreign..",
     "org.slf4j..",
@@ -70,7 +69,9 @@ final class Purity {
           "java.util.Map.ofEntries",
           "java.util.Map.copyOf",
           "java.util.Collections.shuffle",
-          "java.util.Collection.parallelStream",
+          "java.lang.StrictMath.random",
+          "java.util.random.RandomGenerator.getDefault",
+          "java.util.random.RandomGenerator.of",
           "java.util.stream.Collectors.toUnmodifiableSet",
           "java.util.stream.Collectors.toUnmodifiableMap");
 
@@ -97,6 +98,8 @@ final class Purity {
           boolean asksTheTime =
               targetOwner.getPackageName().equals("java.time") && target.getName().equals("now");
           if (asksTheTime
+              || isParallel(target)
+              || isUnseeded(target)
               || world.test(targetOwner)
               || WORLD_CLASSES.contains(targetOwner.getName())
               || CHANGING_METHODS.contains(method)) {
@@ -105,6 +108,17 @@ final class Purity {
         }
       }
     };
+  }
+
+  /** Such as {@code parallel}, {@code parallelStream} and {@code parallelSort}. */
+  private static boolean isParallel(AccessTarget target) {
+    return !target.getOwner().getName().startsWith("dev.ordinal.")
+        && target.getName().startsWith("parallel");
+  }
+
+  private static boolean isUnseeded(AccessTarget target) {
+    return target.getFullName().equals("java.util.Random.<init>()")
+        || target.getFullName().equals("java.util.SplittableRandom.<init>()");
   }
 
   private static ArchCondition<JavaClass> holdNoState() {

@@ -8,9 +8,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import dev.ordinal.architecture.planted.DrawsWithoutSeed;
 import dev.ordinal.architecture.planted.IteratesInSaltedOrder;
 import dev.ordinal.architecture.planted.ReadsAClock;
 import dev.ordinal.architecture.planted.RemembersInAStatic;
+import dev.ordinal.architecture.planted.SearchesInParallel;
+import dev.ordinal.architecture.planted.SumsInParallel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +49,13 @@ class PurityTest {
   @Test
   void eachPlantedImpurityIsNoticed() {
     List<Class<?>> impure =
-        List.of(ReadsAClock.class, IteratesInSaltedOrder.class, RemembersInAStatic.class);
+        List.of(
+            ReadsAClock.class,
+            IteratesInSaltedOrder.class,
+            RemembersInAStatic.class,
+            SumsInParallel.class,
+            SearchesInParallel.class,
+            DrawsWithoutSeed.class);
     for (Class<?> planted : impure) {
       JavaClasses classes = new ClassFileImporter().importClasses(planted);
       assertThatThrownBy(() -> Purity.pure("dev.ordinal.architecture.planted..").check(classes))
