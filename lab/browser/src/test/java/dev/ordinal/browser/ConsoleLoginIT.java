@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** A person logs in to the console of a store that has the demo's nodes and no cluster manager. */
-@Tag("long")
-class ConsoleLoginTest {
+@Tag("browser")
+class ConsoleLoginIT {
   private static final String TOKEN_FILE = "ordinal.token.file";
 
   @Test

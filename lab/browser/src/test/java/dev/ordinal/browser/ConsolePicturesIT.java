@@ -19,13 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Photographs a busy cluster. The pictures of the manual go to {@code docs/images}, and every page
  * in the light, in the dark and on a phone to {@code target/pictures}.
  */
-@Tag("long")
 @Tag("speed")
 @EnabledIfSystemProperty(
     named = "ordinal.pictures",
     matches = ".*",
     disabledReason = "it rewrites docs/images: give -Dordinal.pictures")
-class ConsolePicturesTest {
+class ConsolePicturesIT {
   private static final int SIMULATED = 237;
   private static final List<String> TYPES =
       List.of("m7g.medium", "c7g.medium", "m7g.medium", "r7g.medium");

@@ -34,13 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Measures the console on a large cluster: pages and interactions in the browser, and the rate of
  * commits without a console and with an open one. It prints a table, and asserts no time.
  */
-@Tag("long")
 @Tag("speed")
 @EnabledIfSystemProperty(
     named = "ordinal.instances",
     matches = "\\d+",
     disabledReason = "it takes minutes: give -Dordinal.instances=10000")
-class ConsoleSpeedTest {
+class ConsoleSpeedIT {
   private static final Path REPORT = Path.of("target/console-speed.txt");
 
   /** Fixed, because the replicas in a kept folder know each other by their ports. */

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** A person walks every page of a real {@code cloud up}, while tasks fail and the leader dies. */
-@Tag("long")
-class ConsoleWalkTest {
+@Tag("browser")
+class ConsoleWalkIT {
   private static final String MARKUP = "<script>alert(1)</script><img src=x>";
   private static final String TALK = "while true; do echo '" + MARKUP + " served'; sleep 1; done";
 

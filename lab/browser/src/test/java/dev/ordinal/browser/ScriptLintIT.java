@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lints the console's JavaScript with oxlint, which npm fetches. */
-@Tag("long")
-class ScriptLintTest {
+@Tag("browser")
+class ScriptLintIT {
   private static final String LINTER = "oxlint@1.97.0";
 
   @Test

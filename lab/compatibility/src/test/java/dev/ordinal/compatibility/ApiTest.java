@@ -2,10 +2,17 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Value;
+import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Internal;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
+import japicmp.filter.AnnotationBehaviorFilter;
+import japicmp.filter.AnnotationFieldFilter;
 import japicmp.filter.BehaviorFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
@@ -15,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +43,9 @@ class ApiTest {
     BehaviorFilter gone = member -> withdrawn.contains(member.getLongName());
     JarArchiveComparatorOptions how = new JarArchiveComparatorOptions();
     how.getFilters().getExcludes().add(gone);
+    String internal = "@" + Internal.class.getName();
+    how.getFilters().getExcludes().add(new AnnotationBehaviorFilter(internal));
+    how.getFilters().getExcludes().add(new AnnotationFieldFilter(internal));
     how.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiCmpArchive> before =
         release.programs().stream()
@@ -58,6 +69,45 @@ class ApiTest {
         .contains("dev.ordinal.kit.Policy", "dev.ordinal.client.AccessRule$Grant")
         .contains("dev.ordinal.manager.catalog.Catalog", "dev.ordinal.manager.model.Service")
         .doesNotContain("dev.ordinal.client.StoreClient", "dev.ordinal.server.ServerMain");
+  }
+
+  @Test
+  void noTypeJoinsOrLeavesTheApiByAccident() throws Exception {
+    Path additions = Path.of("src/test/resources/new-api.txt").toAbsolutePath();
+    Set<String> promised = new TreeSet<>(ExposedTypes.of(Release.all().getLast()));
+    Files.readAllLines(additions).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .forEach(promised::add);
+    Set<String> exposed = ExposedTypes.ofThisBuild();
+
+    assertThat(Sets.difference(exposed, promised))
+        .as("new types of the API: mark each @Internal, or promise it in %s", additions)
+        .isEmpty();
+    assertThat(Sets.difference(promised, exposed))
+        .as("promised types that are gone or marked @Internal")
+        .isEmpty();
+  }
+
+  /** Exposes one type in each way. */
+  public interface Sample {
+    Key promised();
+
+    @Internal
+    Value ofAnInternalMethod();
+
+    Backoff ofAnInternalPackage();
+
+    /** An internal type. */
+    @Internal
+    interface Hidden {}
+  }
+
+  @Test
+  void whatIsMarkedInternalIsNoPartOfTheApi() {
+    assertThat(ExposedTypes.of(List.of(Sample.class)))
+        .contains(Sample.class.getName(), Key.class.getName())
+        .doesNotContain(
+            Value.class.getName(), Backoff.class.getName(), Sample.Hidden.class.getName());
   }
 
   /** The types of this build that have these names, in whichever module they are now. */

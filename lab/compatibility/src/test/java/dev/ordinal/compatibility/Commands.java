@@ -61,7 +61,11 @@ public final class Commands {
 
   /** Their defaults are what the machine has. */
   private static final Set<String> OF_THE_MACHINE =
-      Set.of("ordinal agent --cpu", "ordinal agent --memory");
+      Set.of(
+          "ordinal agent --cpu",
+          "ordinal agent --memory",
+          "ordinal experiment --threads",
+          "ordinal sim --threads");
 
   /** Done by the launcher itself. */
   private static final List<String> BUILD = List.of("build");

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java client uses what feature level 0.3 adds to transactions, on real replicas. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ConditionalClientTest {
+class ConditionalClientIT {
   private static final int REPLICAS = 3;
   private static final Value ONE = Value.of("1");
   private static final Value TWO = Value.of("2");

@@ -13,16 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every example of the documentation that needs nothing but a store does what it is there for.
- * Those of a page run in its order, as they stand, on a store that is new. {@link TutorialsTest}
- * runs the tutorials.
+ * Those of a page run in its order, as they stand, on a store that is new. {@link TutorialsIT} runs
+ * the tutorials.
  */
-class ExamplesTest {
+@Tag("manual")
+class ExamplesIT {
   /** Where {@code ./ordinal up} has its first replica. */
   private static final String SHOWN_ADDRESS = "127.0.0.1:7411";
 
@@ -34,15 +36,15 @@ class ExamplesTest {
 
   static List<Page> pages() throws IOException {
     return Page.all().stream()
-        .filter(page -> !page.path().startsWith(TutorialsTest.TUTORIALS))
-        .filter(page -> page.blocks().stream().anyMatch(ExamplesTest::canRun))
+        .filter(page -> !page.path().startsWith(TutorialsIT.TUTORIALS))
+        .filter(page -> page.blocks().stream().anyMatch(ExamplesIT::canRun))
         .toList();
   }
 
   private static boolean canRun(Page.Block block) {
     return isJava(block)
         || isTransaction(block)
-        || block.commands().stream().anyMatch(ExamplesTest::canRun);
+        || block.commands().stream().anyMatch(ExamplesIT::canRun);
   }
 
   /** Copies of whole files of this project are compiled where they lie. */

@@ -1,7 +1,10 @@
 package dev.ordinal.compatibility;
 
+import com.google.common.reflect.ClassPath;
+import dev.ordinal.common.Internal;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
@@ -19,19 +22,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * The Java API of a release: the public types of its documented packages, and every type of ours
- * that their signatures expose, transitively.
+ * that their signatures expose, transitively. What is marked {@link Internal} is left out.
  */
 final class ExposedTypes {
   /** With their subpackages. */
   private static final List<String> DOCUMENTED =
       List.of("dev.ordinal.client.", "dev.ordinal.kit.", "dev.ordinal.scheduler.chain.");
-
-  private static final String CLASS = ".class";
 
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> names = new TreeSet<>();
@@ -39,32 +38,43 @@ final class ExposedTypes {
   private ExposedTypes() {}
 
   /** Their binary names. */
-  static Set<String> of(Release release) throws IOException, ClassNotFoundException {
+  static Set<String> of(Release release) throws IOException {
     List<URL> path = new ArrayList<>();
     for (String entry : release.classPath().split(File.pathSeparator, -1)) {
       path.add(Path.of(entry).toUri().toURL());
     }
-    ExposedTypes exposed = new ExposedTypes();
     try (URLClassLoader loader =
         new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-      for (Path jar : release.programs()) {
-        for (String name : documentedIn(jar)) {
-          exposed.visitIfAccessible(loader.loadClass(name));
-        }
-      }
+      return of(documented(loader));
     }
+  }
+
+  static Set<String> of(List<Class<?>> documented) {
+    ExposedTypes exposed = new ExposedTypes();
+    documented.forEach(exposed::visitIfAccessible);
     return exposed.names;
   }
 
-  private static List<String> documentedIn(Path jar) throws IOException {
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.stream()
-          .map(ZipEntry::getName)
-          .filter(file -> file.endsWith(CLASS) && !file.contains("$"))
-          .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
-          .filter(name -> DOCUMENTED.stream().anyMatch(name::startsWith))
-          .toList();
-    }
+  static Set<String> ofThisBuild() throws IOException {
+    return of(documented(ExposedTypes.class.getClassLoader()));
+  }
+
+  private static List<Class<?>> documented(ClassLoader loader) throws IOException {
+    return ClassPath.from(loader).getTopLevelClasses().stream()
+        .filter(type -> DOCUMENTED.stream().anyMatch(type.getName()::startsWith))
+        .<Class<?>>map(ClassPath.ClassInfo::load)
+        .toList();
+  }
+
+  /** Compares names, because a release has its own copy of the annotation. */
+  private static boolean isMarked(AnnotatedElement element) {
+    return Stream.of(element.getAnnotations())
+        .anyMatch(each -> each.annotationType().getName().equals(Internal.class.getName()));
+  }
+
+  private static boolean isInternal(Class<?> type) {
+    Class<?> outer = type.getEnclosingClass();
+    return isMarked(type) || (outer == null ? isMarked(type.getPackage()) : isInternal(outer));
   }
 
   private static boolean isAccessible(int modifiers) {
@@ -104,7 +114,7 @@ final class ExposedTypes {
   }
 
   private void visitClass(Class<?> type) {
-    if (!type.getName().startsWith("dev.ordinal.")) {
+    if (!type.getName().startsWith("dev.ordinal.") || isInternal(type)) {
       return;
     }
     names.add(type.getName());
@@ -116,12 +126,12 @@ final class ExposedTypes {
       Stream.of(type.getPermittedSubclasses()).forEach(this::visitIfAccessible);
     }
     Stream.of(type.getDeclaredFields())
-        .filter(field -> isAccessible(field.getModifiers()))
+        .filter(field -> isAccessible(field.getModifiers()) && !isMarked(field))
         .map(Field::getGenericType)
         .forEach(this::visit);
     Stream.<Executable[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods())
         .flatMap(Stream::of)
-        .filter(member -> isAccessible(member.getModifiers()))
+        .filter(member -> isAccessible(member.getModifiers()) && !isMarked(member))
         .forEach(this::visitSignature);
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The manual is complete, and its guarantees have their tests. */
 class ManualTest {
   private static final Path DOCS = Page.PROJECT.resolve("docs");
-  private static final Pattern TEST = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
+  private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
   private static final List<String> MODULES =
       List.of("journal", "store-server", "client", "chaos-tests");
 

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other people's projects build with the client from the repository that we hand out, and run. */
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class MavenProjectsTest {
+@Tag("packages")
+class MavenProjectsIT {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String ORDINAL = "ordinal";
 

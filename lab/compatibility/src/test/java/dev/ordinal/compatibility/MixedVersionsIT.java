@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs of a release and of this build serve together. */
-class MixedVersionsTest {
+@Tag("upgrade")
+class MixedVersionsIT {
   /** The release 0.1.0. */
   private static final String WITHOUT_RULES = "52d86cf";
 
@@ -47,7 +48,7 @@ class MixedVersionsTest {
   private static final int CLIENTS = 4;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private final long seed = Long.getLong("ordinal.seed", System.nanoTime() >>> 16);
+  private final long seed = Long.getLong("ordinal.seed", 1);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
@@ -81,16 +82,30 @@ class MixedVersionsTest {
     }
   }
 
+  @Test
+  @Tag("alone")
+  void aRollingUpgradeUnderLoadKeepsEveryPromiseAndThenAllowsRules() throws Exception {
+    upgradeUnderLoad(Release.all().getLast());
+  }
+
+  static List<Release> olderReleases() {
+    List<Release> all = Release.all();
+    return all.subList(0, all.size() - 1);
+  }
+
+  @Tag("long")
+  @Tag("alone")
+  @ParameterizedTest
+  @MethodSource("olderReleases")
+  void anOlderReleaseUpgradesUnderLoadToo(Release release) throws Exception {
+    upgradeUnderLoad(release);
+  }
+
   /**
    * A rule waits for all of them: the state of a replica that ignores it would differ from that of
    * the others.
    */
-  @Tag("long")
-  @Tag("alone")
-  @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aRollingUpgradeUnderLoadKeepsEveryPromiseAndThenAllowsRules(Release release)
-      throws Exception {
+  private void upgradeUnderLoad(Release release) throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(release.launcher(), NODES, folder)) {
       Fault upgrade =
           new Fault(

@@ -6,11 +6,13 @@ import dev.ordinal.local.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client that docs/develop/clients.md describes. */
-class NodeExampleTest {
+@Tag("manual")
+class NodeExampleIT {
   @TempDir private Path folder;
 
   @Test

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What {@code mvn package} makes for people who install it. */
-class PackagesTest {
+/** What {@code mvn package -Ppackages} makes for people who install it. */
+@Tag("packages")
+class PackagesIT {
   @TempDir private Path folder;
 
   @Test

@@ -61,8 +61,8 @@ final class Past {
     return LocalCluster.start(launcher, layout, false);
   }
 
-  private static void write(OrdinalClient client) {
-    Random random = new Random(1);
+  /** A counter, and rows with a lease and a time to live. */
+  static void writeLeasedRows(OrdinalClient client) {
     client
         .commit(
             Transaction.blind()
@@ -79,6 +79,11 @@ final class Past {
                 .put(Key.of("limited"), Value.of("for a day"), Tenure.limited(Duration.ofDays(1)))
                 .build())
         .orThrow();
+  }
+
+  /** Puts and deletes of every kind, after {@link #writeLeasedRows}. */
+  static void writeRows(OrdinalClient client) {
+    Random random = new Random(1);
     for (int i = 0; i < COMMITS; i++) {
       Key key = Key.of("row/" + random.nextInt(KEYS));
       Transaction.Builder transaction = Transaction.blind();
@@ -100,7 +105,7 @@ final class Past {
     }
   }
 
-  private static void configure(OrdinalClient client) {
+  static void configure(OrdinalClient client) {
     client.retention().setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
     client.retention().hold("backup", OrderId.of(1), Duration.ZERO);
     client.retention().hold("export", OrderId.of(10), Duration.ofDays(7));
@@ -116,9 +121,9 @@ final class Past {
     RetentionStatus retention = client.retention().status();
     RetentionPolicy policy = retention.policy();
     List<String> lines = new ArrayList<>();
-    lines.add("policy %d %d %s".formatted(policy.ordersMax(), policy.bytesMax(), policy.ageMax()));
+    lines.add("policy %s %s %s".formatted(policy.ordersMax(), policy.bytesMax(), policy.ageMax()));
     for (RetentionStatus.Hold hold : retention.holds()) {
-      lines.add("hold %s %d %s".formatted(hold.name(), hold.order().value(), hold.until()));
+      lines.add("hold %s %s %s".formatted(hold.name(), hold.order().value(), hold.until()));
     }
     client.access().rules().rules().forEach(rule -> lines.add("rule " + rule));
     return lines;
@@ -130,6 +135,14 @@ final class Past {
         client.snapshot(Consistency.at(OrderId.of(order))).scan(KeyRange.all())) {
       return rows.map(row -> order + " " + text(row)).toList();
     }
+  }
+
+  static long orderOf(String row) {
+    return Long.parseLong(row.substring(0, row.indexOf(' ')));
+  }
+
+  static String withoutOrder(String row) {
+    return row.substring(row.indexOf(' '));
   }
 
   private static String text(Row row) {
@@ -147,7 +160,8 @@ final class Past {
     List<String> rows = new ArrayList<>();
     try (LocalCluster cluster = open(Store.launcher(), folder);
         OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
-      write(client);
+      writeLeasedRows(client);
+      writeRows(client);
       configure(client);
       long last = client.snapshot().order().value();
       for (long order = 1; order <= last; order++) {
@@ -160,7 +174,7 @@ final class Past {
     System.exit(0);
   }
 
-  private static void pack(Path folder, Path archive) throws IOException {
+  static void pack(Path folder, Path archive) throws IOException {
     try (OutputStream file = Files.newOutputStream(archive);
         ZipOutputStream zip = new ZipOutputStream(file);
         Stream<Path> files = Files.walk(folder)) {

@@ -73,6 +73,6 @@ final class Program {
         }
       }
     }
-    return abort("skipped: 'mvn package' has not made the packages in " + folder);
+    throw new AssertionError("run 'mvn package -Ppackages': there are no packages in " + folder);
   }
 }

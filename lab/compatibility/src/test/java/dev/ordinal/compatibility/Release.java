@@ -16,14 +16,14 @@ import java.util.zip.ZipInputStream;
 
 /** What was kept of a released version: {@code released/NAME} among the resources. */
 record Release(String name, Path folder) {
-  /** Every release that was recorded. */
+  /** Every release that was recorded, the oldest first. */
   static List<Release> all() {
     try {
       Path released =
           Path.of(Objects.requireNonNull(Release.class.getResource("/released")).toURI());
-      try (Stream<Path> folders = Files.list(released)) {
-        return folders.sorted().map(Release::of).toList();
-      }
+      return Files.readAllLines(released.resolve("order.txt")).stream()
+          .map(name -> new Release(name, released.resolve(name)))
+          .toList();
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("the released versions cannot be read", e);
     }
@@ -31,10 +31,6 @@ record Release(String name, Path folder) {
 
   static Release named(String name) {
     return all().stream().filter(release -> release.name.equals(name)).findFirst().orElseThrow();
-  }
-
-  private static Release of(Path folder) {
-    return new Release(folder.getFileName().toString(), folder);
   }
 
   Surface surface() throws IOException {
@@ -74,7 +70,21 @@ record Release(String name, Path folder) {
 
   /** The data folder that its replicas left behind. */
   void unpackData(Path target) throws IOException {
-    try (InputStream file = Files.newInputStream(folder.resolve("data.zip"));
+    unpack("data.zip", target);
+  }
+
+  /** Releases before 0.3.0 made no backups. */
+  boolean hasBackup() {
+    return Files.exists(folder.resolve("backup.zip"));
+  }
+
+  /** What {@link PastBackup} recorded. */
+  void unpackBackup(Path target) throws IOException {
+    unpack("backup.zip", target);
+  }
+
+  private void unpack(String archive, Path target) throws IOException {
+    try (InputStream file = Files.newInputStream(folder.resolve(archive));
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path path = target.resolve(entry.getName());

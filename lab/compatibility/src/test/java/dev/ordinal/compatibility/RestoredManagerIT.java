@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** What docs/operate/restore.md says about a cluster whose store is restored under its agents. */
-@Tag("long")
-class RestoredManagerTest {
+@Tag("backup")
+class RestoredManagerIT {
   private static final String CLUSTER = "default";
   private static final String EARLY = "3601";
   private static final String LATE = "3602";

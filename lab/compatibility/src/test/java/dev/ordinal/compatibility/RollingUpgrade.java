@@ -17,6 +17,7 @@ import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.testsupport.AwaitilityDefaults;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -27,21 +28,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Versions change while the data stays, one replica after the other. */
-class ReleasedDataTest {
-  @TempDir private Path folder;
+/** Upgrades the recorded store of a release, one replica after the other, and checks its data. */
+final class RollingUpgrade {
+  private final Path folder;
 
-  @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release)
-      throws Exception {
+  private RollingUpgrade(Path folder) {
+    this.folder = folder;
+  }
+
+  /** Takes the name of a release and an empty folder. The exit code is 0 if all checks pass. */
+  public static void main(String[] arguments) throws Exception {
+    // Threads of a failed check must not keep this JVM alive.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, failure) -> {
+          failure.printStackTrace();
+          System.exit(1);
+        });
+    AwaitilityDefaults.apply();
+    new RollingUpgrade(Path.of(arguments[1])).check(Release.named(arguments[0]));
+    System.exit(0);
+  }
+
+  private void check(Release release) throws Exception {
     release.unpackData(folder);
     List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
-    long last = Long.parseLong(written.getLast().split(" ", 2)[0]);
+    long last = Past.orderOf(written.getLast());
     try (LocalCluster cluster = Past.open(release.launcher(), folder);
         OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
       for (int node = 1; node <= cluster.replicas().size(); node++) {
@@ -60,12 +72,14 @@ class ReleasedDataTest {
       assertThat(Digests.at(client, cluster.addresses(), now, Duration.ofMinutes(1)).values())
           .as("digests of the replicas")
           .containsOnly(client.status(cluster.addresses().getFirst(), now).digest());
-      restoresWhole(cluster, client, written.stream().filter(row -> row.startsWith(last + " ")));
+      restoresWhole(
+          release, cluster, client, written.stream().filter(row -> row.startsWith(last + " ")));
     }
   }
 
   /** A restored store has the rows that the release wrote, and the leases, policy and rules. */
-  private void restoresWhole(LocalCluster source, OrdinalClient ofSource, Stream<String> rows) {
+  private void restoresWhole(
+      Release release, LocalCluster source, OrdinalClient ofSource, Stream<String> rows) {
     ManagedChannel channel =
         Grpc.newChannelBuilder(source.addresses().getFirst(), InsecureChannelCredentials.create())
             .build();
@@ -74,9 +88,11 @@ class ReleasedDataTest {
       saved = SavedStore.of(channel);
       ofSource.commit(Transaction.blind().delete(Key.of("new")).build()).orThrow();
       saved.catchUp(channel);
-      // The release's own records have no side effects, so nothing follows from before them.
-      SavedStore older = new SavedStore(saved.base(), List.of(ChangeBatch.getDefaultInstance()));
-      assertThatThrownBy(() -> older.catchUp(channel)).hasMessageContaining("take a new base");
+      if (!release.hasBackup()) {
+        // The release's own records have no side effects, so nothing follows from before them.
+        SavedStore older = new SavedStore(saved.base(), List.of(ChangeBatch.getDefaultInstance()));
+        assertThatThrownBy(() -> older.catchUp(channel)).hasMessageContaining("take a new base");
+      }
     } finally {
       channel.shutdownNow();
     }
@@ -84,8 +100,8 @@ class ReleasedDataTest {
             TestCluster.startOn(folder.resolve("restored"), 1, made -> restore(saved, made));
         OrdinalClient client = OrdinalClient.connect(restored.addresses())) {
       assertThat(Past.rows(client, saved.end() + Restore.ORDER_MARGIN))
-          .map(ReleasedDataTest::withoutOrder)
-          .isEqualTo(rows.map(ReleasedDataTest::withoutOrder).toList());
+          .map(Past::withoutOrder)
+          .isEqualTo(rows.map(Past::withoutOrder).toList());
       assertThat(Past.settings(client))
           .isEqualTo(
               Past.settings(ofSource).stream().filter(it -> !it.startsWith("hold")).toList());
@@ -99,10 +115,6 @@ class ReleasedDataTest {
     var _ =
         saved.restore(
             new RestorePlan(made.id(), made.members(), folders, null, saved.end(), saved.end()));
-  }
-
-  private static String withoutOrder(String row) {
-    return row.substring(row.indexOf(' '));
   }
 
   /** One replica goes on under another version, and the store takes a commit. */

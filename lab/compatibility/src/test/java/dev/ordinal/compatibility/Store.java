@@ -3,6 +3,7 @@ package dev.ordinal.compatibility;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.server.ServerMain;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -41,8 +42,12 @@ final class Store implements AutoCloseable {
   }
 
   static Launcher launcher() {
+    return launcher(ServerMain.class);
+  }
+
+  static Launcher launcher(Class<?> main) {
     return Launcher.ofThisJvm(
-        "dev.ordinal.server.ServerMain",
+        main.getName(),
         List.of(
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",

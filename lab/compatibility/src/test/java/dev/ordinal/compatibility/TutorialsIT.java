@@ -12,14 +12,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands of the tutorials and recipes print what their pages show. */
-@Execution(ExecutionMode.SAME_THREAD) // They share their ports.
-class TutorialsTest {
+@Tag("manual")
+class TutorialsIT {
   static final Path TUTORIALS = Page.PROJECT.resolve("docs/start");
 
   private static final TutorialPorts PORTS = TutorialPorts.reserve();
@@ -57,7 +55,7 @@ class TutorialsTest {
     follow("", page);
   }
 
-  /** {@link ExamplesTest} runs their programs too, without comparing the output. */
+  /** {@link ExamplesIT} runs their programs too, without comparing the output. */
   @Tag("long")
   @ParameterizedTest
   @MethodSource("recipes")
@@ -65,7 +63,6 @@ class TutorialsTest {
     follow(STORE, page);
   }
 
-  @Tag("long")
   @ParameterizedTest
   @MethodSource("ofAClusterWithTheAwsCli")
   void aTutorialOfAClusterPrintsWhatItShows(Page page) throws Exception {
@@ -75,7 +72,6 @@ class TutorialsTest {
     follow("", page);
   }
 
-  @Tag("long")
   @Test
   void theRecoveryDrillPrintsWhatItShows() throws Exception {
     follow(
@@ -90,9 +86,6 @@ class TutorialsTest {
   }
 
   private void follow(String preparation, Page page) throws Exception {
-    assumeTrue(
-        Files.isDirectory(Page.PROJECT.resolve("packaging/distribution/target/ordinal/lib")),
-        "skipped: 'mvn package' has not made the programs");
     assertThat(Tutorial.of(page.text()).steps()).hasAtLeastOneElementOfType(Tutorial.Type.class);
     try (Reader reader = new Reader(folder, PORTS)) {
       reader.follow(preparation + page.text());

@@ -12,6 +12,11 @@ public final class AwaitilityDefaults implements LauncherSessionListener {
 
   @Override
   public void launcherSessionOpened(LauncherSession session) {
+    apply();
+  }
+
+  /** Sets the defaults. A program that a test starts calls this itself. */
+  public static void apply() {
     // Only a failing test waits this long, so the limit can suit a slow and busy machine.
     Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
     Awaitility.setDefaultPollDelay(Duration.ZERO);

@@ -1,0 +1,67 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.backup.BackupMain;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.server.testing.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** This build restores the backups that releases wrote. */
+@Tag("upgrade")
+class ReleasedBackupIT {
+  @TempDir private Path folder;
+
+  static List<Release> releases() {
+    return Release.all().stream().filter(Release::hasBackup).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theBaseAndTheEndOfTheJournalRestoreToTheRecordedRows(Release release) throws Exception {
+    release.unpackBackup(folder);
+    Map<Long, List<String>> moments =
+        Files.readAllLines(folder.resolve(Past.ROWS)).stream()
+            .collect(
+                Collectors.groupingBy(
+                    Past::orderOf, Collectors.mapping(Past::withoutOrder, Collectors.toList())));
+
+    assertThat(BackupMain.commandLine().execute("verify", backup())).isZero();
+    assertThat(moments).hasSize(2);
+    moments.forEach((order, rows) -> assertThat(restoredRows(order)).isEqualTo(rows));
+  }
+
+  private String backup() {
+    return folder.resolve(PastBackup.FOLDER).toString();
+  }
+
+  private List<String> restoredRows(long order) {
+    Path data = folder.resolve("restored-" + order);
+    try (TestCluster store = TestCluster.startOn(data, 1, made -> restore(order, data, made));
+        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+      return Past.rows(client, client.snapshot().order().value()).stream()
+          .map(Past::withoutOrder)
+          .toList();
+    }
+  }
+
+  private void restore(long order, Path data, TestCluster store) {
+    String[] words = {
+      "restore",
+      backup(),
+      "--to=" + order,
+      "--data=" + data,
+      "--cluster=" + store.id(),
+      "--members=" + store.members()
+    };
+    assertThat(BackupMain.commandLine().execute(words)).isZero();
+  }
+}

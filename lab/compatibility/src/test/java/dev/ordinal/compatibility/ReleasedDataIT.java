@@ -1,0 +1,36 @@
+package dev.ordinal.compatibility;
+
+import dev.ordinal.local.Launcher;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs {@link RollingUpgrade} on the data of each release. That data fixes the ports of its
+ * replicas. So the upgrade runs in a network namespace of its own, where the system allows one.
+ */
+@Tag("upgrade")
+class ReleasedDataIT {
+  private static final String IN_OWN_NETWORK =
+      """
+      PATH=$PATH:/usr/sbin:/sbin
+      unshare -rn ip link set lo up || exec "$@"
+      exec unshare -rn sh -c 'ip link set lo up && exec "$@"' sh "$@"
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @MethodSource("dev.ordinal.compatibility.Release#all")
+  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release)
+      throws Exception {
+    Launcher upgrade = Store.launcher(RollingUpgrade.class);
+    List<String> command = new ArrayList<>(List.of("sh", "-c", IN_OWN_NETWORK, "sh"));
+    command.addAll(upgrade.command(List.of(release.name(), folder.toString())));
+    Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
+  }
+}
