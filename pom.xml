@@ -23,7 +23,6 @@
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
-    <module>lab/lint</module>
     <module>base/terminal</module>
     <module>base/http</module>
     <module>store-server</module>
@@ -49,8 +48,6 @@
     <module>chaos-tests</module>
     <module>packaging/distribution</module>
     <module>packaging/bom</module>
-    <module>packaging/client-shaded</module>
-    <module>packaging/release</module>
     <module>lab/integration</module>
     <module>lab/compatibility</module>
   </modules>
@@ -141,8 +138,8 @@
     <!-- `-Dtest=NAME -am` and `-Dit.test=NAME -am` pass through modules that have no such class. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- The profiles `packages` and `integration` make the archives, the Debian package and the javadoc. -->
-    <skipPackages>true</skipPackages>
+    <!-- Saves a minute of `-Pintegration` if the packages exist, or no chosen test needs them. -->
+    <skipPackages>false</skipPackages>
   </properties>
 
   <dependencyManagement>
@@ -790,18 +787,23 @@
       </build>
     </profile>
     <profile>
+      <!-- The shaded client, the archives and the Debian package. -->
       <id>packages</id>
-      <properties>
-        <skipPackages>false</skipPackages>
-      </properties>
+      <modules>
+        <module>packaging/client-shaded</module>
+        <module>packaging/release</module>
+      </modules>
     </profile>
     <profile>
       <!-- Runs the classes *IT instead of the classes *Test. -->
       <id>integration</id>
+      <modules>
+        <module>packaging/client-shaded</module>
+        <module>packaging/release</module>
+      </modules>
       <properties>
-        <skipPackages>false</skipPackages>
         <excludedGroups>long,speed</excludedGroups>
-        <test.timeout>15m</test.timeout>
+        <test.timeout>20m</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -833,8 +835,42 @@
       <id>long</id>
       <properties>
         <excludedGroups/>
-        <test.timeout>60m</test.timeout>
       </properties>
+    </profile>
+    <profile>
+      <!-- For the later passes of .ci/run: uses the classes that the first pass compiled. -->
+      <id>compiled</id>
+      <activation>
+        <property>
+          <name>compiled</name>
+        </property>
+      </activation>
+      <properties>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>lint</id>
+      <modules>
+        <module>lab/lint</module>
+      </modules>
     </profile>
     <profile>
       <id>coverage</id>

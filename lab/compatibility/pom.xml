@@ -17,20 +17,6 @@
   </properties>
 
   <dependencies>
-    <!-- Only so that the packages are made first. -->
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-release</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <!-- Programs find these two by their coordinates. -->
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -142,4 +128,26 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>integration</id>
+      <dependencies>
+        <!-- Only so that the packages are made first. -->
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-release</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

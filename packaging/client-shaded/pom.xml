@@ -36,6 +36,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${skipPackages}</skip>
               <dependencyReducedPomLocation>${project.build.directory}/pom.xml</dependencyReducedPomLocation>
               <artifactSet>
                 <excludes>
@@ -116,7 +117,7 @@
       <id>documents</id>
       <activation>
         <property>
-          <name>!skipDocuments</name>
+          <name>!skipPackages</name>
         </property>
       </activation>
       <build>
@@ -147,7 +148,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.2.0</version>
             <executions>
               <execution>
                 <id>sources</id>

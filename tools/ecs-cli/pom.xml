@@ -61,10 +61,5 @@
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-schedulers</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>
