@@ -1,0 +1,119 @@
+package dev.ordinal.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Modules depend on each other only as {@code module-edges.txt} allows. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ModuleEdgesTest {
+  private static final Pattern IMPORT =
+      Pattern.compile("\nimport (?:static )?(dev\\.ordinal[a-z0-9.]*)\\.[A-Z]");
+
+  private final List<MavenModule> modules;
+
+  ModuleEdgesTest() throws Exception {
+    modules = MavenModule.all();
+  }
+
+  @Test
+  void thePomsDeclareExactlyTheListedEdges() throws IOException {
+    Set<String> listed = new TreeSet<>();
+    for (String line : Files.readAllLines(Path.of("module-edges.txt"))) {
+      if (!line.startsWith("#")) {
+        List<String> words = List.of(line.split(":? +", -1));
+        words.stream().skip(1).forEach(to -> listed.add(words.getFirst() + " -> " + to));
+      }
+    }
+    Set<String> declared = new TreeSet<>();
+    for (MavenModule module : modules) {
+      if (!module.sources().isEmpty()) {
+        module.dependencies().forEach(to -> declared.add(module.folder() + " -> " + to));
+      }
+    }
+    assertThat(declared)
+        .as("the edges of the POMs, compared with lab/architecture/module-edges.txt")
+        .containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  @Test
+  void mainCodeImportsOnlyDeclaredModules() throws IOException {
+    Map<String, String> owners = packageOwners();
+    Set<String> undeclared = new TreeSet<>();
+    for (MavenModule module : modules) {
+      for (Path source : module.sources()) {
+        Matcher imports = IMPORT.matcher(Files.readString(source));
+        while (imports.find()) {
+          // Only the generated packages have no sources.
+          String owner = owners.getOrDefault(imports.group(1), "proto");
+          if (!owner.equals(module.folder()) && !module.dependencies().contains(owner)) {
+            undeclared.add(source + " imports " + owner);
+          }
+        }
+      }
+    }
+    assertThat(undeclared).as("imports of modules that the POM does not declare").isEmpty();
+  }
+
+  @Test
+  void theLowerLayersNeedNoToolsEvenForTheirTests() {
+    String upper = "(tools|lab|packaging)/.*|chaos-tests";
+    assertThat(modules)
+        .filteredOn(module -> !module.folder().matches(upper))
+        .isNotEmpty()
+        .allSatisfy(
+            module -> assertThat(builtWith(module.folder())).noneMatch(to -> to.matches(upper)));
+  }
+
+  @Test
+  void theDemoBuildsOnlyWhatItRuns() {
+    assertThat(builtWith("tools/cli"))
+        .contains("consensus")
+        .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/(console|backup)"));
+  }
+
+  /** Maven builds test dependencies too, even if it skips the tests. */
+  private Set<String> builtWith(String folder) {
+    Set<String> built = new TreeSet<>();
+    collect(folder, built);
+    return built;
+  }
+
+  private void collect(String folder, Set<String> built) {
+    for (MavenModule module : modules) {
+      if (module.folder().equals(folder) && built.add(folder)) {
+        module.dependencies().forEach(to -> collect(to, built));
+        module.testDependencies().forEach(to -> collect(to, built));
+      }
+    }
+  }
+
+  /** Maps each package to its module. It fails if two modules share a package. */
+  private Map<String, String> packageOwners() throws IOException {
+    Map<String, String> owners = new HashMap<>();
+    for (MavenModule module : modules) {
+      for (Path source : module.sources()) {
+        String path = module.sourceRoot().relativize(source).toString();
+        String name =
+            path.substring(0, path.lastIndexOf(File.separatorChar))
+                .replace(File.separatorChar, '.');
+        assertThat(owners.computeIfAbsent(name, _ -> module.folder()))
+            .as("the only module with the package %s", name)
+            .isEqualTo(module.folder());
+      }
+    }
+    return owners;
+  }
+}
