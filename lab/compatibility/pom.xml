@@ -115,6 +115,11 @@
       <artifactId>ordinal-proto</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
