@@ -4,6 +4,7 @@ import dev.ordinal.blox.api.BloxApi;
 import dev.ordinal.blox.api.Call;
 import dev.ordinal.blox.api.StateStreams;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.http.OriginCheck;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.stream.LineStream;
 import io.netty.channel.ChannelHandlerContext;
@@ -45,6 +46,11 @@ final class BloxHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
+    if (OriginCheck.isFromPage(message.headers())) {
+      String why = "Requests of web pages are refused: this one has the header Origin.";
+      HttpListener.send(context, HttpListener.text(HttpResponseStatus.FORBIDDEN, why), false);
+      return;
+    }
     boolean keepAlive = HttpUtil.isKeepAlive(message);
     Call call;
     try {

@@ -12,6 +12,10 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +73,22 @@ class BloxApiIT {
         "RegisterTaskDefinition",
         "{'family': '%s', 'containerDefinitions': [{'name': 'a', 'image': 'b', 'memory': 9}]}"
             .formatted(family));
+  }
+
+  @Test
+  void aWebPageCannotCreateAnEnvironment() throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + blox.port() + "/v1/environments"))
+            .header("Origin", "https://page.example")
+            .POST(
+                HttpRequest.BodyPublishers.ofString(
+                    ENVIRONMENT.formatted("page").replace('\'', '"')))
+            .build();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+      assertThat(answer.statusCode()).isEqualTo(403);
+      assertThat(answer.body()).contains("Origin");
+    }
   }
 
   @ParameterizedTest

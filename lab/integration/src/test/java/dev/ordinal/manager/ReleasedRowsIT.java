@@ -44,8 +44,7 @@ class ReleasedRowsIT {
     manager = TestManager.start(folder);
     Transaction.Builder rows = Transaction.blind();
     Resources.readLines(
-            Resources.getResource(ReleasedRowsIT.class, "rows-0.2.0.jsonl"),
-            StandardCharsets.UTF_8)
+            Resources.getResource(ReleasedRowsIT.class, "rows-0.2.0.jsonl"), StandardCharsets.UTF_8)
         .forEach(line -> rows.operation(write(EcsClient.json(line))));
     try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build()) {
       assertThat(client.commit(rows.build())).isInstanceOf(Outcome.Committed.class);
