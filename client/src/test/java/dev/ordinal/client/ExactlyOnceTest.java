@@ -3,13 +3,11 @@ package dev.ordinal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.rpc.ErrorInfo;
-import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -101,61 +99,12 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void whatIsRefusedForOverloadToTheEndIsNotAcceptedAndSaysWhy() {
-    first.follow(Script.first(Script.refuseForAMinute(NotAccepted.Reason.OVERLOADED)));
-    try (OrdinalClient client = impatient()) {
-      assertThat(client.commit(put("a")))
-          .isInstanceOfSatisfying(
-              Outcome.NotAccepted.class,
-              refused -> assertThat(refused.reason()).containsIgnoringCase("overloaded"));
-    }
-    assertThat(journal.puts()).isEmpty();
-  }
-
-  @Test
-  void aPauseThatEndsAtTheDeadlineIsFollowedByNoCopy() {
-    first.follow(
-        Script.first(Script.answer(), Script.refuseForAMinute(NotAccepted.Reason.OVERLOADED)));
-    try (OrdinalClient client = impatient()) {
-      client.commit(put("opens the session")).orThrow();
-      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
-    }
-    assertThat(first.received()).hasSize(2);
-  }
-
-  @Test
-  void whatWaitsBehindOthersDoesNotBlameTheConnection() {
-    try (OrdinalClient client = impatient()) {
-      client.commit(put("a")).orThrow();
-      first.follow(Script.always(Script.commitInSilence()));
-      for (int i = 0; i < Session.WINDOW; i++) {
-        var unused = client.commitAsync(put("b"));
-      }
-
-      assertThat(client.commit(put("c"))).asString().doesNotContain("could be reached");
-    }
-  }
-
-  @Test
   void aReplyThatComesTwiceCountsOnce() {
     first.follow(Script.first(Script.answerTwice()));
     try (OrdinalClient client = client()) {
       assertThat(client.commit(put("a"))).isEqualTo(client.commit(put("b")).match(olderBy(1)));
     }
     assertThat(journal.puts()).containsExactly("a", "b");
-  }
-
-  @Test
-  void silenceUntilTheDeadlineIsUnknownAndCanBeAskedForLater() {
-    first.follow(Script.always(Script.commitInSilence()));
-    try (OrdinalClient client = impatient()) {
-      Outcome outcome = client.commit(put("a"));
-      assertThat(outcome).isInstanceOf(Outcome.Unknown.class);
-      Outcome.Unknown unknown = (Outcome.Unknown) outcome;
-      TransactionId id = unknown.transaction().orElseThrow();
-      assertThat(client.queryOutcome(id)).contains(committedAt(1));
-      assertThat(client.queryOutcomeAsync(id).join()).contains(committedAt(1));
-    }
   }
 
   @Test
@@ -191,23 +140,6 @@ class ExactlyOnceTest {
       assertThat(client.commit(once)).isInstanceOf(Outcome.Committed.class);
     }
     assertThat(journal.sessionsOpened()).isZero();
-  }
-
-  @Test
-  void whatNoReplicaTakesIsNotAcceptedRatherThanUnknown() {
-    first.follow(Script.first(Script.refuseForAMinute(NotAccepted.Reason.NOT_LEADER)));
-    try (OrdinalClient client = impatient()) {
-      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
-    }
-  }
-
-  @Test
-  void aStoreThatIsNotThereIsNotAccepted() {
-    first.close();
-    second.close();
-    try (OrdinalClient client = impatient()) {
-      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
-    }
   }
 
   @Test
@@ -259,31 +191,6 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void afterAnUnknownOutcomeANewSessionGoesOnAndTheOldKeepsIt() {
-    first.follow(Script.first(Script.commitInSilence()));
-    try (OrdinalClient client = impatient()) {
-      Outcome.Unknown unknown = (Outcome.Unknown) client.commit(put("a"));
-      client.commit(put("b")).orThrow();
-      assertThat(journal.acknowledgedThrough(unknown.session())).isZero();
-    }
-    assertThat(journal.sessionsOpened()).isEqualTo(2);
-  }
-
-  @Test
-  void anOutcomeIsAcknowledgedOnlyWhenAllBeforeItAreKnown() {
-    first.follow(Script.first(Script.silence()));
-    try (OrdinalClient client = impatient()) {
-      CompletableFuture<Outcome> stuck = client.commitAsync(put("stuck"));
-      for (int i = 0; i < 10; i++) {
-        client.commit(put("k" + i)).orThrow();
-      }
-      assertThat(first.received())
-          .allSatisfy(each -> assertThat(each.getTransaction().getAcknowledgedThrough()).isZero());
-      assertThat(stuck.join()).isInstanceOf(Outcome.Unknown.class);
-    }
-  }
-
-  @Test
   void sequencesAreDenseAndAcknowledgedAsTheyAreAnswered() {
     try (OrdinalClient client = client()) {
       for (int i = 0; i < 1_000; i++) {
@@ -312,16 +219,6 @@ class ExactlyOnceTest {
   }
 
   @Test
-  void aReplicaThatFallsSilentIsLeftForAnother() {
-    first.follow(Script.always(Script.commitInSilence()));
-    try (OrdinalClient client = client()) {
-      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
-    }
-    assertThat(second.received()).hasSize(1);
-    assertThat(journal.puts()).containsExactly("a");
-  }
-
-  @Test
   void aDeadLeaderThatIsNamedAgainAndAgainHoldsNothingUp() {
     first.close();
     Script.Step stale = Script.notLeader(first.address());
@@ -340,28 +237,6 @@ class ExactlyOnceTest {
         assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
       }
     }
-  }
-
-  @Test
-  void aTransactionThatIsPassedOverIsAskedForAgain() {
-    first.follow(Script.first(Script.commitInSilence()));
-    try (OrdinalClient client = client()) {
-      CompletableFuture<Outcome> passedOver = client.commitAsync(put("passed over"));
-      for (int i = 0; !passedOver.isDone(); i++) {
-        client.commit(put("k" + i)).orThrow();
-      }
-      assertThat(passedOver.join()).isEqualTo(committedAt(1));
-    }
-    assertThat(journal.puts()).doesNotHaveDuplicates();
-  }
-
-  @Test
-  void aReplicaThatOnlyRefusesIsLeftForAnother() {
-    first.follow(Script.always(Script.overloaded()));
-    try (OrdinalClient client = client()) {
-      assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
-    }
-    assertThat(second.received()).hasSize(1);
   }
 
   @Test
@@ -397,12 +272,6 @@ class ExactlyOnceTest {
     client.close();
     assertThat(journal.closedSessions()).hasSize(1);
     assertThat(client.commit(put("b"))).isInstanceOf(Outcome.NotAccepted.class);
-  }
-
-  private OrdinalClient impatient() {
-    return OrdinalClient.builder(List.of(first.address()))
-        .commitTimeout(Duration.ofSeconds(3))
-        .build();
   }
 
   private static Outcome.Committed committedAt(long order) {

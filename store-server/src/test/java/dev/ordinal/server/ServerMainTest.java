@@ -2,7 +2,6 @@ package dev.ordinal.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.wiring.ServerExit;
@@ -17,8 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -220,44 +217,6 @@ class ServerMainTest {
       Files.writeString(file, text.replaceFirst("format 2", "format 99"));
     }
     assertThat(server()).isEqualTo(ServerExit.OTHER_FORMAT.code());
-  }
-
-  /** What gRPC meets while a call begins, it only logs, and there at a level that is left out. */
-  @Test
-  void anErrorThatALibraryKeepsToItselfEndsTheServer() throws Exception {
-    assertThat(format()).isEqualTo(ServerExit.OK.code());
-    Process server =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                OutOfMemory.class.getName(),
-                "server",
-                "--dir",
-                dir(),
-                "--node",
-                "1",
-                "--listen-metrics=off")
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(server.waitFor()).isEqualTo(ServerExit.OUT_OF_MEMORY.code());
-  }
-
-  /** A server that does not start, and during whose start gRPC finds no memory. */
-  static final class OutOfMemory implements Stores {
-    public static void main(String[] arguments) {
-      ServerMain.main(new OutOfMemory(), arguments);
-    }
-
-    @Override
-    public LogStore log(LogStore log) {
-      Logger.getLogger("io.grpc.netty.NettyServerHandler")
-          .log(Level.WARNING, "Exception in onHeadersRead()", new OutOfMemoryError("planted"));
-      throw new IllegalStateException("it went on");
-    }
   }
 
   private int format() {

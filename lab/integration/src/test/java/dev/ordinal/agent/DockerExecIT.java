@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Commands, metadata and names of containers in a real Docker engine. */
-@Tag("long")
+@Tag("docker")
 class DockerExecIT extends ExecContract {
   private TestEngine engine;
   private OneInstance cluster;

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What containers write in a real engine reaches the agent's files. */
-@Tag("long")
 @Timeout(300)
+@Tag("docker")
 class DockerLogsIT {
   @TempDir private Path folder;
   @AutoClose private final TestEngine engine = new TestEngine();

@@ -44,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Payloads in a real Docker engine, without a manager. */
-@Tag("long")
+@Tag("docker")
 class DockerRunIT {
   private static final String AT_ONCE =
       "'restartPolicy': {'enabled': true, 'restartAttemptPeriod': 0}";

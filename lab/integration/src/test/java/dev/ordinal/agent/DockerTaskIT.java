@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tasks from the request that starts them to their end, in a real Docker engine. */
-@Tag("long")
+@Tag("docker")
 class DockerTaskIT {
   @TempDir private Path folder;
 

@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ordinal etcd import} from a real etcd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("etcd")
 class EtcdImportIT {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
   private static final long LEASE = 77;

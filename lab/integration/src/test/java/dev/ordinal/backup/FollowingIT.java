@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A following backup through failures of the store, of the destination, and of itself. */
+@Tag("backup")
 class FollowingIT {
   @TempDir private Path folder;
 
@@ -99,7 +100,6 @@ class FollowingIT {
     }
   }
 
-  @Tag("long")
   @Test
   void itSurvivesTheLossOfEachReplicaAndOfItsDestination() throws IOException {
     try (TestCluster store = TestCluster.start(folder.resolve("store"), 3);
@@ -126,7 +126,6 @@ class FollowingIT {
     }
   }
 
-  @Tag("long")
   @Test
   void itRenewsItsBasePrunesAndYieldsToANewerFollower() throws IOException {
     FollowPolicy eager =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-@Tag("long")
+@Tag("backup")
 class S3IT {
   @TempDir private static Path shared;
   @TempDir private Path folder;

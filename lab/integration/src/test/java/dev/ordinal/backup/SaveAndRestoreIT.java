@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One store, with a following backup of its whole past and a second base in the middle. */
+@Tag("backup")
 class SaveAndRestoreIT {
   private static final Key ALL = Key.of("k/");
 

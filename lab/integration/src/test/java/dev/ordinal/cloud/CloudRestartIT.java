@@ -34,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A service in a real Docker engine, while store, manager, scheduler and agent all restart. */
 @Tag("long")
+@Tag("docker")
 class CloudRestartIT {
   private static final Realm REALM = new Realm("us-east-1", "012345678910");
 

@@ -36,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 @EnabledIf(
     value = "dev.ordinal.cloud.HaProxy#isHere",
     disabledReason = "skipped: no HAProxy here; install Debian's package haproxy")
+@Tag("docker")
 class DockerDeploymentIT {
   /** The drain is longer than HAProxy takes to notice it. */
   private static final ServiceScheduler.Pace PACE =

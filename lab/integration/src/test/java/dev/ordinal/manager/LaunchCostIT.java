@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Prints the processor time that the manager's own code takes for RunTask of 10, without HTTP and
  * store, while the cluster grows from 1,000 to 10,000 instances with 10 running tasks each.
  */
-@Tag("long")
 @Tag("speed")
 class LaunchCostIT {
   private static final int INSTANCES = Integer.getInteger("ordinal.instances", 10_000);

@@ -1,5 +1,6 @@
 package dev.ordinal.server.etcd;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.LeaseGrantRequest;
@@ -7,8 +8,13 @@ import dev.ordinal.proto.etcd.LeaseGrpc;
 import dev.ordinal.proto.etcd.PutRequest;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
+import dev.ordinal.proto.etcd.RequestOp;
+import dev.ordinal.proto.etcd.TxnRequest;
 import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Short forms of etcd's requests. */
 final class Etcd {
@@ -51,5 +57,19 @@ final class Etcd {
     return leases(member)
         .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build())
         .getID();
+  }
+
+  static RequestOp op(PutRequest.Builder put) {
+    return RequestOp.newBuilder().setRequestPut(put).build();
+  }
+
+  static void fill(ManagedChannel etcd, String name, int keys) {
+    List<RequestOp> puts =
+        IntStream.range(0, keys)
+            .mapToObj(i -> op(putOf("%s/%05d".formatted(name, i), "v")))
+            .toList();
+    for (List<RequestOp> part : Lists.partition(puts, 128)) {
+      var _ = kv(etcd).txn(TxnRequest.newBuilder().addAllSuccess(part).build());
+    }
   }
 }

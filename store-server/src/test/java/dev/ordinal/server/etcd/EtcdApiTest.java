@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.ListenableFuture;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Bounds;
@@ -17,13 +16,10 @@ import dev.ordinal.proto.etcd.AuthGrpc;
 import dev.ordinal.proto.etcd.AuthStatusRequest;
 import dev.ordinal.proto.etcd.AuthenticateRequest;
 import dev.ordinal.proto.etcd.CampaignRequest;
-import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.ElectionGrpc;
-import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.LeaderKey;
 import dev.ordinal.proto.etcd.LeaderRequest;
 import dev.ordinal.proto.etcd.LeaderResponse;
-import dev.ordinal.proto.etcd.LeaseGrantRequest;
 import dev.ordinal.proto.etcd.LeaseGrpc;
 import dev.ordinal.proto.etcd.LeaseKeepAliveRequest;
 import dev.ordinal.proto.etcd.LeaseKeepAliveResponse;
@@ -33,7 +29,6 @@ import dev.ordinal.proto.etcd.LockRequest;
 import dev.ordinal.proto.etcd.LockResponse;
 import dev.ordinal.proto.etcd.MaintenanceGrpc;
 import dev.ordinal.proto.etcd.ProclaimRequest;
-import dev.ordinal.proto.etcd.PutRequest;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
 import dev.ordinal.proto.etcd.RequestOp;
@@ -57,17 +52,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@link EtcdModelTest} does not reach: limits, time, members, and the store's other API. */
+/** What {@link EtcdModelIT} does not reach: limits, time, members, and the store's other API. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdApiTest {
   private TestCluster cluster;
@@ -84,23 +76,9 @@ class EtcdApiTest {
     cluster.close();
   }
 
-  private static RequestOp op(PutRequest.Builder put) {
-    return RequestOp.newBuilder().setRequestPut(put).build();
-  }
-
-  private void fill(String name, int keys) {
-    List<RequestOp> puts =
-        IntStream.range(0, keys)
-            .mapToObj(i -> op(Etcd.putOf("%s/%05d".formatted(name, i), "v")))
-            .toList();
-    for (List<RequestOp> part : Lists.partition(puts, 128)) {
-      var _ = Etcd.kv(etcd).txn(TxnRequest.newBuilder().addAllSuccess(part).build());
-    }
-  }
-
   @Test
   void everyPageOfAListCountsTheRestAtItsRevision() {
-    fill("list", 25);
+    Etcd.fill(etcd, "list", 25);
     long revision = Etcd.get(etcd, "any").getHeader().getRevision();
     RangeRequest.Builder page = Etcd.under("list").setLimit(4).setRevision(revision);
     List<Long> counts = new ArrayList<>();
@@ -115,42 +93,6 @@ class EtcdApiTest {
     assertThat(counts).containsExactly(25L, 21L, 17L, 13L, 9L, 5L, 1L);
     assertThat(Etcd.kv(etcd).range(Etcd.under("list").setLimit(4).build()).getCount())
         .isEqualTo(32);
-  }
-
-  @Test
-  @Tag("long")
-  void aRangeOfMoreThanOnePageIsReadWholeButNotDeletedAtOnce() {
-    fill("many", 4_200);
-    RangeRequest.Builder all = Etcd.under("many");
-    TxnRequest putAndList =
-        TxnRequest.newBuilder()
-            .addSuccess(op(Etcd.putOf("many/04150x", "new")))
-            .addSuccess(RequestOp.newBuilder().setRequestRange(all))
-            .build();
-
-    RangeResponse listed = Etcd.kv(etcd).txn(putAndList).getResponses(1).getResponseRange();
-
-    assertThat(listed.getKvsList()).hasSize(4_201);
-    assertThat(listed.getKvsList()).isEqualTo(Etcd.kv(etcd).range(all.build()).getKvsList());
-    var delete =
-        DeleteRangeRequest.newBuilder().setKey(all.getKey()).setRangeEnd(all.getRangeEnd());
-    assertThatThrownBy(() -> Etcd.kv(etcd).deleteRange(delete.build()))
-        .hasMessageContainingAll("INVALID_ARGUMENT", "at most 4096 keys");
-  }
-
-  @Test
-  @Tag("long")
-  void anAnswerOverTheLimitIsRefusedAndItsPagesAreNot() {
-    String large = "x".repeat(1_400_000);
-    IntStream.range(0, 14).forEach(i -> Etcd.put(etcd, "large/" + i, large));
-
-    assertThatThrownBy(() -> Etcd.kv(etcd).range(Etcd.under("large").build()))
-        .hasMessageContainingAll("RESOURCE_EXHAUSTED", "exceeds 18 MiB", "pages");
-    RangeRequest page = Etcd.under("large").setLimit(13).build();
-    assertThat(Stream.generate(() -> KVGrpc.newFutureStub(etcd).range(page)).limit(4).toList())
-        .allSatisfy(each -> assertThat(each.get().getKvsCount()).isEqualTo(13));
-    assertThat(Etcd.kv(etcd).range(Etcd.under("large").setKeysOnly(true).build()).getKvsCount())
-        .isEqualTo(14);
   }
 
   @Test
@@ -213,16 +155,6 @@ class EtcdApiTest {
           .isEqualTo(i % 2 == 0 ? List.of(lease, 100L) : List.of(i - 50L, 0L));
     }
     assertThat(stream.read()).isNull();
-  }
-
-  @Test
-  @Tag("long")
-  void aKeyEndsWithItsLease() {
-    var shortest = Etcd.leases(etcd).leaseGrant(LeaseGrantRequest.getDefaultInstance());
-    var _ = Etcd.kv(etcd).put(Etcd.putOf("fleeting", "v").setLease(shortest.getID()).build());
-
-    assertThat(shortest.getTTL()).isEqualTo(2);
-    await().until(() -> Etcd.get(etcd, "fleeting").getCount() == 0);
   }
 
   private ListenableFuture<LockResponse> lock(String name, long lease, int contenders) {

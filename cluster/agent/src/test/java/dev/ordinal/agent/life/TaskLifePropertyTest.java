@@ -36,7 +36,8 @@ class TaskLifePropertyTest {
         new Machine(new Random(seed), seen).run();
       } catch (AssertionError | RuntimeException failure) {
         throw new AssertionError(
-            "repeat with: mvn test -pl cluster/agent -Dtest=TaskLifePropertyTest -Dseed=" + seed,
+            "repeat with: mvn test -pl cluster/agent -am -Dtest=TaskLifePropertyTest -Dseed="
+                + seed,
             failure);
       }
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("long")
+@Tag("docker")
 class DockerCommandKillerIT {
   @AutoClose private final TestEngine share = new TestEngine();
   @AutoClose private final Engine engine = new Engine();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("docker")
 class DockerImagesIT {
   @TempDir private Path folder;
   @AutoClose private final TestEngine share = new TestEngine();

@@ -1,0 +1,340 @@
+package dev.ordinal.agent.runtime;
+
+import static dev.ordinal.agent.testing.SamplePayloads.container;
+import static dev.ordinal.agent.testing.SamplePayloads.task;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProcessRuntimeIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  /** Leaves its parent, its session and its variables, and prints its ID. */
+  private static final String DETACH = "(setsid env -i /bin/sleep 600 & echo $!); ";
+
+  @TempDir private Path folder;
+  private ProcessRuntime runtime;
+
+  @BeforeEach
+  void open() {
+    runtime = new ProcessRuntime(folder, PATIENCE);
+  }
+
+  @AfterEach
+  void close() {
+    runtime.close();
+  }
+
+  private static RunningContainer start(ProcessRuntime runtime, PayloadMessage.OfTask task)
+      throws Exception {
+    return runtime.sandbox(task).start(task.containers().getFirst());
+  }
+
+  private RunningContainer start(String fields, String... command) throws Exception {
+    return start(runtime, task("id", "{}", container(fields, command)));
+  }
+
+  private List<String> output() throws IOException {
+    Path file = folder.resolve("id/main/output");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  private List<String> outputOf(String fields, String... command) throws Exception {
+    Integer code = start(fields, command).awaitExit(_ -> {}).code();
+    assertThat(code).as(output().toString()).isZero();
+    return output();
+  }
+
+  private String awaitFirstLine() throws IOException {
+    await().until(() -> !output().isEmpty());
+    return output().getFirst();
+  }
+
+  /** A zombie counts as ended: only its new parent can remove it. */
+  private static void awaitEnd(String process) {
+    await()
+        .until(() ->
+            ProcessHandle.of(Long.parseLong(process)).flatMap(it -> it.info().command()).isEmpty());
+  }
+
+  private static void assumeUtilLinux() {
+    assumeThat(HostPrograms.find("prlimit")).as("skipped: needs util-linux").isPresent();
+  }
+
+  @Test
+  void aProcessHasOnlyItsOwnVariablesAndTheyStayText() throws Exception {
+    assertThat(outputOf("{'environment': {'a.b': '$(id) `id` \"; *'}}", "env"))
+        .containsExactlyInAnyOrder(
+            "a.b=$(id) `id` \"; *",
+            "PATH=" + HostPrograms.PATH,
+            "HOME=" + folder.resolve("id/main"));
+  }
+
+  @Test
+  void itsInputIsEmpty() throws Exception {
+    assertThat(outputOf("{}", "cat")).isEmpty();
+  }
+
+  @Test
+  void itHasItsWorkingDirectoryAndUlimits() throws Exception {
+    assumeUtilLinux();
+    String fields =
+        """
+        {'config': {'WorkingDir': '/usr'},
+         'hostConfig': {'Ulimits': [{'Name': 'nofile', 'Soft': 100, 'Hard': 200}]}}
+        """;
+    assertThat(outputOf(fields, "sh", "-c", "pwd; ulimit -Sn; ulimit -Hn"))
+        .containsExactly("/usr", "100", "200");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nobody, 65534 65534", "4711, 4711 4711", "4711:42, 4711 42", "nobody:root, 65534 0"})
+  void itRunsAsItsUserWhoCanWriteToItsFolderButNotReplaceTheOutput(String user, String ids)
+      throws Exception {
+    assumeUtilLinux();
+    assumeThat(System.getProperty("user.name")).as("skipped: needs root").isEqualTo("root");
+    String script = "echo $(id -u) $(id -G); touch own && ! rm -f output 2>/dev/null";
+    assertThat(outputOf("{'config': {'User': '%s'}}".formatted(user), "sh", "-c", script))
+        .containsExactly(ids);
+  }
+
+  /** The loader of each program that has the variable complains about the missing library. */
+  @Test
+  void noProgramThatRunsAsRootHasTheVariablesOfAnotherUser() throws Exception {
+    assumeUtilLinux();
+    assumeThat(System.getProperty("user.name")).as("skipped: needs root").isEqualTo("root");
+    String fields =
+        """
+        {'config': {'User': 'nobody'},
+         'environment': {'LD_PRELOAD': '/no/such.so', '-a.b': '${PATH} #\\\\c "', 'EMPTY': ''}}
+        """;
+    List<String> output = outputOf(fields, "env");
+    assertThat(output).filteredOn(line -> line.contains("ld.so")).hasSize(1);
+    assertThat(output)
+        .filteredOn(line -> !line.contains("ld.so"))
+        .containsExactlyInAnyOrder(
+            "LD_PRELOAD=/no/such.so",
+            "-a.b=${PATH} #\\c \"",
+            "EMPTY=",
+            "PATH=" + HostPrograms.PATH,
+            "HOME=" + folder.resolve("id/main"));
+  }
+
+  @Test
+  void theProgramOfAnotherUserMayLookLikeAVariable() throws Exception {
+    assumeUtilLinux();
+    assumeThat(System.getProperty("user.name")).as("skipped: needs root").isEqualTo("root");
+    Path program = Files.createSymbolicLink(folder.resolve("a=b"), Path.of("/bin/sh"));
+    Files.setAttribute(folder, "unix:mode", 0b111_101_101);
+    assertThat(outputOf("{'config': {'User': 'nobody'}}", program.toString(), "-c", "echo ran"))
+        .containsExactly("ran");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5353})
+  void bothProtocolsOfAPortAreReportedWhereTheProcessListens(int tcpPort) throws Exception {
+    String fields =
+        """
+        {'portMappings': [{'containerPort': 53, 'hostPort': %d, 'protocol': 'tcp'},
+                          {'containerPort': 53, 'hostPort': 0, 'protocol': 'udp'}]}
+        """
+            .formatted(tcpPort);
+    RunningContainer dns = start(fields, "sh", "-c", "echo $PORT_53");
+    int told = Integer.parseInt(awaitFirstLine());
+    assertThat(dns.start().bindings())
+        .extracting(NetworkBinding::hostPort)
+        .containsExactly(told, told);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {'config': {'User': 'no-such-user'}} | user 'no-such-user'
+          {'config': {'User': '--help'}} | user '--help'
+          {'config': {'User': 'nobody:no-such-group'}} | user 'nobody:no-such
+          {'config': {'WorkingDir': '/no/such'}} | workingDirectory '/no/
+          {'hostConfig': {'Ulimits': [{'Name': 'core', 'Soft': 2, 'Hard': 1}]}} | ulimits core=2:1
+          {'environment': {'A=B': 'hidden'}} | invalid name 'A=B'
+          {'environment': {'A': 'hidden\\u0000'}} | variable A
+          """)
+  void aFieldThatCannotBeObeyedIsNamed(String fields, String reason) {
+    assertThatThrownBy(() -> start(fields, "true"))
+        .isInstanceOf(StartFailed.class)
+        .hasMessageContaining(reason)
+        .hasMessageNotContaining("hidden");
+  }
+
+  @Test
+  void aDetachedChildEndsWithItsContainerAndNoOtherProcessDoes() throws Exception {
+    assumeUtilLinux();
+    RunningContainer other = start(runtime, task("other", "{}", container("{}")));
+    awaitEnd(outputOf("{}", "sh", "-c", DETACH).getFirst());
+    other.stop();
+    assertThat(other.awaitExit(_ -> {}).code()).as("by SIGTERM, not SIGKILL").isEqualTo(143);
+  }
+
+  /** An agent with one task, to be killed. */
+  static final class Doomed {
+    private Doomed() {}
+
+    static void main(String[] arguments) throws Exception {
+      var task = task("id", "{}", container("{}", "sh", "-c", DETACH + "sleep 600"));
+      var _ = start(new ProcessRuntime(Path.of(arguments[0]), PATIENCE), task).awaitExit(_ -> {});
+    }
+  }
+
+  @Test
+  void aDetachedChildEndsWhenTheAgentIsKilled() throws Exception {
+    assumeUtilLinux();
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String classes = System.getProperty("java.class.path");
+    Process agent =
+        new ProcessBuilder(java, "-cp", classes, Doomed.class.getName(), folder.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    String child;
+    try {
+      child = awaitFirstLine();
+    } finally {
+      agent.destroyForcibly();
+    }
+    awaitEnd(child);
+  }
+
+  @Test
+  void theNextAgentKillsWhatIsLeft() throws Exception {
+    assumeUtilLinux();
+    var task = task("id", "{}", container("{}", "sh", "-c", DETACH + "sleep 600"));
+    start(runtime, task);
+    String child = awaitFirstLine();
+    try (ProcessRuntime next = new ProcessRuntime(folder, PATIENCE)) {
+      assertThat(next.sandbox(task).find(task.containers().getFirst()))
+          .contains(new VanishedContainer());
+      awaitEnd(child);
+    }
+  }
+
+  @Test
+  void aProcessThatIgnoresTheSignalIsKilledAfterItsStopTimeout() throws Exception {
+    RunningContainer deaf =
+        start("{'stopTimeout': 0}", "sh", "-c", "trap '' TERM; echo; sleep 600");
+    awaitFirstLine();
+    deaf.stop();
+    assertThat(deaf.awaitExit(_ -> {}).code()).isEqualTo(137);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "test $A = b, 60000, HEALTHY",
+    "exit 1, 60000, UNHEALTHY",
+    "sleep 600, 10, UNHEALTHY"
+  })
+  void aHealthCheckRunsWithTheVariablesOfItsContainer(
+      String check, long timeoutMillis, HealthStatus expected) throws Exception {
+    String fields =
+        """
+        {'environment': {'A': 'b'}, 'config': {'Healthcheck':
+          {'Test': ['CMD-SHELL', '%s'], 'Interval': 1000000, 'Timeout': %d000000, 'Retries': 1}}}
+        """
+            .formatted(check, timeoutMillis);
+    List<HealthStatus> results = new ArrayList<>();
+    var _ =
+        start(fields)
+            .awaitExit(health -> {
+              results.add(health);
+              runtime.close();
+            });
+    assertThat(results).startsWith(expected);
+  }
+
+  @Test
+  void inModeAwsvpcAContainerLearnsThePortsOfTheOthers() throws Exception {
+    var task =
+        task(
+            "id",
+            "{'networkMode': 'awsvpc'}",
+            container("{}", "sh", "-c", "echo $PORT_80"),
+            container("{'name': 'web', 'portMappings': [{'containerPort': 80, 'hostPort': 0}]}"));
+    TaskSandbox sandbox = runtime.sandbox(task);
+    var _ = sandbox.start(task.containers().getFirst()).awaitExit(_ -> {});
+    NetworkBinding port = sandbox.start(task.containers().getLast()).start().bindings().getFirst();
+    assertThat(output()).containsExactly(Integer.toString(port.hostPort()));
+    runtime.close();
+    sandbox.release();
+  }
+
+  private void age(String task) throws IOException {
+    FileTime old = FileTime.from(Instant.now().minus(Duration.ofHours(25)));
+    try (Stream<Path> files = Files.walk(folder.resolve(task))) {
+      for (Path file : files.toList()) {
+        Files.setLastModifiedTime(file, old);
+      }
+    }
+  }
+
+  @Test
+  void theFolderOfATaskGoesADayAfterItsEnd() throws Exception {
+    for (String id : List.of("old", "new", "silent", "running")) {
+      start(runtime, task(id, "{}", container("{}", "true")));
+    }
+    Files.writeString(folder.resolve("instance"), "arn");
+    for (String ended : List.of("old", "new")) {
+      runtime.sandbox(task(ended, "{}", container("{}"))).release();
+    }
+    for (String aged : List.of("old", "silent", "running", "instance", ".logs")) {
+      age(aged);
+    }
+    TaskSandbox silent = runtime.sandbox(task("silent", "{}", container("{}")));
+    silent.release();
+    runtime.sweep(Instant.now());
+    assertThat(folder.toFile().list())
+        .containsExactlyInAnyOrder("silent", "new", "running", "instance", ".logs");
+  }
+
+  @Test
+  void tasksThatDoNotListenYetGetDifferentPorts() throws Exception {
+    String ports = "{'portMappings': [{'containerPortRange': '1-100', 'hostPort': 0}]}";
+    List<NetworkBinding> bindings = new ArrayList<>();
+    List<TaskSandbox> sandboxes = new ArrayList<>();
+    try (ProcessRuntime other = new ProcessRuntime(folder, PATIENCE)) {
+      for (int id = 0; id < 10; id++) {
+        var task = task("t" + id, "{}", container(ports));
+        sandboxes.add((id % 2 == 0 ? runtime : other).sandbox(task));
+        bindings.addAll(sandboxes.getLast().start(task.containers().getFirst()).start().bindings());
+      }
+    }
+    runtime.close();
+    for (TaskSandbox sandbox : sandboxes) {
+      sandbox.release();
+    }
+    assertThat(bindings)
+        .extracting(NetworkBinding::hostPort)
+        .hasSize(1_000)
+        .doesNotHaveDuplicates();
+  }
+}
