@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,12 @@ record Material(
       return null;
     }
     KeyStore store = emptyStore();
-    store.setKeyEntry("own", key, NO_PASSWORD, chain.toArray(new X509Certificate[0]));
+    // The store never leaves the memory, and has no password. More iterations would only cost time.
+    PBEParameterSpec oneIteration = new PBEParameterSpec(new byte[8], 1);
+    store.setEntry(
+        "own",
+        new KeyStore.PrivateKeyEntry(key, chain.toArray(new X509Certificate[0])),
+        new KeyStore.PasswordProtection(NO_PASSWORD, "PBEWithHmacSHA256AndAES_128", oneIteration));
     KeyManagerFactory factory =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     factory.init(store, NO_PASSWORD);
