@@ -53,13 +53,13 @@
       <property name="illegalClassNames" value="java.util.Hashtable, java.util.Vector, java.util.Stack"/>
     </module>
     <module name="RegexpSinglelineJava">
-      <property name="id" value="AwaitilityDefaults"/>
+      <property name="id" value="TestDefaults"/>
       <property name="format" value="\bsetDefault(Timeout|Poll\w+)\("/>
       <property name="message" value="this would change later tests too; use await().atMost(...)"/>
     </module>
     <module name="SuppressionXpathSingleFilter">
-      <property name="id" value="AwaitilityDefaults"/>
-      <property name="files" value="AwaitilityDefaults\.java"/>
+      <property name="id" value="TestDefaults"/>
+      <property name="files" value="TestDefaults\.java"/>
     </module>
     <module name="RegexpSinglelineJava">
       <property name="format" value="\b(TODO|FIXME|XXX|HACK)\b"/>

@@ -17,7 +17,7 @@ import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
-import dev.ordinal.testsupport.AwaitilityDefaults;
+import dev.ordinal.testsupport.TestDefaults;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -45,7 +45,7 @@ final class RollingUpgrade {
           failure.printStackTrace();
           System.exit(1);
         });
-    AwaitilityDefaults.apply();
+    TestDefaults.apply();
     new RollingUpgrade(Path.of(arguments[1])).check(Release.named(arguments[0]));
     System.exit(0);
   }

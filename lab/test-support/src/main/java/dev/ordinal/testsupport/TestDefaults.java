@@ -1,14 +1,15 @@
 package dev.ordinal.testsupport;
 
 import java.time.Duration;
+import java.util.Locale;
 import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
-/** Sets Awaitility's defaults before the first test. No test changes them. */
-public final class AwaitilityDefaults implements LauncherSessionListener {
+/** Sets the defaults of a JVM before its first test. */
+public final class TestDefaults implements LauncherSessionListener {
   /** For the service loader. */
-  public AwaitilityDefaults() {}
+  public TestDefaults() {}
 
   @Override
   public void launcherSessionOpened(LauncherSession session) {
@@ -21,5 +22,7 @@ public final class AwaitilityDefaults implements LauncherSessionListener {
     Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
     Awaitility.setDefaultPollDelay(Duration.ZERO);
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
+    // Every program does this at its start, which tests bypass. The rules of letter case stay.
+    Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
   }
 }
