@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Repeats an ageing run with each planted bug, in a JVM of its own, and checks that it fails.
+ * Repeats an ageing run with each planted bug, in a JVM of its own, and checks that the expected
+ * figure grows.
  *
  * @param main the class of the verb {@code chaos}
  * @param checkout has the sources into which the bugs are planted
@@ -33,7 +34,7 @@ public record AgeingHunt(AgeingRun sound, Class<?> main, Path checkout) {
     int survivors = 0;
     sound.out().println("| planted bug | first finding |\n|---|---|");
     for (Mutant bug : bugs) {
-      List<String> findings = findings(bug);
+      List<String> findings = findings(bug).stream().filter(bug::isShownBy).toList();
       survivors += findings.isEmpty() ? 1 : 0;
       String first = findings.isEmpty() ? "**nothing**" : findings.getFirst();
       sound.out().printf("| %s | %s |%n", bug.name(), first);
@@ -42,7 +43,7 @@ public record AgeingHunt(AgeingRun sound, Class<?> main, Path checkout) {
   }
 
   /** What the run finds in the first store that fails. A run that crashes has found nothing. */
-  List<String> findings(Mutant bug) throws IOException, InterruptedException {
+  private List<String> findings(Mutant bug) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("ordinal-planted-");
     PlantedClasses.write(bug, checkout, folder.resolve("classes"));
     Process run =

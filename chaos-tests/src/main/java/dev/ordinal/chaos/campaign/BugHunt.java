@@ -48,7 +48,7 @@ record BugHunt(Testbed sound, long seed, PrintWriter out) {
     String noticed = "";
     int runs = 0;
     while (noticed.isEmpty() && runs < RUNS_MAX) {
-      noticed = run(new Scenario(seed + runs, NODES, CLIENTS, SECONDS, faults), testbed);
+      noticed = run(bug, new Scenario(seed + runs, NODES, CLIENTS, SECONDS, faults), testbed);
       runs++;
     }
     String what =
@@ -60,13 +60,13 @@ record BugHunt(Testbed sound, long seed, PrintWriter out) {
     return !noticed.isEmpty();
   }
 
-  /** The first error; empty if there is none. Faults without effect do not count. */
-  private static String run(Scenario scenario, Testbed testbed)
+  /** The first finding that shows {@code bug}; empty if there is none. */
+  private static String run(PlantedBug bug, Scenario scenario, Testbed testbed)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("ordinal-chaos-");
     try (ChaosCluster cluster = testbed.start(scenario, folder)) {
       RunResult result = ChaosRun.run(scenario, cluster, _ -> {});
-      return result.wrong().stream().findFirst().orElse("");
+      return result.wrong().stream().filter(bug::isShownBy).findFirst().orElse("");
     } finally {
       Folders.delete(folder);
     }

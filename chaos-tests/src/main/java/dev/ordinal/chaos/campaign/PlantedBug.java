@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.campaign;
 
+import dev.ordinal.chaos.history.Anomaly.Kind;
 import dev.ordinal.chaos.system.SystemRun;
 import dev.ordinal.simulation.mutants.Mutant;
 import dev.ordinal.simulation.mutants.Mutants;
@@ -14,26 +15,60 @@ import java.util.stream.Stream;
  *
  * @param faults the names of the faults that reveal it
  * @param serverOptions the options that replicas need to show it
+ * @param anomalies what the judges call its effect on clients; timing decides which they see
  */
-record PlantedBug(Mutant mutant, List<String> faults, List<String> serverOptions) {
+record PlantedBug(
+    Mutant mutant, List<String> faults, List<String> serverOptions, List<Kind> anomalies) {
   private static final List<String> THREADS = List.of("--threads=separate");
+
+  private static final List<Kind> LOST_COMMIT =
+      List.of(
+          Kind.WRONG_OUTCOME,
+          Kind.INCOMPATIBLE_ORDER,
+          Kind.G_SINGLE_REALTIME,
+          Kind.NOT_LINEARIZABLE);
+  private static final List<Kind> STALE_READ =
+      List.of(Kind.OUTDATED, Kind.G_SINGLE_REALTIME, Kind.NOT_LINEARIZABLE);
+  private static final List<Kind> MISSING_KEY =
+      List.of(Kind.WRONG_READ, Kind.MISFIT, Kind.NOT_LINEARIZABLE);
+  private static final List<Kind> REPEATED_COMMIT =
+      List.of(Kind.TWICE, Kind.DUPLICATE_ELEMENT, Kind.WRONG_OUTCOME);
+  private static final List<Kind> SKIPPED_RECORD =
+      List.of(Kind.WRONG_SUBSCRIPTION, Kind.ORDER_NOT_DENSE);
+
+  /** Whether a judge has seen this bug's effect. A timeout or a crash does not count. */
+  boolean isShownBy(String finding) {
+    return mutant.isShownBy(finding)
+        || anomalies.stream().anyMatch(kind -> finding.startsWith(kind + ": "));
+  }
 
   static List<PlantedBug> all() {
     return List.of(
-        bug("M2 an acceptance leaves before it is durable", THREADS, "unwritten"),
-        bug("M10 reads need no confirmation", List.of(), "pause-leader", "cut-leader"),
-        bug("M19 a write error is swallowed", THREADS, "unwritten"),
-        bug("M22 a disk that forgot its votes goes on voting", List.of(), "old-majority"),
-        bug("M31 what cannot be read does not exist", List.of(), "rot-lock"),
+        bug("M2 an acceptance leaves before it is durable", LOST_COMMIT, THREADS, "unwritten"),
+        bug("M10 reads need no confirmation", STALE_READ, List.of(), "pause-leader", "cut-leader"),
+        bug("M19 a write error is swallowed", LOST_COMMIT, THREADS, "unwritten"),
+        bug(
+            "M22 a disk that forgot its votes goes on voting",
+            LOST_COMMIT,
+            List.of(),
+            "old-majority"),
+        bug("M31 what cannot be read does not exist", MISSING_KEY, List.of(), "rot-lock"),
         bug(
             "M26 a session forgets by the age of its process",
+            REPEATED_COMMIT,
             List.of(),
             "kill-leader",
             "break-connections"),
-        bug("M28 a subscription resumes one too late", List.of(), "kill-follower", "kill-leader"));
+        bug(
+            "M28 a subscription resumes one too late",
+            SKIPPED_RECORD,
+            List.of(),
+            "kill-follower",
+            "kill-leader"));
   }
 
-  private static PlantedBug bug(String name, List<String> serverOptions, String... faults) {
+  private static PlantedBug bug(
+      String name, List<Kind> anomalies, List<String> serverOptions, String... faults) {
     List<Mutant> known =
         Stream.of(
                 Mutants.ofConsensus(),
@@ -41,6 +76,6 @@ record PlantedBug(Mutant mutant, List<String> faults, List<String> serverOptions
                 Mutants.read(PlantedBug.class, "replicas.diff"))
             .flatMap(List::stream)
             .toList();
-    return new PlantedBug(Mutants.named(name, known), List.of(faults), serverOptions);
+    return new PlantedBug(Mutants.named(name, known), List.of(faults), serverOptions, anomalies);
   }
 }

@@ -59,4 +59,9 @@ public record Anomaly(Kind kind, String detail) {
     /** It was not found out within the bound whether there is such an order. */
     UNDECIDED
   }
+
+  @Override
+  public String toString() {
+    return kind + ": " + detail;
+  }
 }

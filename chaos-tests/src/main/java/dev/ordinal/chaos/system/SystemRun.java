@@ -5,6 +5,7 @@ import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
+import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.server.backup.Restore;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
@@ -57,6 +58,9 @@ public record SystemRun(
       wrong = anomalies.isEmpty() ? "" : anomalies.getFirst().toString();
     } catch (Violation e) {
       wrong = String.valueOf(e.getMessage());
+    } catch (StorageFailure e) {
+      // The simulated database damages nothing, so the journal has lost something itself.
+      wrong = "what was stored can be read: " + e.getMessage();
     } catch (RuntimeException e) {
       wrong = "nothing fails unexpectedly: " + e;
     }

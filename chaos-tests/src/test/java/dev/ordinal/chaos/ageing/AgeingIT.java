@@ -10,12 +10,13 @@ import dev.ordinal.simulation.mutants.Mutant;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code ./ordinal chaos --age short}. It measures this JVM, in which tests run one at a time. */
 @Tag("ageing")
@@ -34,11 +35,14 @@ class AgeingIT {
 
   @Tag("long")
   @ParameterizedTest
-  @CsvSource({"A1, 'quiet store, files: grows'", "A2, 'quiet store, disk of state: grows'"})
-  void aPlantedBugIsFound(String name, String finding) throws Exception {
-    Mutant bug = AgeingHunt.bugs(name).getFirst();
+  @MethodSource("bugs")
+  void aPlantedBugIsFound(Mutant bug) throws Exception {
+    assertThat(new AgeingHunt(run, ChaosMain.class, Path.of("..")).run(List.of(bug)))
+        .as("bugs that did not make '%s' grow", bug.breaks())
+        .isZero();
+  }
 
-    assertThat(new AgeingHunt(run, ChaosMain.class, Path.of("..")).findings(bug))
-        .anyMatch(found -> found.startsWith(finding));
+  static List<Mutant> bugs() {
+    return AgeingHunt.bugs("");
   }
 }

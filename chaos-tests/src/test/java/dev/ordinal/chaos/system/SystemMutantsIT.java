@@ -24,9 +24,8 @@ class SystemMutantsIT {
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
     MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of(".."), SystemCheck.class);
-    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
-    assertThat(hunt.violation())
-        .as("what is wrong within %d seeds", mutant.seedsMax())
-        .isNotEmpty();
+    System.out.println(hunt);
+    assertThat(mutant.knownSeed()).as("the recorded seed; %s", hunt).isPositive();
+    assertThat(hunt.survived()).as("%s", hunt).isFalse();
   }
 }

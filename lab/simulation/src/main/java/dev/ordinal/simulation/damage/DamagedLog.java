@@ -85,7 +85,9 @@ public final class DamagedLog implements LongFunction<String> {
       FileFault fault = chance.pick(FileFault.ALL);
       fault.strike(struck, older.resolve(log.relativize(struck)), chance);
       String wrong = reopened(struck.toString().endsWith(".log"));
-      return wrong.isEmpty() ? "" : "%s of %s: %s".formatted(fault, struck.getFileName(), wrong);
+      return wrong.isEmpty()
+          ? ""
+          : "%s, after %s of %s".formatted(wrong, fault, struck.getFileName());
     }
 
     private void writeGroups() {
@@ -125,7 +127,7 @@ public final class DamagedLog implements LongFunction<String> {
       try {
         opened = RocksLog.open(node);
       } catch (RuntimeException e) {
-        return "damage is not called damage: " + e;
+        return "damage is reported as damage: " + e;
       }
       return switch (opened) {
         case Opened.Damaged _ -> "";
@@ -139,13 +141,15 @@ public final class DamagedLog implements LongFunction<String> {
     private String judge(LogStore store, RecoveredState recovered, boolean lastWrites) {
       try (store) {
         if (recovered.writeGroup() != group || !recovered.promised().equals(promised)) {
-          return "the log ends at group %d of %d, with %s promised instead of %s"
+          return "no write is lost unseen: the log ends at group %d of %d, with %s promised instead of %s"
               .formatted(recovered.writeGroup(), group, recovered.promised(), promised);
         }
         List<LoggedEntry> read = store.read(1, Long.MAX_VALUE, Long.MAX_VALUE);
-        return read.equals(entries) ? "" : "other entries are read than were written";
+        return read.equals(entries) ? "" : "entries are read as written: they differ";
       } catch (LogFailure e) {
-        return !lastWrites && e.kind() == LogFailure.Kind.CORRUPT ? "" : "not seen at once: " + e;
+        return !lastWrites && e.kind() == LogFailure.Kind.CORRUPT
+            ? ""
+            : "damage is seen at once: " + e;
       }
     }
 

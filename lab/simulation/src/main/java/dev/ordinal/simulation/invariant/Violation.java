@@ -16,7 +16,8 @@ public final class Violation extends RuntimeException {
 
   /** What ended the run was not a check of the simulator but {@code cause}, thrown by the core. */
   public Violation(String invariant, RuntimeException cause) {
-    super(invariant + ": " + cause, cause);
+    super(
+        (cause instanceof InvariantViolation own ? own.claim() : invariant) + ": " + cause, cause);
     this.invariant =
         cause instanceof InvariantViolation violation
             ? violation.claim()

@@ -10,13 +10,22 @@ import java.util.List;
  * @param seedsMax within how many seeds the simulator must find it; 0: only runs of real replicas
  *     do
  * @param knownSeed a seed that has shown it, which tests try first; 0: none is noted
+ * @param breaks the name of the invariant that it breaks
  */
-public record Mutant(String name, int seedsMax, long knownSeed, List<Edit> edits) {
+public record Mutant(String name, int seedsMax, long knownSeed, String breaks, List<Edit> edits) {
   /** {@code file} is the path behind {@code src/main/java/dev/ordinal/}. */
   public record Edit(String file, String find, String replace) {}
 
   public Mutant {
     edits = List.copyOf(edits);
+  }
+
+  /**
+   * Whether {@code finding} reports the invariant that this bug breaks. A finding is the name of an
+   * invariant, a colon, and details.
+   */
+  public boolean isShownBy(String finding) {
+    return finding.startsWith(breaks + ": ");
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Reads planted bugs from resources that look like diffs. */
 public final class Mutants {
   private static final Pattern TITLE =
-      Pattern.compile("(.+?)(?: \\((\\d+) seeds(?:, try (\\d+))?\\))?");
+      Pattern.compile("(.+?)(?: \\((\\d+) seeds(?:, try (\\d+))?\\))?\nbreaks: (.+)");
 
   private Mutants() {}
 
@@ -28,9 +28,8 @@ public final class Mutants {
   }
 
   /**
-   * Those in {@code resource} beside {@code place}. A bug begins with {@code ===}, its name, and
-   * within how many seeds it must be found; each of its edits with {@code ---} and the file. A bug
-   * that is slow to find also names a seed that shows it: {@code (4000 seeds, try 913)}.
+   * Those in {@code resource} beside {@code place}. docs/internals/simulator.md describes the
+   * format.
    */
   public static List<Mutant> read(Class<?> place, String resource) {
     try {
@@ -46,12 +45,17 @@ public final class Mutants {
     String[] parts = text.split("\n--- ", -1);
     Matcher title = TITLE.matcher(parts[0]);
     if (!title.matches()) {
-      throw new IllegalArgumentException("no planted bug: " + text);
+      throw new IllegalArgumentException(
+          "a planted bug needs a title and a line 'breaks: INVARIANT', but has: " + parts[0]);
     }
     int seedsMax = title.group(2) == null ? 0 : Integer.parseInt(title.group(2));
     long knownSeed = title.group(3) == null ? 0 : Long.parseLong(title.group(3));
     return new Mutant(
-        title.group(1), seedsMax, knownSeed, Stream.of(parts).skip(1).map(Mutants::edit).toList());
+        title.group(1),
+        seedsMax,
+        knownSeed,
+        title.group(4),
+        Stream.of(parts).skip(1).map(Mutants::edit).toList());
   }
 
   private static Mutant.Edit edit(String text) {

@@ -87,6 +87,12 @@ final class DurableLog implements DiskFacts {
   }
 
   private void raiseBase(LogPoint raised) {
+    EntryHash held = hashThrough(raised.slot());
+    if (held != null && !held.equals(raised.hash())) {
+      throw new Violation(
+          "I10 hash chain",
+          "the base becomes %s, but the log has %s there".formatted(raised, held));
+    }
     while (!entries.isEmpty() && base.slot() < raised.slot()) {
       LoggedEntry dropped = entries.removeFirst();
       base = new LogPoint(dropped.slot(), dropped.hash());

@@ -170,7 +170,7 @@ final class Machine {
       RecoveredState recovered = new Recovery(disk, replay).run(found);
       stage.rarePaths().started(node, found, recovered);
       return recovered;
-    } catch (StateMismatch | IllegalStateException | IllegalArgumentException e) {
+    } catch (StateMismatch e) {
       throw new Violation("a restart finds log and state that belong together", e);
     }
   }

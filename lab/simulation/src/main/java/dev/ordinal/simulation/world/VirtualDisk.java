@@ -80,9 +80,9 @@ final class VirtualDisk implements LogStore {
 
   @Override
   public void write(long group, List<LogChange> changes) {
-    log.write(group, changes);
     changes.forEach(this::forget);
     facts.write(changes);
+    log.write(group, changes);
     oracle.onDurable(number, facts);
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The explorer would find these; what it says of the core is worth as much. */
+/** The explorer finds these bugs. It has its own checks, so each row names the invariant. */
 @Tag("simulation")
 class ExplorerMutantsIT {
   @ParameterizedTest
@@ -17,19 +17,19 @@ class ExplorerMutantsIT {
       delimiter = '|',
       textBlock =
           """
-          torn-writes      | M1 a promise leaves before it is durable
-          slow-disks       | M2 an acceptance leaves before it is durable
-          repeat           | M3 half of the members decide
-          crash            | M29 a promise is forgotten by a restart
-          restarted-leader | a leadership is resumed after a restart
-          slow-disks       | an entry is applied before it is durable
-          crash            | M7 a new leader ignores what others have accepted
+          torn-writes      | I5  | M1 a promise leaves before it is durable
+          slow-disks       | I6  | M2 an acceptance leaves before it is durable
+          repeat           | I6  | M3 half of the members decide
+          crash            | I5  | M29 a promise is forgotten by a restart
+          restarted-leader | I3  | a leadership is resumed after a restart
+          slow-disks       | I22 | an entry is applied before it is durable
+          crash            | I7  | M7 a new leader ignores what others have accepted
           """)
-  void isFound(String scope, String name) {
+  void isFound(String scope, String invariant, String name) {
     Mutant mutant = Mutants.named(name, Mutants.ofConsensus());
     assertThat(
             MutantLoader.plant(mutant, Path.of("..", ".."), ScopeCheck.class).apply(number(scope)))
-        .isNotEmpty();
+        .startsWith(invariant + " ");
   }
 
   private static int number(String scope) {

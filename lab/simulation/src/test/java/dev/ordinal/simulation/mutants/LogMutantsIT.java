@@ -19,7 +19,8 @@ class LogMutantsIT {
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
     MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), DamagedLog.class);
-    System.out.printf("%s: seed %d%n", mutant, hunt.seeds());
-    assertThat(hunt.violation()).as("a violation within %d seeds", mutant.seedsMax()).isNotEmpty();
+    System.out.println(hunt);
+    assertThat(mutant.knownSeed()).as("the recorded seed; %s", hunt).isPositive();
+    assertThat(hunt.survived()).as("%s", hunt).isFalse();
   }
 }

@@ -1,0 +1,18 @@
+package dev.ordinal.chaos.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.chaos.history.Anomaly;
+import org.junit.jupiter.api.Test;
+
+/** Only a judge finds a bug in real replicas. */
+class PlantedBugTest {
+  @Test
+  void aTimeoutOrAnUnrelatedAnomalyDoesNotCount() {
+    assertThat(PlantedBug.all())
+        .isNotEmpty()
+        .allMatch(bug -> bug.isShownBy(new Anomaly(bug.anomalies().getFirst(), "x").toString()))
+        .noneMatch(bug -> bug.isShownBy(new Anomaly(Anomaly.Kind.UNDECIDED, "x").toString()))
+        .noneMatch(bug -> bug.isShownBy("50 more commits did not come within 1 minute"));
+  }
+}
