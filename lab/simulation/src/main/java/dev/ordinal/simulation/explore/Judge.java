@@ -34,7 +34,7 @@ final class Judge {
    */
   GroupState judge(
       GroupState reached, MemberState before, MemberState after, List<Integer> messages) {
-    requirePromiseKept(before.disk(), after.disk());
+    requirePromiseKept(before.disk(), after.view());
     messages.forEach(message -> requireSingleValue(reached, message));
     GroupState judged = reached.withChain(chains.of(agreed(reached.chain(), after)));
     List<EntryHash> chain = chains.at(judged.chain());
@@ -46,7 +46,8 @@ final class Judge {
     return judged;
   }
 
-  private static void requirePromiseKept(DiskContent before, DiskContent after) {
+  /** Checks the process, also after a crash. The log itself refuses a lower promise. */
+  private static void requirePromiseKept(DiskContent before, ReplicaView after) {
     if (after.promised().compareTo(before.promised()) < 0) {
       throw new Violation(
           "I5 promises are kept", "%s after %s".formatted(after.promised(), before.promised()));

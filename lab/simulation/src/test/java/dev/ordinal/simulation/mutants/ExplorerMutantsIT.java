@@ -17,13 +17,13 @@ class ExplorerMutantsIT {
       delimiter = '|',
       textBlock =
           """
-          torn-writes      | I5  | M1 a promise leaves before it is durable
-          slow-disks       | I6  | M2 an acceptance leaves before it is durable
-          repeat           | I6  | M3 half of the members decide
-          crash            | I5  | M29 a promise is forgotten by a restart
-          restarted-leader | I3  | a leadership is resumed after a restart
-          slow-disks       | I22 | an entry is applied before it is durable
-          crash            | I7  | M7 a new leader ignores what others have accepted
+          torn-writes      | a message claims | M1 a promise leaves before it is durable
+          slow-disks       | a message claims | M2 an acceptance leaves before it is durable
+          repeat           | I6               | M3 half of the members decide
+          crash            | I5               | M29 a promise is forgotten by a restart
+          restarted-leader | I3               | a leadership is resumed after a restart
+          slow-disks       | I22              | an entry is applied before it is durable
+          crash            | I7               | M7 a new leader ignores what others have accepted
           """)
   void isFound(String scope, String invariant, String name) {
     Mutant mutant = Mutants.named(name, Mutants.ofConsensus());
