@@ -6,12 +6,16 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transacted;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import java.time.Duration;
 import java.util.List;
 
 /** What a user on Java 17 writes; its only argument is the address of a replica. */
 public class UserProgram {
   public static void main(String[] args) {
-    try (OrdinalClient client = OrdinalClient.connect(List.of(args[0]))) {
+    // A new JVM on a busy machine can need more than the default for its first call.
+    Duration patience = Duration.ofMinutes(1);
+    try (OrdinalClient client =
+        OrdinalClient.builder(List.of(args[0])).commitTimeout(patience).readTimeout(patience).build()) {
       Outcome outcome =
           client.commit(
               Transaction.blind()

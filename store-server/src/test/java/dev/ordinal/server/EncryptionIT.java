@@ -93,7 +93,7 @@ class EncryptionIT {
   }
 
   private static OrdinalClient client(TestCluster cluster, @Nullable Path certificate) {
-    return builder(cluster.addresses(), certificate).build();
+    return builder(cluster.addresses(), certificate).commitTimeout(Duration.ofMinutes(1)).build();
   }
 
   private static ClientBuilder builder(List<String> addresses, @Nullable Path certificate) {
