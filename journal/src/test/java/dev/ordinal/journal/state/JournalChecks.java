@@ -10,6 +10,7 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.store.StateStore;
@@ -95,6 +96,22 @@ final class JournalChecks {
     return rows;
   }
 
+  /** The store has every record between its own cursor and its own head. */
+  void recordsAfterCursor() {
+    long cursor = store.collectedThrough();
+    assertThat(retainedAfter(cursor))
+        .as("%s: order ID %d", Check.RECORDS_AFTER_CURSOR, cursor)
+        .hasSize(Math.toIntExact(store.head().order().order() - cursor));
+  }
+
+  private List<JournalRecord> retainedAfter(long order) {
+    try {
+      return store.recordsAfter(order, Integer.MAX_VALUE);
+    } catch (NotRetained _) {
+      return List.of();
+    }
+  }
+
   /** What was replaced since is gone through the cursor, and deletions; nothing else is. */
   void removed(long collectedBefore) {
     long removed = 0;
@@ -104,7 +121,9 @@ final class JournalChecks {
         removed += effect.getValue().exists() ? 0 : 1;
       }
     }
-    assertThat(store.collection().removed()).isEqualTo(removed);
+    assertThat(store.collection().removed())
+        .as("%s: after order ID %d", Check.REMOVED_VERSIONS, collectedBefore)
+        .isEqualTo(removed);
   }
 
   /** 0 if {@code key} did not exist before {@code order}. */

@@ -206,17 +206,16 @@ final class JournalRun {
     }
     List<@Nullable Outcome> foregone = foregone(batch);
     long slot = log.size() + 1L;
-    List<Command> heard = batch.stream().map(variant.heard()).toList();
-    Applied result = machine.apply(slot, hashOf(slot), heard);
+    Applied result = machine.apply(slot, hashOf(slot), heard(batch));
     store.write(result.changes());
     log.add(batch);
     applied.add(result);
-    assertThat(result.outcomes())
-        .as("outcomes of slot %d: %s", slot, batch)
-        .isEqualTo(model.apply(slot, batch));
+    checkOutcomes(slot, batch, result.outcomes());
     checkLeases();
     backup.follow(store, machine, slot % 3 == 0);
-    assertThat(store.head().retention()).isEqualTo(model.retention());
+    assertThat(store.head().retention())
+        .as("%s: slot %d", Check.RETENTION, log.size())
+        .isEqualTo(model.retention());
     assertThat(store.head().settings()).isEqualTo(model.settings());
     assertThat(store.head().horizon().order()).isEqualTo(model.horizon());
     if (floor() > 0) {
@@ -226,6 +225,29 @@ final class JournalRun {
     for (int i = 0; i < batch.size(); i++) {
       check(batch.get(i), foregone.get(i), result.outcomes().get(i));
     }
+  }
+
+  private List<Command> heard(List<Command> batch) {
+    return batch.stream().map(variant.heard()).toList();
+  }
+
+  private void checkOutcomes(long slot, List<Command> batch, List<Outcome> outcomes) {
+    List<Outcome> expected = model.apply(slot, batch);
+    assertThat(outcomes).as("outcomes of slot %d: %s", slot, batch).hasSameSizeAs(expected);
+    for (int i = 0; i < outcomes.size(); i++) {
+      assertThat(outcomes.get(i))
+          .as("%s: command %d of slot %d: %s", checkOf(batch.get(i)), i, slot, batch)
+          .isEqualTo(expected.get(i));
+    }
+  }
+
+  private static Check checkOf(Command command) {
+    if (command instanceof Command.Submit(Transaction transaction, _, _)) {
+      return transaction.isConditional() ? Check.EVALUATION : Check.VERDICT;
+    }
+    return command instanceof Command.Tick || command instanceof Command.Barrier
+        ? Check.CLOCK
+        : Check.OUTCOME;
   }
 
   /**
@@ -242,10 +264,13 @@ final class JournalRun {
           .claims()
           .forEach((key, amount) -> claimed.put(new ModelLeases.Claim(lease, key), amount));
     }
-    assertThat(found).isEqualTo(leases.keys());
+    assertThat(found.keySet())
+        .as("%s: slot %d", Check.LIVE_LEASES, log.size())
+        .isEqualTo(leases.keys().keySet());
+    assertThat(found).as("%s: slot %d", Check.LEASED_KEYS, log.size()).isEqualTo(leases.keys());
     assertThat(machine.grantedLeases())
         .isEqualTo(found.keySet().stream().filter(id -> id > 0).toList());
-    assertThat(claimed).isEqualTo(leases.claims());
+    assertThat(claimed).as("%s: slot %d", Check.CLAIMS, log.size()).isEqualTo(leases.claims());
     assertThat(model.state(model.lastOrder()).keySet())
         .containsAll(found.values().stream().flatMap(List::stream).toList());
     for (JournalRecord last : store.recordsAfter(Math.max(floor(), model.lastOrder() - 1), 1)) {
@@ -319,12 +344,13 @@ final class JournalRun {
     checks().removed(collectedBefore);
     store = stores.crash(store, random);
     collectedBefore = store.collectedThrough();
+    checks().recordsAfterCursor();
     machine = open();
     long from = store.head().slot().slot() + 1;
     assertThat(from).as("flushed through slot %d", flushedSlot).isGreaterThan(flushedSlot);
     for (long slot = from; slot <= log.size(); slot++) {
       coverage.saw("replayed");
-      Applied again = machine.apply(slot, hashOf(slot), log.get((int) slot - 1));
+      Applied again = machine.apply(slot, hashOf(slot), heard(log.get((int) slot - 1)));
       store.write(again.changes());
       assertThat(withoutInterludes(again))
           .as("slot %d, replayed", slot)

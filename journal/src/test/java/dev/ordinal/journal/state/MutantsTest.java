@@ -1,121 +1,127 @@
 package dev.ordinal.journal.state;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.ordinal.journal.model.JournalCoverage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.validation.Modification;
 import dev.ordinal.journal.validation.Modifications;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
  * Broken variants of the verdict on versions: a suite that lets one live proves nothing. Each must
- * be caught within a few seeds.
+ * change the verdict on a transaction.
  */
 final class MutantsTest {
-  private static final int SEEDS_MAX = 20;
+  private static final MutantSearch SEARCH = new MutantSearch(runs(index -> new Broken(index) {}));
 
   /** What is written looks unchanged: the check was made by whoever proposed, and not again. */
   @Test
   void aCheckAtTheProposerInsteadOfAtApplyIsCaught() {
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastOf(Key key) {
-            return null;
-          }
+    assertBreaks(
+        Check.VERDICT,
+        1,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastOf(Key key) {
+                return null;
+              }
 
-          @Override
-          public @Nullable Modification lastIn(KeyRange range, long after) {
-            return null;
-          }
-        });
+              @Override
+              public @Nullable Modification lastIn(KeyRange range, long after) {
+                return null;
+              }
+            });
   }
 
   /** Off by one: what changed right after the snapshot counts as seen. */
   @Test
   void aComparisonThatIsOffByOneIsCaught() {
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastOf(Key key) {
-            return earlier(super.lastOf(key));
-          }
-        });
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastIn(KeyRange range, long after) {
-            return super.lastIn(range, after + 1);
-          }
-        });
+    assertBreaks(
+        Check.VERDICT,
+        1,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastOf(Key key) {
+                return earlier(super.lastOf(key));
+              }
+            });
+    assertBreaks(
+        Check.VERDICT,
+        2,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastIn(KeyRange range, long after) {
+                return super.lastIn(range, after + 1);
+              }
+            });
   }
 
   @Test
   void aHorizonThatIsOffByOneIsCaught() {
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public long horizon() {
-            return Math.max(0, super.horizon() - 1);
-          }
-        });
+    assertBreaks(
+        Check.VERDICT,
+        7,
+        index ->
+            new Broken(index) {
+              @Override
+              public long horizon() {
+                return Math.max(0, super.horizon() - 1);
+              }
+            });
   }
 
   @Test
   void deletesMissingFromTheReadSetAreCaught() {
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastOf(Key key) {
-            return unlessDeleted(super.lastOf(key));
-          }
-        });
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastIn(KeyRange range, long after) {
-            return unlessDeleted(super.lastIn(range, after));
-          }
-        });
+    assertBreaks(
+        Check.VERDICT,
+        1,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastOf(Key key) {
+                return unlessDeleted(super.lastOf(key));
+              }
+            });
+    assertBreaks(
+        Check.VERDICT,
+        1,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastIn(KeyRange range, long after) {
+                return unlessDeleted(super.lastIn(range, after));
+              }
+            });
   }
 
   @Test
   void rangesMissingFromTheReadSetAreCaught() {
-    assertCaught(index ->
-        new Broken(index) {
-          @Override
-          public @Nullable Modification lastIn(KeyRange range, long after) {
-            return null;
-          }
-        });
+    assertBreaks(
+        Check.VERDICT,
+        1,
+        index ->
+            new Broken(index) {
+              @Override
+              public @Nullable Modification lastIn(KeyRange range, long after) {
+                return null;
+              }
+            });
   }
 
-  @Test
-  void theUnbrokenIndexIsNotCaught() {
-    assertThat(seedThatCatches(index -> new Broken(index) {})).isZero();
+  private static void assertBreaks(
+      Check check, long knownSeed, UnaryOperator<Modifications> mutation) {
+    SEARCH.assertBreaks(check, knownSeed, runs(mutation));
   }
 
-  private static void assertCaught(UnaryOperator<Modifications> mutation) {
-    assertThat(seedThatCatches(mutation)).as("seed that catches the mutant").isPositive();
-  }
-
-  /** 0: none does. */
-  private static long seedThatCatches(UnaryOperator<Modifications> mutation) {
-    JournalRun.Variant mutant =
-        new JournalRun.Variant(
-            6, (stored, index) -> mutation.apply(index), UnaryOperator.identity());
-    for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-      try {
-        new JournalRun(seed, mutant, new JournalCoverage(), new MemoryStores()).run();
-      } catch (AssertionError caught) {
-        return seed;
-      }
-    }
-    return 0;
+  private static LongConsumer runs(UnaryOperator<Modifications> mutation) {
+    return MutantSearch.runs(
+        new JournalRun.Variant(6, (_, index) -> mutation.apply(index), UnaryOperator.identity()),
+        new MemoryStores());
   }
 
   private static @Nullable Modification earlier(@Nullable Modification last) {

@@ -1,21 +1,19 @@
 package dev.ordinal.journal.state;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.ordinal.journal.model.JournalCoverage;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Broken retention: each variant must be caught within a few seeds, by a run or in the code. */
+/** Broken retention: each variant must break the check that it names. */
 final class RetentionMutantsTest {
-  private static final int SEEDS_MAX = 200;
+  private static final MutantSearch SEARCH = new MutantSearch(runs(OverStore::new));
 
   private static final JournalRun.Variant WITHOUT_HOLDS =
       new JournalRun.Variant(
@@ -28,51 +26,60 @@ final class RetentionMutantsTest {
 
   @Test
   void aFloorThatPassesAHoldIsCaught() {
-    assertThat(seedThatCatches(WITHOUT_HOLDS, new MemoryStores())).isPositive();
+    SEARCH.assertBreaks(Check.RETENTION, 2, MutantSearch.runs(WITHOUT_HOLDS, new MemoryStores()));
   }
 
   @Test
   void collectingTheRecordAfterTheFloorIsCaught() {
-    assertCaught(inner ->
-        new OverStore(inner) {
-          @Override
-          public boolean collect(long through) {
-            long beyond = Math.min(through + 1, inner.head().order().order());
-            return inner.collect(beyond);
-          }
-        });
+    assertBreaks(
+        Check.COLLECTION_LIMIT,
+        1,
+        inner ->
+            new OverStore(inner) {
+              @Override
+              public boolean collect(long through) {
+                long beyond = Math.min(through + 1, inner.head().order().order());
+                return inner.collect(beyond);
+              }
+            });
   }
 
   @Test
   void collectingWhatVerdictsStillNeedIsCaught() {
-    assertCaught(inner ->
-        new OverStore(inner) {
-          @Override
-          public boolean collect(long through) {
-            return inner.collect(inner.head().retention().floor());
-          }
-        });
+    assertBreaks(
+        Check.COLLECTION_LIMIT,
+        1,
+        inner ->
+            new OverStore(inner) {
+              @Override
+              public boolean collect(long through) {
+                return inner.collect(inner.head().retention().floor());
+              }
+            });
   }
 
   /** The cursor moves, and what it says is gone is not. */
   @Test
   void aCursorWithoutItsDeletesIsCaught() {
-    assertCaught(inner ->
-        new OverStore(inner) {
-          private long through;
+    assertBreaks(
+        Check.REMOVED_VERSIONS,
+        20,
+        inner ->
+            new OverStore(inner) {
+              private long through;
 
-          @Override
-          public boolean collect(long wanted) {
-            boolean more = wanted > through;
-            through = Math.max(through, wanted);
-            return more;
-          }
+              @Override
+              public boolean collect(long wanted) {
+                boolean more = wanted > through;
+                through = Math.max(through, wanted);
+                return more;
+              }
 
-          @Override
-          public long collectedThrough() {
-            return through;
-          }
-        });
+              @Override
+              public long collectedThrough() {
+                return through;
+              }
+            });
   }
 
   /** Files go at once, and the cursor that they went by does not survive the crash. */
@@ -92,16 +99,17 @@ final class RetentionMutantsTest {
             return new Dropping(memory.crash(before.inner, random), before.dropped);
           }
         };
-    assertThat(seedThatCatches(JournalRun.INDEXED, stores)).isPositive();
+    SEARCH.assertBreaks(
+        Check.RECORDS_AFTER_CURSOR, 69, MutantSearch.runs(JournalRun.INDEXED, stores));
   }
 
-  @Test
-  void theUnbrokenStoreIsNotCaught() {
-    assertThat(seedThatCatches(JournalRun.INDEXED, over(OverStore::new))).isZero();
+  private static void assertBreaks(
+      Check check, long knownSeed, UnaryOperator<StateStore> mutation) {
+    SEARCH.assertBreaks(check, knownSeed, runs(mutation));
   }
 
-  private static void assertCaught(UnaryOperator<StateStore> mutation) {
-    assertThat(seedThatCatches(JournalRun.INDEXED, over(mutation))).isPositive();
+  private static LongConsumer runs(UnaryOperator<StateStore> mutation) {
+    return MutantSearch.runs(JournalRun.INDEXED, over(mutation));
   }
 
   private static JournalRun.Stores over(UnaryOperator<StateStore> mutation) {
@@ -117,18 +125,6 @@ final class RetentionMutantsTest {
         return mutation.apply(memory.crash(((OverStore) store).inner, random));
       }
     };
-  }
-
-  /** 0: none does. */
-  private static long seedThatCatches(JournalRun.Variant variant, JournalRun.Stores stores) {
-    for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-      try {
-        new JournalRun(seed, variant, new JournalCoverage(), stores).run();
-      } catch (AssertionError | IllegalStateException | NotRetained caught) {
-        return seed;
-      }
-    }
-    return 0;
   }
 
   /** Has no records that were ever collected, crash or not. */
