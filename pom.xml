@@ -111,8 +111,7 @@
     <!-- The javac of proto leaves its own classes in a CDS archive for those that follow. Without it they only start slower. -->
     <javac.sharing>-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/proto/target/javac.jsa</javac.sharing>
 
-    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules whose tests compute much choose level 4. -->
-    <surefire.jit>1</surefire.jit>
+    <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules with long computations choose level 4. -->
     <failsafe.jit>1</failsafe.jit>
     <!-- How many classes of a module are tested at a time, each in a JVM of its own: more where tests wait much. -->
     <surefire.forks>1</surefire.forks>
@@ -127,7 +126,7 @@
       A test runs in a thread of its own, because an interrupt does not end a join().
     -->
     <test.jvm>
-      -Xms256m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Xms768m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading
       -Djunit.jupiter.execution.timeout.default=${test.timeout}
       -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread
@@ -658,7 +657,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <forkCount>${surefire.forks}</forkCount>
-            <argLine>-XX:TieredStopAtLevel=${surefire.jit} ${test.jvm}</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- The console gets totals, failures and skips. The rest goes to target/surefire-reports. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -701,6 +700,7 @@
               <!-- For a javac in a process of its own, as under a Maven on an older JDK: it ends before a better compiler pays. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms768m</arg>
               <arg>-J${javac.sharing}</arg>
               <arg>-J-Xlog:disable</arg>
             </compilerArgs>

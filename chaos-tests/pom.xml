@@ -12,7 +12,6 @@
   <description>The whole system under faults, simulated and as real processes, and its judges</description>
 
   <properties>
-    <surefire.jit>4</surefire.jit>
     <failsafe.jit>4</failsafe.jit>
   </properties>
 

@@ -13,7 +13,6 @@
   <description>Many schedulers on one state, in virtual time, held against models and published figures</description>
 
   <properties>
-    <surefire.jit>4</surefire.jit>
     <failsafe.jit>4</failsafe.jit>
   </properties>
 

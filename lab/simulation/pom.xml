@@ -13,7 +13,6 @@
   <description>The deterministic simulator of consensus, its invariants and mutants</description>
 
   <properties>
-    <surefire.jit>4</surefire.jit>
     <failsafe.jit>4</failsafe.jit>
   </properties>
 

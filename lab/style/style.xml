@@ -1,16 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Checks the sources that changed since the last successful check. With -Dreformat, it formats them first. -->
+<!--
+  Checks the sources that differ from the upstream branch and changed since the last successful check.
+  With -Dstyle.all, it checks all sources. With -Dreformat, it formats them first.
+-->
 <project default="check" xmlns:if="ant:if" xmlns:unless="ant:unless">
   <property name="root" location="${basedir}/../.."/>
   <property name="out" location="${basedir}/target"/>
-
-  <!-- Examples are projects of their own. -->
-  <fileset id="changed" dir="${root}" includes="**/src/main/java/**/*.java,**/src/test/java/**/*.java"
-           excludes="examples/**,**/target/**,.*/**">
-    <depend targetdir="${out}" granularity="0">
-      <mergemapper to="checked"/>
-    </depend>
-  </fileset>
 
   <target name="check" depends="select,format,checkstyle">
     <move file="${out}/checking" tofile="${out}/checked" preservelastmodified="true"/>
@@ -23,6 +18,18 @@
       <srcfilelist dir="${root}" files="pom.xml,lab/style/checkstyle.xml,lab/style/style.xml"/>
       <targetfilelist dir="${out}" files="checked"/>
     </dependset>
+    <exec unless:set="style.all" executable="bash" output="${out}/changed" logError="true" failonerror="true">
+      <arg value="${basedir}/changed-files"/>
+    </exec>
+    <echo if:set="style.all" file="${out}/changed" message="**"/>
+    <delete if:set="style.all" file="${out}/checked"/>
+    <!-- Without any pattern, Ant would take every file. Examples are projects of their own. -->
+    <fileset id="changed" dir="${root}" includes="none" includesfile="${out}/changed" excludes="examples/**,**/target/**,.*/**">
+      <filename regex="/src/(main|test)/java/.*\.java$"/>
+      <depend targetdir="${out}" granularity="0">
+        <mergemapper to="checked"/>
+      </depend>
+    </fileset>
     <!-- The formatter splits its list at blanks, so the paths are relative. -->
     <pathconvert property="files" refid="changed" pathsep="${line.separator}" setonempty="false">
       <map from="${root}/" to=""/>

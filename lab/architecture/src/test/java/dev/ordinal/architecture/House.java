@@ -58,11 +58,12 @@ final class House {
   private static final JavaClasses PRODUCTION =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("/dev/ordinal/proto/"))
           .importPackages("dev.ordinal");
 
   private House() {}
 
-  /** Every class of the normal jars. */
+  /** Every class of the normal jars, except for generated code. */
   static JavaClasses production() {
     return PRODUCTION;
   }

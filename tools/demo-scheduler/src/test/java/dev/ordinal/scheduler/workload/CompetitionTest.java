@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.scheduler.cluster.Audit;
 import dev.ordinal.scheduler.placement.PlacementPolicy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +19,9 @@ class CompetitionTest {
   private static final Competition.Field EIGHT = new Competition.Field(8, 8);
 
   private static final Competition.Field ALONE = new Competition.Field(1, 8);
+
+  /** Runs are deterministic, and several tests need the same ones. */
+  private static final Map<List<Object>, Competition.Result> RESULTS = new HashMap<>();
 
   @ParameterizedTest
   @ValueSource(strings = {"first-fit", "best-fit"})
@@ -45,7 +51,9 @@ class CompetitionTest {
 
   private static Competition.Result run(String policy, int alternatives, Competition.Field field) {
     Competition.Result result =
-        Competition.run(WORKLOAD, PlacementPolicy.named(policy), alternatives, field);
+        RESULTS.computeIfAbsent(
+            List.of(policy, alternatives, field),
+            _ -> Competition.run(WORKLOAD, PlacementPolicy.named(policy), alternatives, field));
     assertThat(Audit.violations(result.placements())).isEmpty();
     assertThat(result.placements().size() + result.unplaced()).isEqualTo(8_152);
     return result;

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What other sites and other machines can do to a console. It needs no store for that. */
-class ForeignSiteTest {
+class ForeignSiteIT {
   private static Console console;
   private static Visitor visitor;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small encrypted backup in format 1. It is never made anew: every version must read it. */
-class FormatOneTest {
+class FormatOneIT {
   private static final Path SAMPLE = Path.of("src/test/resources/format-1");
   private static final Path KEY = Path.of("src/test/resources/format-1.key");
 

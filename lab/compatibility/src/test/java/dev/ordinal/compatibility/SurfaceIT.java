@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Scripts, clients in other languages and dashboards of every release go on working. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class SurfaceTest {
+class SurfaceIT {
   private Surface present = new Surface(java.util.Map.of());
 
   @BeforeAll

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Each driver does what the workloads ask for, on the real system. */
-class DriversTest {
+class DriversIT {
   private static final Key ONE = Key.of("bench/1");
   private static final Key TWO = Key.of("bench/2");
   private static final Key THREE = Key.of("bench/3");
