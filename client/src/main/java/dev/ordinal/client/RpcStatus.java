@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -17,7 +18,6 @@ import dev.ordinal.proto.store.v1.Violation;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
-import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Objects;
@@ -207,7 +207,8 @@ final class RpcStatus {
       // gRPC describes the timer of one attempt, which is not the timeout that the user chose.
       text = "no answer in time";
     }
-    if (cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)) {
+    // Subclasses have other causes, such as a timeout or a proxy.
+    if (cause != null && Throwables.getRootCause(cause).getClass() == ConnectException.class) {
       text += ": Connection refused"; // The system translates its own message.
     } else if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
       text += ": " + cause.getMessage();

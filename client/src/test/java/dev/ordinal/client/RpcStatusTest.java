@@ -161,4 +161,10 @@ class RpcStatusTest {
         Status.UNAVAILABLE.withCause(new ConnectException("Verbindungsaufbau abgelehnt"));
     assertThat(new RpcStatus(refused, null).text("a:1")).endsWith("Connection refused (a:1)");
   }
+
+  @Test
+  void anotherFailureToConnectKeepsItsMessage() {
+    Status denied = Status.UNAVAILABLE.withCause(new ConnectException("the proxy says 407") {});
+    assertThat(new RpcStatus(denied, null).text("a:1")).endsWith("the proxy says 407 (a:1)");
+  }
 }
