@@ -117,7 +117,8 @@
       <id>documents</id>
       <activation>
         <property>
-          <name>!skipPackages</name>
+          <name>skipPackages</name>
+          <value>!true</value>
         </property>
       </activation>
       <build>
