@@ -215,11 +215,12 @@ public final class HttpListener implements AutoCloseable {
     if (loops.isShuttingDown()) {
       return;
     }
-    channel.close().syncUninterruptibly();
+    boolean _ = channel.close().awaitUninterruptibly(PATIENCE.toMillis());
     workers.shutdown();
     boolean _ = Uninterruptibles.awaitTerminationUninterruptibly(workers, PATIENCE);
     // A loop without a quiet period may end before it has closed its channels.
-    connections.close().syncUninterruptibly();
-    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    boolean _ = connections.close().awaitUninterruptibly(PATIENCE.toMillis());
+    boolean _ =
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(PATIENCE.toMillis());
   }
 }

@@ -38,7 +38,7 @@ import java.util.random.RandomGenerator;
 public record TaskLauncher(
     ClusterStore store, Realm realm, InstantSource clock, RandomGenerator chance) {
   private static final int ATTEMPTS_MAX = 30;
-  private static final Duration PAUSE_MIN = Duration.ofMillis(1);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(2);
   private static final Duration PAUSE_MAX = Duration.ofMillis(256);
 
   /** With the clock of this machine. */

@@ -4,6 +4,7 @@ import dev.ordinal.http.HttpListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import java.net.URI;
@@ -34,11 +35,19 @@ final class ScrapeHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       return;
     }
     if (path != null && path.startsWith("/metrics")) {
-      workers.execute(
-          () -> HttpListener.send(context, HttpListener.metrics(scrape.get()), keepAlive));
+      workers.execute(() -> HttpListener.send(context, scraped(), keepAlive));
     } else {
       String why = "not found; try /metrics";
       HttpListener.send(context, HttpListener.text(HttpResponseStatus.NOT_FOUND, why), keepAlive);
+    }
+  }
+
+  private FullHttpResponse scraped() {
+    try {
+      return HttpListener.metrics(scrape.get());
+    } catch (RuntimeException failure) {
+      return HttpListener.text(
+          HttpResponseStatus.INTERNAL_SERVER_ERROR, "the scrape failed: " + failure);
     }
   }
 

@@ -10,8 +10,9 @@ final class Retries {
   /** Each attempt goes to the next replica, so this many reach all of the largest usual store. */
   static final int REPLICAS_MAX = 7;
 
+  /** Seven attempts outlast an outage of at least three seconds. */
   private static final Backoff BACKOFF =
-      new Backoff(Duration.ofMillis(50), Duration.ofMillis(1_600));
+      new Backoff(Duration.ofMillis(100), Duration.ofMillis(3_200));
 
   private Retries() {}
 
