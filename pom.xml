@@ -835,6 +835,7 @@
       <id>long</id>
       <properties>
         <excludedGroups/>
+        <test.timeout>60m</test.timeout>
       </properties>
     </profile>
     <profile>

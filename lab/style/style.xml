@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Checks the sources that differ from the upstream branch and changed since the last successful check.
+  Checks the sources that differ from origin/HEAD and changed since the last successful check.
   With -Dstyle.all, it checks all sources. With -Dreformat, it formats them first.
 -->
 <project default="check" xmlns:if="ant:if" xmlns:unless="ant:unless">

@@ -86,12 +86,13 @@ class OverloadedClientIT {
             usual.threading());
     ServerConfig config =
         new ServerConfig(
-            node,
-            Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
-            narrow,
-            MemoryPlan.of(Profile.SMALL),
-            ServerConfig.ClientLimits.DEFAULT,
-            ServerConfig.Tls.NONE);
+                node,
+                Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
+                narrow,
+                MemoryPlan.of(Profile.SMALL),
+                ServerConfig.ClientLimits.DEFAULT,
+                ServerConfig.Tls.NONE)
+            .withProcessors(2);
     return ServerSupervisor.start(
         config,
         (reason, failure) -> {

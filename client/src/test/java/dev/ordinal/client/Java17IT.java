@@ -22,7 +22,9 @@ class Java17IT {
   @Test
   void aProgramCompilesAndRunsOnAJdk17() throws IOException, InterruptedException {
     Optional<Path> jdk = jdk17();
-    assumeTrue(jdk.isPresent(), "skipped: no JDK 17 in JAVA17_HOME or /usr/lib/jvm");
+    assumeTrue(
+        jdk.isPresent() || "required".equals(System.getenv("ORDINAL_JAVA17")),
+        "skipped: no JDK 17 in JAVA17_HOME or /usr/lib/jvm");
     Path bin = jdk.orElseThrow().resolve("bin");
     String classes = System.getProperty("java.class.path");
     run(bin.resolve("javac"), "-cp", classes, "-d", work.toString(), PROGRAM.toString());

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * usual; {@link #pass} and {@link #keepUp} do at once what they would do in a much longer time.
  */
 final class AgedReplica implements AutoCloseable {
+  /** Threads have buffers and files, which must be the same on every machine. */
+  private static final int PROCESSORS = 2;
+
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Small, so that even the quiet store truncates its log often. */
@@ -67,18 +70,19 @@ final class AgedReplica implements AutoCloseable {
   private static ServerConfig config(Path dir) {
     ServerConfig.Consensus usual = ServerConfig.Consensus.DEFAULT;
     return new ServerConfig(
-        new ServerConfig.Node(dir, 1, null),
-        Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
-        new ServerConfig.Consensus(
-            usual.tick(),
-            usual.timing(),
-            usual.queue(),
-            LOG_BYTES_MAX,
-            usual.rates(),
-            usual.threading()),
-        MemoryPlan.of(Profile.SMALL),
-        ServerConfig.ClientLimits.DEFAULT,
-        ServerConfig.Tls.NONE);
+            new ServerConfig.Node(dir, 1, null),
+            Addressing.asConfigured(new Addressing.Metrics.Nowhere()),
+            new ServerConfig.Consensus(
+                usual.tick(),
+                usual.timing(),
+                usual.queue(),
+                LOG_BYTES_MAX,
+                usual.rates(),
+                usual.threading()),
+            MemoryPlan.of(Profile.SMALL),
+            ServerConfig.ClientLimits.DEFAULT,
+            ServerConfig.Tls.NONE)
+        .withProcessors(PROCESSORS);
   }
 
   /** How long it took to open its disk and its ports. */

@@ -22,6 +22,11 @@ final class LeaseMutantsTest {
   private static final MutantSearch SEARCH =
       new MutantSearch(runs(inOperations(UnaryOperator.identity())));
 
+  @Test
+  void theUnbrokenMachineIsNotCaught() {
+    SEARCH.assertControlPasses();
+  }
+
   /** The answer still lists what has ended, so the bug shows when a lease expires early. */
   @Test
   void keepAlivesThatAreIgnoredAreCaught() {

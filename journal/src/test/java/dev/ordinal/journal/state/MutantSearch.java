@@ -7,6 +7,7 @@ import dev.ordinal.journal.model.JournalCoverage;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /**
  * Looks for a seed on which a planted bug breaks the check that it names. A crash or another check
@@ -14,6 +15,7 @@ import java.util.function.LongConsumer;
  */
 final class MutantSearch {
   private static final int SEEDS_MAX = 400;
+  private static final int CONTROL_SEEDS = 20;
 
   private final LongConsumer control;
   private final Set<Long> passedByControl = ConcurrentHashMap.newKeySet();
@@ -41,6 +43,12 @@ final class MutantSearch {
     if (seed != knownSeed) {
       System.out.println(check + ": replace the known seed " + knownSeed + " with " + seed);
     }
+  }
+
+  /** Runs the first seeds without a bug. */
+  void assertControlPasses() {
+    assertThatCode(() -> LongStream.rangeClosed(1, CONTROL_SEEDS).forEach(control))
+        .doesNotThrowAnyException();
   }
 
   private static long seedThatBreaks(Check check, long firstSeed, LongConsumer mutant) {

@@ -16,6 +16,11 @@ import org.junit.jupiter.api.Test;
 final class MutantsTest {
   private static final MutantSearch SEARCH = new MutantSearch(runs(index -> new Broken(index) {}));
 
+  @Test
+  void theUnbrokenIndexIsNotCaught() {
+    SEARCH.assertControlPasses();
+  }
+
   /** What is written looks unchanged: the check was made by whoever proposed, and not again. */
   @Test
   void aCheckAtTheProposerInsteadOfAtApplyIsCaught() {

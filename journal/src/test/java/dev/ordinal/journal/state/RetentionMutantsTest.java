@@ -25,6 +25,11 @@ final class RetentionMutantsTest {
                   : command);
 
   @Test
+  void theUnbrokenStoreIsNotCaught() {
+    SEARCH.assertControlPasses();
+  }
+
+  @Test
   void aFloorThatPassesAHoldIsCaught() {
     SEARCH.assertBreaks(Check.RETENTION, 2, MutantSearch.runs(WITHOUT_HOLDS, new MemoryStores()));
   }

@@ -178,8 +178,8 @@ class MavenProjectsIT {
   }
 
   /**
-   * A local repository with our packages as {@code mvn package} makes them, whatever this user has
-   * installed of them. All others are those of the user.
+   * A local repository with our packages as the build makes them, whatever this user has installed
+   * of them. All others are those of the user.
    */
   private Path repository() throws IOException {
     Path built = Program.built("ordinal-", ".tar.gz").resolveSibling("maven");

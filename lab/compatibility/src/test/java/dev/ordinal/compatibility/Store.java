@@ -55,6 +55,7 @@ final class Store implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
+            "-XX:ActiveProcessorCount=2",
             "-Xmx192m"));
   }
 

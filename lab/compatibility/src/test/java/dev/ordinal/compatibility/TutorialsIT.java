@@ -63,6 +63,7 @@ class TutorialsIT {
     follow(STORE, page);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("ofAClusterWithTheAwsCli")
   void aTutorialOfAClusterPrintsWhatItShows(Page page) throws Exception {
@@ -72,6 +73,7 @@ class TutorialsIT {
     follow("", page);
   }
 
+  @Tag("long")
   @Test
   void theRecoveryDrillPrintsWhatItShows() throws Exception {
     follow(
