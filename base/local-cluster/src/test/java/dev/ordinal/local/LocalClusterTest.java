@@ -51,7 +51,7 @@ final class LocalClusterTest {
     String refusal =
         String.valueOf(catchThrowable(() -> LocalCluster.startEncrypted(failing, 1)).getMessage());
 
-    Matcher folder = Pattern.compile("--dir, (\\S+)/certs").matcher(refusal);
+    Matcher folder = Pattern.compile("--dir, (.+)/certs").matcher(refusal);
     assertThat(folder.find()).as(refusal).isTrue();
     assertThat(Path.of(folder.group(1))).doesNotExist();
   }
