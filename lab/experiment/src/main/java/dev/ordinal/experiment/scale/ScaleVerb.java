@@ -16,8 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
     description =
         "Places two million tasks on 6,100 instances through three replicas on this"
             + " machine, in real time, and verifies the result: the input of HashiCorp's Two"
-            + " Million Container Challenge. No task is started."
-            + " docs/internals/benchmarks.md has figures.",
+            + " Million Container Challenge. No task is started.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:placed and verified", "1:not verified", "2:wrong arguments"})
 public final class ScaleVerb extends Verb {
