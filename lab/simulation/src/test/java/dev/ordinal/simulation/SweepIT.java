@@ -6,14 +6,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the seeds that follow those of {@link SweepTest}. */
-@Tag("long")
 @Tag("simulation")
 class SweepIT {
   private static final int SEEDS = 2_000;
+  private static final int SHORT_THROUGH = 100;
 
   @Test
+  void everyInvariantHoldsInAHundredRuns() {
+    int seeds = SHORT_THROUGH - SweepTest.SEEDS;
+    SweepReport report = Sweep.run(Recipe.seeds(SweepTest.SEEDS + 1, seeds), 1, _ -> {});
+    assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
+    assertThat(report.runs()).isEqualTo(seeds);
+  }
+
+  @Test
+  @Tag("long")
   void everythingRareOccursInThousandsOfRunsAndEveryInvariantHolds() {
-    SweepReport report = Sweep.run(Recipe.seeds(SweepTest.SEEDS + 1, SEEDS), 1, _ -> {});
+    SweepReport report = Sweep.run(Recipe.seeds(SHORT_THROUGH + 1, SEEDS), 1, _ -> {});
     assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
     assertThat(report.runs()).isEqualTo(SEEDS);
     assertThat(report.coverage().missing()).isEmpty();

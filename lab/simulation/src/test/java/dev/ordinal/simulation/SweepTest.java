@@ -6,10 +6,10 @@ import org.junit.jupiter.api.Test;
 
 /** The core, unharmed, in many different surroundings. */
 class SweepTest {
-  static final int SEEDS = 100;
+  static final int SEEDS = 25;
 
   @Test
-  void everyInvariantHoldsInAHundredRuns() {
+  void everyInvariantHoldsInAFewRuns() {
     SweepReport report = Sweep.run(Recipe.seeds(1, SEEDS), 1, _ -> {});
     assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
     assertThat(report.runs()).isEqualTo(SEEDS);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import dev.ordinal.compatibility.Commands;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ final class CommandReference {
 
   private final Map<String, CommandSpec> verbs = new TreeMap<>(Commands.byName());
   private final Set<List<String>> common = new LinkedHashSet<>();
+
+  /** Picocli is slow to expand descriptions, and each row is needed three times. */
+  private final Map<String, List<List<String>>> rowsOfVerbs = new HashMap<>();
 
   CommandReference() {
     Multiset<List<String>> rows = LinkedHashMultiset.create();
@@ -73,7 +77,11 @@ final class CommandReference {
   }
 
   private Stream<List<String>> rows(String verb) {
-    return OptionTable.shown(spec(verb)).map(each -> OptionTable.row(verb, each));
+    return rowsOfVerbs
+        .computeIfAbsent(
+            verb,
+            _ -> OptionTable.shown(spec(verb)).map(each -> OptionTable.row(verb, each)).toList())
+        .stream();
   }
 
   private CommandSpec spec(String verb) {
