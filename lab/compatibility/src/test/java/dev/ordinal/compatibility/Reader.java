@@ -128,6 +128,7 @@ final class Reader implements AutoCloseable {
     environment.put("PATH", System.getenv("PATH"));
     environment.put("JAVA25_HOME", System.getProperty("java.home"));
     environment.put("ORDINAL_BUILT", "1");
+    environment.put("ORDINAL_BRIEF", "1"); // The optimising compiler would not pay.
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
     environment.put("AWS_CONFIG_FILE", folder.resolve("no-aws-config").toString());
     Process process = shell.redirectOutput(outputOf(started.size()).toFile()).start();

@@ -141,8 +141,9 @@ public final class DamagedLog implements LongFunction<String> {
     private String judge(LogStore store, RecoveredState recovered, boolean lastWrites) {
       try (store) {
         if (recovered.writeGroup() != group || !recovered.promised().equals(promised)) {
-          return "no write is lost unseen: the log ends at group %d of %d, with %s promised instead of %s"
-              .formatted(recovered.writeGroup(), group, recovered.promised(), promised);
+          return "no write is lost unseen: "
+              + "the log ends at group %d of %d, with %s promised instead of %s"
+                  .formatted(recovered.writeGroup(), group, recovered.promised(), promised);
         }
         List<LoggedEntry> read = store.read(1, Long.MAX_VALUE, Long.MAX_VALUE);
         return read.equals(entries) ? "" : "entries are read as written: they differ";
