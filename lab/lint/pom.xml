@@ -13,6 +13,11 @@
   <name>Ordinal: lint</name>
   <description>Error Prone and NullAway on the sources of all modules at once: to load them for each would take minutes</description>
 
+  <properties>
+    <!-- This module compiles the tests of all others only to check them. They run in their own modules. -->
+    <skipITs>true</skipITs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
