@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# usage: TOFU=PROGRAM TOFU_PLUGINS=FOLDER [ENDPOINT=URL] run.sh [CONFIGURATION...]
+# usage: TOFU=PROGRAM TOFU_PLUGINS=FOLDER [ENDPOINT=URL] run.sh [--short] [CONFIGURATION...]
 # Runs Terraform configurations (default: all) against a cluster manager whose cluster "default" has instances:
 # apply, empty plan, change, empty plan, import, destroy. Exits with 0 only if every step works.
+# With --short, it only applies and destroys: each step starts the provider several times, which is slow.
 # TOFU is OpenTofu. TOFU_PLUGINS is a folder for -plugin-dir that holds the AWS provider 6.
 : "${TOFU:?the path of tofu}" "${TOFU_PLUGINS:?the folder of its plugins}" "${ENDPOINT:=http://127.0.0.1:7500}"
 export AWS_EC2_METADATA_DISABLED=true AWS_ENDPOINT_URL=$ENDPOINT CHECKPOINT_DISABLE=1 TF_IN_AUTOMATION=1 TF_INPUT=0
@@ -9,7 +10,8 @@ export TF_VAR_endpoint=$ENDPOINT TF_VAR_name=$$ TF_VAR_release=1
 here=$(dirname "$(realpath "$0")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-faults=0
+faults=0 short=
+if [ "${1:-}" = --short ]; then short=1 && shift; fi
 [ $# -gt 0 ] || set -- $(cd "$here" && dirname -- */main.tf)
 
 fault() {
@@ -64,7 +66,7 @@ output "imports" {
 END
 
 step init init -plugin-dir="$TOFU_PLUGINS" || exit 2
-if step apply apply -auto-approve -parallelism=30; then
+if step apply apply -auto-approve -parallelism=30 && [ -z "$short" ]; then
   step "the second plan is empty" plan -detailed-exitcode
   TF_VAR_release=2
   if step change apply -auto-approve -parallelism=30; then

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("terraform")
 class TerraformIT {
   private static final Path CONFIGURATIONS = Path.of("..", "terraform");
-  private static final String SHORT_FORM = "worker";
   private static final ServiceScheduler.Pace AT_ONCE =
       new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
 
@@ -36,25 +34,17 @@ class TerraformIT {
   }
 
   @Test
-  void aConfigurationIsAppliedChangedImportedAndDestroyed() throws Exception {
-    run(List.of(SHORT_FORM));
+  void aConfigurationIsAppliedAndDestroyed() throws Exception {
+    assertThat(run("--short", "worker")).contains("good: apply", "good: destroy");
   }
 
   @Test
   @Tag("long")
-  void allOtherConfigurationsAreToo() throws Exception {
-    try (Stream<Path> entries = Files.list(CONFIGURATIONS)) {
-      run(
-          entries
-              .filter(entry -> Files.exists(entry.resolve("main.tf")))
-              .map(entry -> entry.getFileName().toString())
-              .filter(name -> !name.equals(SHORT_FORM))
-              .sorted()
-              .toList());
-    }
+  void allConfigurationsAreAppliedChangedImportedAndDestroyed() throws Exception {
+    assertThat(run()).contains("good: import", "good: destroy");
   }
 
-  private void run(List<String> configurations) throws Exception {
+  private String run(String... arguments) throws Exception {
     try (TestManager manager = TestManager.start(folder);
         Fleet fleet = new Fleet("default", List.of(manager.port()));
         ServiceScheduler _ =
@@ -69,13 +59,15 @@ class TerraformIT {
           new ProcessBuilder(CONFIGURATIONS.resolve("run.sh").toString())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile());
-      command.command().addAll(configurations);
+      command.command().addAll(List.of(arguments));
       command.environment().put("ENDPOINT", "http://127.0.0.1:" + manager.port());
       Process run = command.start();
       try {
         int exit = run.waitFor();
-        assertThat(Files.readString(output)).contains("good: import").doesNotContain("fault");
+        String printed = Files.readString(output);
+        assertThat(printed).doesNotContain("fault");
         assertThat(exit).isZero();
+        return printed;
       } finally {
         run.descendants().forEach(ProcessHandle::destroy);
         run.destroy();
