@@ -15,6 +15,15 @@
     <property name="id" value="MainFileLength"/>
     <property name="files" value="/src/test/java/"/>
   </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="UnreservedPort"/>
+    <property name="format" value="Ports(\.|::)isFree"/>
+    <property name="message" value="another test may take this port; reserve it with Ports.free or Ports.consecutive"/>
+  </module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="UnreservedPort"/>
+    <property name="files" value="/src/main/java/"/>
+  </module>
   <module name="LineLength">
     <property name="max" value="100"/>
     <property name="fileExtensions" value="java"/>

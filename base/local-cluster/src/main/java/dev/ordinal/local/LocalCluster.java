@@ -130,6 +130,11 @@ public final class LocalCluster implements AutoCloseable {
           Ports.from(first + 200, nodes));
     }
 
+    /** Reserves all ports that {@link #from} needs, and returns the first. */
+    public static int reserve(int nodes) {
+      return Ports.consecutive(200 + nodes);
+    }
+
     int nodes() {
       return clientPorts.size();
     }

@@ -35,6 +35,7 @@ public final class Ports {
   private static final int EPHEMERAL_FROM = 32_768;
 
   private static final int ENOUGH = 1_000;
+  private static final int ATTEMPTS = 20;
   private static final Path EPHEMERAL_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
 
   /** Oldest first. */
@@ -70,6 +71,18 @@ public final class Ports {
               .formatted(ports.size(), count, FREE_FROM, until - 1));
     }
     return List.copyOf(ports);
+  }
+
+  /** Reserves {@code count} consecutive ports, as {@link #free} does, and returns the first. */
+  public static int consecutive(int count) {
+    for (int i = 0; i < ATTEMPTS; i++) {
+      List<Integer> ports = free(count);
+      if (ports.getLast() - ports.getFirst() == count - 1) {
+        return ports.getFirst();
+      }
+    }
+    throw new IllegalStateException(
+        "found no %d consecutive free ports on loopback".formatted(count));
   }
 
   /**

@@ -1,9 +1,12 @@
 package dev.ordinal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PortsIT {
+  @Test
+  void consecutivePortsAreAllReserved() {
+    for (int port : Ports.from(Ports.consecutive(203), 203)) {
+      assertThatThrownBy(() -> new DatagramSocket(port, InetAddress.getLoopbackAddress()).close())
+          .isInstanceOf(BindException.class);
+    }
+  }
+
   @Test
   void freePortsCanBeListenedOnAndAreNoneOfOutgoingConnections() throws IOException {
     assumeThat(Ports.ephemeralFrom()).isGreaterThan(12_000);

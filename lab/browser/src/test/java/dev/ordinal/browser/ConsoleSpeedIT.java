@@ -43,9 +43,8 @@ class ConsoleSpeedIT {
   private static final Path REPORT = Path.of("target/console-speed.txt");
 
   /** Fixed, because the replicas in a kept folder know each other by their ports. */
-  private static final int STORE_PORT = 17_411;
-
   private static final int WARM_UP_ROUNDS = 3;
+
   private static final int STOPPED_AN_INSTANCE = 5;
   private static final int LOADS = 3;
   private static final int EARLIER_REPLACEMENTS = 200;
@@ -66,7 +65,7 @@ class ConsoleSpeedIT {
     Launcher launcher = launcher(folder);
     Path data = Path.of(System.getProperty("ordinal.data", folder.resolve("data").toString()));
     try (LocalCluster store =
-            LocalCluster.start(launcher, LocalCluster.Layout.from(data, STORE_PORT, 3), false);
+            LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(data, 3), false);
         LargeCluster cluster = new LargeCluster(store.addresses(), instances);
         ScheduledExecutorService churn = Executors.newSingleThreadScheduledExecutor()) {
       cluster.fill();

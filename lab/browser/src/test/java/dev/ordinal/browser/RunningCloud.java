@@ -4,6 +4,7 @@ import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Realm;
@@ -11,13 +12,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** {@code ordinal cloud up} on free ports, with a scheduler of jobs beside it. */
 final class RunningCloud implements AutoCloseable {
@@ -27,7 +26,6 @@ final class RunningCloud implements AutoCloseable {
   static final String REAL = "attribute:ecs.instance-type == t3.large";
 
   private static final int REPLICAS = 3;
-  private static final int TRIES_MAX = 50;
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Path data;
@@ -40,7 +38,7 @@ final class RunningCloud implements AutoCloseable {
 
   RunningCloud(Path folder) throws IOException {
     this.data = folder.resolve("data");
-    int store = freeStorePort();
+    int store = LocalCluster.Layout.reserve(REPLICAS);
     List<Integer> ports = Ports.free(2);
     this.process =
         new OrdinalProcess(
@@ -68,18 +66,6 @@ final class RunningCloud implements AutoCloseable {
       process.close();
       throw failure;
     }
-  }
-
-  /** The store also takes ports 100 and 200 above its first ones. */
-  private static int freeStorePort() {
-    return new SecureRandom()
-        .ints(TRIES_MAX, 10_000, 20_000)
-        .filter(first ->
-            IntStream.of(0, 100, 200)
-                .allMatch(
-                    above -> Ports.from(first + above, REPLICAS).stream().allMatch(Ports::isFree)))
-        .findFirst()
-        .orElseThrow();
   }
 
   String console() {

@@ -1,7 +1,6 @@
 package dev.ordinal.compatibility;
 
-import dev.ordinal.local.Ports;
-import java.util.List;
+import dev.ordinal.local.LocalCluster;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -15,20 +14,11 @@ record TutorialPorts(int first) {
   private static final int STORE = 7411;
   private static final int MANAGER = 7500;
 
-  /** Three ports for clients, peers and metrics each, 100 apart. The manager's lies between. */
-  private static final int SPAN = 203;
-
-  private static final int ATTEMPTS = 20;
   private static final Pattern SHOWN = Pattern.compile("(?<=127\\.0\\.0\\.1:)7[4-6]\\d\\d\\b");
 
+  /** The manager's port lies between those of the store. */
   static TutorialPorts reserve() {
-    for (int i = 0; i < ATTEMPTS; i++) {
-      List<Integer> free = Ports.free(SPAN);
-      if (free.getLast() - free.getFirst() == SPAN - 1) {
-        return new TutorialPorts(free.getFirst());
-      }
-    }
-    throw new IllegalStateException("found no %d free ports in a row".formatted(SPAN));
+    return new TutorialPorts(LocalCluster.Layout.reserve(3));
   }
 
   String moved(String page) {
