@@ -126,7 +126,7 @@
       A test runs in a thread of its own, because an interrupt does not end a join().
     -->
     <test.jvm>
-      -Xms768m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Xms256m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading
       -Djunit.jupiter.execution.timeout.default=${test.timeout}
       -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread
@@ -700,7 +700,7 @@
               <!-- For a javac in a process of its own, as under a Maven on an older JDK: it ends before a better compiler pays. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms768m</arg>
+              <arg>-J-Xms256m</arg>
               <arg>-J${javac.sharing}</arg>
               <arg>-J-Xlog:disable</arg>
             </compilerArgs>
