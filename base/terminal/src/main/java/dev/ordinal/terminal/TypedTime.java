@@ -29,6 +29,8 @@ final class TypedTime {
   private static final Pattern SIGN_OR_AGO = Pattern.compile("(?i)^-| ago$");
   private static final Pattern ISO_DATE =
       Pattern.compile("(?<!\\d)(\\d{4})[-/](\\d\\d?)[-/](\\d\\d?)(?!\\d)(?:[Tt_](?=\\d))?");
+  private static final Pattern ISO_BASIC =
+      Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)[Tt](\\d\\d)(\\d\\d)(\\d\\d)?");
   private static final Pattern LOCAL_DATE = Pattern.compile("\\d\\d?[./-]\\d\\d?[./-]\\d{2,4}");
   private static final Pattern TIME_OF_DAY =
       Pattern.compile(
@@ -49,6 +51,11 @@ final class TypedTime {
     Matcher seconds = EPOCH_SECONDS.matcher(text);
     if (seconds.matches()) {
       return Instant.ofEpochSecond(Long.parseLong(seconds.group(1)));
+    }
+    Matcher basic = ISO_BASIC.matcher(text);
+    if (basic.find()) {
+      return parse(
+          basic.replaceFirst("$1-$2-$3T$4:$5" + (basic.group(6) == null ? "" : ":$6")), clock);
     }
     String amounts = SIGN_OR_AGO.matcher(text).replaceAll("");
     Optional<Duration> span = Durations.sum(amounts);
