@@ -41,3 +41,20 @@ tests:
         exp_samples:
           - {labels: '{severity="critical"}', value: 6}
           - {labels: '{severity="warning"}', value: 8}
+
+  - name: a follower that has stopped, beside daily saves and a healthy follower
+    interval: 1m
+    input_series:
+      - {series: 'ordinal_backup_followers{job="stopped"}', values: 1+0x15}
+      - {series: 'ordinal_backup_age_seconds{job="stopped"}', values: 5+60x15}
+      - {series: 'ordinal_backup_held_bytes{job="stopped"}', values: 0+3x15}
+      - {series: 'ordinal_backup_held_limit_bytes{job="stopped"}', values: 100+0x15}
+      - {series: 'ordinal_backup_followers{job="daily"}', values: 0+0x15}
+      - {series: 'ordinal_backup_age_seconds{job="daily"}', values: 80000+60x15}
+      - {series: 'ordinal_backup_followers{job="healthy"}', values: 1+0x15}
+      - {series: 'ordinal_backup_age_seconds{job="healthy"}', values: 14+0x15}
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertstate="firing", alertname=~"OrdinalBackup.*"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{job="stopped"}', value: 2}

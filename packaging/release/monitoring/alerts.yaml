@@ -89,6 +89,20 @@ groups:
         annotations:
           summary: A node asks to join. Admit it, or stop it.
           manual: admission.md
+      - alert: OrdinalBackupHasStalled
+        expr: max by (job) (ordinal_backup_followers) > 0 and min by (job) (ordinal_backup_age_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A following backup has stopped or cannot be restored. Mend it before its hold ends, or release the hold.
+          manual: backup.md
+      - alert: OrdinalBackupHoldIsFilling
+        expr: max by (job) (ordinal_backup_held_bytes / ordinal_backup_held_limit_bytes) > 0.25
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup is behind, and holds {{ $value | humanizePercentage }} of what the store will keep for it."
+          manual: backup.md
       - alert: OrdinalBackupIsOld
         expr: min by (job) (ordinal_backup_age_seconds) > 25 * 3600
         labels: {severity: warning}

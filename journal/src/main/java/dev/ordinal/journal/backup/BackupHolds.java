@@ -23,6 +23,14 @@ public final class BackupHolds {
         .orElse(null);
   }
 
+  /** How many following backups have a live one. The hold of a base has a second slash. */
+  public static long followers(Head head) {
+    return head.floorDecision().retention().holds().stream()
+        .map(Hold::name)
+        .filter(name -> name.startsWith(PREFIX) && name.indexOf('/', PREFIX.length()) < 0)
+        .count();
+  }
+
   /** The most bytes of records that one of them may keep. */
   public static long bytesMax(long quotaBytes) {
     return quotaBytes / QUOTA_SHARE;

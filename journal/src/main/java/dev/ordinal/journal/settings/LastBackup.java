@@ -5,7 +5,7 @@ package dev.ordinal.journal.settings;
  *
  * @param order the last order ID that it can restore
  * @param completeAtMillis it has every commit acknowledged before this wall-clock time, since 1970
- *     UTC; 0 if there is no backup
+ *     UTC; 0 if there is no backup, or if it was found damaged
  */
 public record LastBackup(long order, long completeAtMillis) {
   public static final LastBackup NONE = new LastBackup(0, 0);

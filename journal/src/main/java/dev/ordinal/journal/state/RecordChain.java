@@ -21,12 +21,17 @@ public final class RecordChain {
       throw new IllegalArgumentException(
           "order ID %d follows order ID %d".formatted(next.order(), order));
     }
-    if (!digests.ofRecord(digest, next.order(), next.effects()).equals(next.digest())) {
+    if (!isContinuedBy(next)) {
       throw new IllegalArgumentException(
           "the record of order ID %d does not match its digest".formatted(next.order()));
     }
     order = next.order();
     digest = next.digest();
+  }
+
+  /** Whether the digest of {@code next} follows from this chain's. */
+  public boolean isContinuedBy(JournalRecord next) {
+    return digests.ofRecord(digest, next.order(), next.effects()).equals(next.digest());
   }
 
   public long order() {

@@ -82,6 +82,11 @@ public enum ErrorReason {
       ""),
   TOO_MANY_HOLDS(
       Code.FAILED_PRECONDITION, "The store has as many holds as it allows.", "Release one.", ""),
+  BACKUP_NOT_CONTINUED(
+      Code.FAILED_PRECONDITION,
+      "The store does not continue the backup: it was formatted again or rolled back.",
+      "Restore the backup, or save this store in a new destination.",
+      ""),
   NODE_NOT_CONNECTED(
       Code.FAILED_PRECONDITION,
       "The node has not connected to the leader.",

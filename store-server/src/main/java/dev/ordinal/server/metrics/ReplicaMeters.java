@@ -8,6 +8,7 @@ import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.backup.BackupHolds;
 import dev.ordinal.journal.retention.Hold;
+import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.memory.Ledger;
@@ -342,12 +343,12 @@ final class ReplicaMeters {
   private void backups(Journal journal, WriteGate gate) {
     ofHead(
         "ordinal.backup.age.seconds",
-        "Time since the last backup was complete; NaN if none is recorded",
-        head -> {
-          long millis = head.settings().lastBackup().completeAtMillis();
-          long age = Math.max(0, System.currentTimeMillis() - millis);
-          return millis == 0 ? Double.NaN : age / MILLIS_PER_SECOND;
-        });
+        "Time since the last backup was complete; NaN if none is recorded, +Inf if it is damaged",
+        head -> ageSeconds(head.settings().lastBackup()));
+    ofHead(
+        "ordinal.backup.followers",
+        "Following backups that have a hold, running or not",
+        BackupHolds::followers);
     ofHead(
         "ordinal.backup.order",
         "The last order ID that the last backup can restore",
@@ -363,6 +364,13 @@ final class ReplicaMeters {
         "ordinal.backup.held.limit.bytes",
         "The most that a backup's hold may keep before the leader releases it",
         () -> BackupHolds.bytesMax(gate.space().quotaBytes()));
+  }
+
+  private static double ageSeconds(LastBackup backup) {
+    if (backup.completeAtMillis() == 0) {
+      return backup.equals(LastBackup.NONE) ? Double.NaN : Double.POSITIVE_INFINITY;
+    }
+    return Math.max(0, System.currentTimeMillis() - backup.completeAtMillis()) / MILLIS_PER_SECOND;
   }
 
   private static long diskBytes(Path folder) {

@@ -8,13 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.proto.admin.v1.Right;
+import dev.ordinal.proto.backup.v1.BackupEnd;
 import dev.ordinal.proto.backup.v1.BackupGrpc;
 import dev.ordinal.proto.backup.v1.BackupHold;
+import dev.ordinal.proto.backup.v1.BaseHeader;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.proto.backup.v1.BaseRequest;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
@@ -134,9 +137,59 @@ class BackupServiceTest {
     assertThat(store.status(1).getLastBackupMillis()).isEqualTo(1_000);
     assertThat(metrics())
         .contains("ordinal_backup_order 2.0", "ordinal_backup_held_bytes 465.0")
+        .contains("ordinal_backup_followers 1.0")
         .containsPattern("ordinal_backup_age_seconds \\d.\\d+E9");
     var _ = track(TrackRequest.newBuilder().setName("night").setRelease(true).build());
     assertThat(journal().head().retention().holds()).isEmpty();
+  }
+
+  @Test
+  void everyCallRefusesABackupThatTheStoreDoesNotContinue() throws Exception {
+    write(2, "first");
+    BaseHeader base = SavedStore.of(store.channel(1)).base().getFirst().getHeader();
+    BackupEnd end =
+        BackupEnd.newBuilder()
+            .setOrder(2)
+            .setReachedOrder(2)
+            .setJournalDigest(base.getJournalDigest())
+            .setTimeMillis(base.getTimeMillis())
+            .setSlot(base.getSlot())
+            .build();
+    var _ = track(HOLD);
+    // The end is the last order ID, then within the past, and then the floor.
+    for (Runnable step : List.<Runnable>of(() -> {}, () -> write(2, "second"), this::dropThePast)) {
+      step.run();
+      assertThat(isProved(end)).isTrue();
+      assertRefused(end.toBuilder().setReachedOrder(9));
+      assertRefused(end.toBuilder().setJournalDigest(ByteString.copyFrom(new byte[32])));
+      assertRefused(end.toBuilder().setTimeMillis(1));
+      assertRefused(end.toBuilder().setSlot(Long.MAX_VALUE));
+    }
+    assertRefused(end.toBuilder().setSlot(journal().head().slot().slot()));
+
+    var _ = track(HOLD);
+    dropThePast();
+    assertThat(isProved(end)).isFalse();
+    assertRefused(end.toBuilder().setRecordedOrder(2));
+    TrackRequest.Builder withdrawn = HOLD.toBuilder();
+    withdrawn.getCompletedBuilder().setHistory(base.getHistory()).setOrder(2);
+    var _ = track(withdrawn.build());
+    assertThat(isProved(end.toBuilder().setRecordedOrder(2).build())).isTrue();
+    assertThat(metrics()).contains("ordinal_backup_age_seconds +Inf");
+  }
+
+  private boolean isProved(BackupEnd end) {
+    return track(TrackRequest.newBuilder().setName("night").setEnd(end).build()).getProved();
+  }
+
+  private void assertRefused(BackupEnd.Builder end) {
+    var stub = BackupGrpc.newBlockingStub(store.channel(1));
+    List<Runnable> calls =
+        List.of(
+            () -> track(HOLD.toBuilder().setEnd(end).build()),
+            () -> stub.base(BaseRequest.newBuilder().setEnd(end).build()).next(),
+            () -> stub.follow(FollowRequest.newBuilder().setEnd(end).build()).next());
+    assertThat(calls).map(call -> reason(failure(call))).containsOnly("BACKUP_NOT_CONTINUED");
   }
 
   private String metrics() throws Exception {

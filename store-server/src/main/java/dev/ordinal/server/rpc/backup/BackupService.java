@@ -46,11 +46,12 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
       call.read(
           ReadConsistency.LINEARIZABLE,
           0,
-          _ -> call.inPool(TrafficClass.PAGE, () -> beginBase(beganMillis, call)));
+          _ -> call.inPool(TrafficClass.PAGE, () -> beginBase(request, beganMillis, call)));
     });
   }
 
-  private void beginBase(long beganMillis, RpcCall<BasePart> call) {
+  private void beginBase(BaseRequest request, long beganMillis, RpcCall<BasePart> call) {
+    boolean _ = ContinuityCheck.require(request.getEnd(), folder);
     BaseStream base = new BaseStream(folder, beganMillis);
     send(base.header(), base, call);
   }
@@ -69,9 +70,17 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     RpcCall<ChangeBatch> call = new RpcCall<>(backend, reply);
     call.run(() -> {
       followers.admit((ServerCallStreamObserver<?>) reply);
-      ChangeStream changes = new ChangeStream(folder, request.getAfterOrder());
-      new FollowCall(call, changes, request.getHistory(), timer).round();
+      call.read(
+          ReadConsistency.LINEARIZABLE,
+          request.getHistory(),
+          _ -> call.inPool(TrafficClass.PAGE, () -> beginChanges(request, call)));
     });
+  }
+
+  private void beginChanges(FollowRequest request, RpcCall<ChangeBatch> call) {
+    boolean _ = ContinuityCheck.require(request.getEnd(), folder);
+    ChangeStream changes = new ChangeStream(folder, request.getAfterOrder());
+    new FollowCall(call, changes, request.getHistory(), timer).round();
   }
 
   /** It reads first, because the backup may have come from a replica that applies sooner. */
@@ -85,8 +94,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
           0,
           _ ->
               call.inPool(
-                  TrafficClass.INTERACTIVE,
-                  () -> BackupTracking.track(request, folder.journal().head(), call)));
+                  TrafficClass.INTERACTIVE, () -> BackupTracking.track(request, folder, call)));
     });
   }
 }

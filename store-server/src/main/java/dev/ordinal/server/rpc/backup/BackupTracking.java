@@ -9,6 +9,7 @@ import dev.ordinal.proto.backup.v1.CompletedBackup;
 import dev.ordinal.proto.backup.v1.TrackReply;
 import dev.ordinal.proto.backup.v1.TrackRequest;
 import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.rpc.call.RpcCall;
 import java.time.Duration;
@@ -23,10 +24,13 @@ final class BackupTracking {
 
   private BackupTracking() {}
 
-  static void track(TrackRequest request, Head head, RpcCall<TrackReply> call) {
+  static void track(TrackRequest request, DataFolder folder, RpcCall<TrackReply> call) {
+    boolean isProved = ContinuityCheck.require(request.getEnd(), folder);
+    Head head = folder.journal().head();
     requireValid(request, head);
     String name = BackupHolds.PREFIX + request.getName();
-    TrackReply.Builder reply = TrackReply.newBuilder().setHistory(head.history());
+    TrackReply.Builder reply =
+        TrackReply.newBuilder().setHistory(head.history()).setProved(isProved);
     List<Command.Builder> commands = new ArrayList<>();
     if (request.hasHold()) {
       BackupHold hold = request.getHold();
