@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  * because a backup stores them as they are. Thread-safe.
  */
 public final class BackupCalls implements AutoCloseable {
-  /** How many replies a stream receives ahead of its reader. */
-  private static final int PREFETCHED = 4;
+  /** How many parts of a base are received ahead of their reader. */
+  private static final int PARTS_AHEAD = 4;
+
+  /** Each batch of changes may be one transaction of many MiB. */
+  private static final int BATCHES_AHEAD = 1;
 
   private static final int REPLY_BYTES_MAX = 48 << 20;
 
@@ -54,17 +57,17 @@ public final class BackupCalls implements AutoCloseable {
 
   /** Calls {@code Base} on one replica. */
   public Replies base(byte[] request) {
-    return open(BackupGrpc.getBaseMethod(), request);
+    return open(BackupGrpc.getBaseMethod(), request, PARTS_AHEAD);
   }
 
   /** Calls {@code Follow} on one replica. */
   public Replies follow(byte[] request) {
-    return open(BackupGrpc.getFollowMethod(), request);
+    return open(BackupGrpc.getFollowMethod(), request, BATCHES_AHEAD);
   }
 
-  private Replies open(MethodDescriptor<?, ?> method, byte[] request) {
+  private Replies open(MethodDescriptor<?, ?> method, byte[] request, int ahead) {
     Replies replies = new Replies();
-    loop.run(() -> replies.start(encoded(method), request));
+    loop.run(() -> replies.start(encoded(method), request, ahead));
     return replies;
   }
 
@@ -94,7 +97,7 @@ public final class BackupCalls implements AutoCloseable {
 
     private Replies() {}
 
-    private void start(MethodDescriptor<byte[], byte[]> method, byte[] request) {
+    private void start(MethodDescriptor<byte[], byte[]> method, byte[] request, int ahead) {
       address = replicas.reader();
       CallOptions options = CallOptions.DEFAULT.withMaxInboundMessageSize(REPLY_BYTES_MAX);
       ClientCall<byte[], byte[]> started =
@@ -113,7 +116,7 @@ public final class BackupCalls implements AutoCloseable {
             }
           },
           new Metadata());
-      started.request(PREFETCHED);
+      started.request(ahead);
       started.sendMessage(request);
       started.halfClose();
     }

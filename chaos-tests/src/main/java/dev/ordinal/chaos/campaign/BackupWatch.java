@@ -72,7 +72,7 @@ final class BackupWatch implements AutoCloseable {
   /** Takes a second base, restores the backup to its order ID, and returns what is wrong. */
   List<String> findings() throws InterruptedException {
     try {
-      long last = new BaseSaver(store, archive, _ -> {}).save().name().order();
+      long last = new BaseSaver(store, archive, _ -> {}).save(findings::add).name().order();
       awaitOrder(last);
       stop();
       List<Verifier.Verified> restores = new ArrayList<>();
@@ -102,10 +102,15 @@ final class BackupWatch implements AutoCloseable {
     Folders.delete(folder);
   }
 
-  /** Notes gaps. Retries are expected under faults. */
+  /** Notes gaps and warnings. Retries are expected under faults. */
   private final class Gaps implements FollowReport {
     @Override
     public void gap(String message) {
+      findings.add(message);
+    }
+
+    @Override
+    public void warn(String message) {
       findings.add(message);
     }
 
@@ -122,7 +127,7 @@ final class BackupWatch implements AutoCloseable {
     public void pruned(Pruning pruning) {}
 
     @Override
-    public void measured(long objects, long bytes) {}
+    public void measured(long objects, long bytes, int problems) {}
 
     @Override
     public void retrying(String message) {}

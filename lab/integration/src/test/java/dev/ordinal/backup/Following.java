@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.destination.Destination;
 import dev.ordinal.backup.metrics.FollowMetrics;
+import dev.ordinal.backup.save.FollowPace;
 import dev.ordinal.backup.save.FollowPolicy;
 import dev.ordinal.backup.save.FollowingBackup;
 import dev.ordinal.backup.save.SourceStore;
@@ -21,6 +22,9 @@ final class Following implements AutoCloseable {
   static final FollowPolicy USUAL =
       new FollowPolicy(Duration.ofDays(1), Optional.empty(), Duration.ofDays(1));
 
+  /** Does all its chores fifty times as often. */
+  static final FollowPolicy BRISK = brisk(Duration.ofDays(1), Optional.empty());
+
   private final StringWriter said = new StringWriter();
   private final FollowMetrics metrics = new FollowMetrics();
   private final SourceStore store;
@@ -35,6 +39,10 @@ final class Following implements AutoCloseable {
     backup = new FollowingBackup(store, archive, policy, new SaveLog(archive, output, metrics));
     Thread.ofPlatform().daemon().start(this::run);
     awaitSaid("following the journal");
+  }
+
+  static FollowPolicy brisk(Duration baseEvery, Optional<Duration> keep) {
+    return new FollowPolicy(baseEvery, keep, USUAL.hold(), new FollowPace(Duration.ofMillis(20)));
   }
 
   private void run() {
@@ -65,7 +73,10 @@ final class Following implements AutoCloseable {
   void awaitOrder(long order) {
     await()
         .until(
-            () -> archive.head().orElseThrow().order() >= order ? "reached" : said(),
+            () ->
+                archive.head().filter(head -> head.order() >= order).isPresent()
+                    ? "reached"
+                    : said(),
             "reached"::equals);
   }
 

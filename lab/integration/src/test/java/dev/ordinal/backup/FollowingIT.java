@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.destination.FolderDestination;
+import dev.ordinal.backup.error.BackupException.Kind;
+import dev.ordinal.backup.format.Facts;
 import dev.ordinal.backup.save.FollowPolicy;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,12 +94,56 @@ class FollowingIT {
     try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
       try (Following first = follow(store, Following.USUAL)) {
         Archive archive = first.archive();
-        archive.destination().delete(archive.catalog().chains().getFirst().base().piece(0));
+        archive.destination().delete(archive.listing().chains().getFirst().base().piece(0));
       }
       try (Following second = follow(store, Following.USUAL)) {
         assertThat(second.said()).contains("00000000 is missing", "saved order ID");
       }
       backup("verify", saved(), "--latest").endedWith(0);
+    }
+  }
+
+  @Test
+  void aLossIsNamedAndTheStoreShowsNoBackupUntilThereIsANewBase() throws IOException {
+    FailingFolder destination = new FailingFolder(saved());
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        Following following = new Following(store.addresses(), destination, Following.BRISK)) {
+      long order = put(client);
+      await().until(() -> store.status(1).getLastBackupOrder() == order);
+      String piece = following.archive().listing().bases().getFirst().piece(0);
+      destination.fail(FailingFolder.Fault.READ_ONLY, Kind.REFUSED);
+      Files.write(saved().resolve(piece), new byte[9]);
+      following.awaitSaid(piece + " is damaged");
+      await().until(() -> store.status(1).getLastBackupMillis() == 0);
+
+      destination.heal();
+      await().until(() -> store.status(1).getLastBackupMillis() > 0);
+      backup("verify", saved(), "--latest").endedWith(0);
+      await()
+          .until(
+              () -> following.archive().findFacts("damaged").map(Facts::names),
+              Optional.of(Set.of(piece))::equals);
+
+      Files.move(saved(), folder.resolve("gone"));
+      await().until(() -> backup("list", saved()).out().contains("restores order ID " + order));
+      await().until(() -> Files.exists(saved().resolve(Archive.IDENTITY)));
+    }
+  }
+
+  @Test
+  void itPrunesAFullDestinationAtItsStart() {
+    FailingFolder destination = new FailingFolder(saved());
+    FollowPolicy frugal = Following.brisk(Duration.ofDays(1), Optional.of(Duration.ZERO));
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
+      for (int i = 0; i < 2; i++) {
+        backup("save", saved(), "--addresses", store.addresses().getFirst()).endedWith(0);
+      }
+      destination.fail(FailingFolder.Fault.FULL, Kind.UNAVAILABLE);
+      try (Following following = new Following(store.addresses(), destination, frugal)) {
+        assertThat(following.said()).contains("deleted 1 base");
+      }
+      assertThat(verifiedListing().get("bases")).hasSize(1);
     }
   }
 

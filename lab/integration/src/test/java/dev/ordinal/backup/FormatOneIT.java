@@ -2,10 +2,12 @@ package dev.ordinal.backup;
 
 import static dev.ordinal.backup.Typed.backup;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.destination.Destination.StoredObject;
@@ -61,11 +63,28 @@ class FormatOneIT {
   private void read() throws InterruptedException {
     try (Archive archive = Archive.open(new FolderDestination(copy("")), key)) {
       RestorePoint point =
-          new MomentFinder(archive, archive.catalog())
+          new MomentFinder(archive, new Inspector(archive).catalog())
               .find(new MomentArgument.Latest(), Long.MAX_VALUE);
       ChainReader reader = new ChainReader(archive, _ -> {});
       reader.readBase(point.chain().base(), _ -> {});
       reader.readChanges(point.chain().segments(), _ -> true);
+    }
+  }
+
+  /** A restore does without the identity and the manifest, and refuses any other loss. */
+  private void assertNamed(String piece, String problem) {
+    if (piece.equals(Archive.IDENTITY) || piece.endsWith("/manifest")) {
+      assertThatCode(this::read).doesNotThrowAnyException();
+      try (Archive archive = Archive.open(new FolderDestination(copy("")), key)) {
+        assertThat(new Inspector(archive).catalog().problems())
+            .singleElement()
+            .asString()
+            .contains(problem);
+      }
+    } else {
+      assertThatThrownBy(this::read)
+          .isInstanceOf(BackupException.class)
+          .hasMessageContaining(problem);
     }
   }
 
@@ -85,7 +104,7 @@ class FormatOneIT {
   }
 
   @Test
-  void eachFlippedByteIsRefusedByName() throws Exception {
+  void eachFlippedByteIsNamed() throws Exception {
     read();
     for (String name : pieces) {
       byte[] intact = Files.readAllBytes(copy(name));
@@ -93,21 +112,19 @@ class FormatOneIT {
         byte[] flipped = intact.clone();
         flipped[i] ^= (byte) (1 << i % 8);
         Files.write(copy(name), flipped, StandardOpenOption.WRITE);
-        assertThatThrownBy(this::read)
-            .isInstanceOf(BackupException.class)
-            .hasMessageContaining(name + " is damaged");
+        assertNamed(name, name + " is damaged");
       }
       Files.write(copy(name), intact);
     }
   }
 
   @Test
-  void eachMissingPieceIsRefusedByName() throws IOException {
+  void eachMissingPieceIsNamed() throws IOException {
     for (String name : pieces) {
       Files.delete(copy(name));
       // Only its number is known of a missing segment.
       String named = name.startsWith(SegmentName.FOLDER) ? name.split("-", 2)[0] + "-*" : name;
-      assertThatThrownBy(this::read).hasMessageContaining(named + " is missing");
+      assertNamed(name, named + " is missing");
       assertThat(backup("list", copy(""), "--key-file", KEY).endedWith(6))
           .contains(named + " is missing");
       Files.copy(SAMPLE.resolve(name), copy(name));
@@ -115,7 +132,7 @@ class FormatOneIT {
   }
 
   @Test
-  void eachTruncatedOrSwappedPieceIsRefusedByName() throws IOException {
+  void eachTruncatedOrSwappedPieceIsNamed() throws IOException {
     for (String name : pieces) {
       byte[] intact = Files.readAllBytes(copy(name));
       List<byte[]> wrong = new ArrayList<>(List.of(new byte[0], Arrays.copyOf(intact, 60)));
@@ -124,7 +141,7 @@ class FormatOneIT {
       }
       for (byte[] bytes : wrong) {
         Files.write(copy(name), bytes);
-        assertThatThrownBy(this::read).hasMessageContaining(name + " is damaged");
+        assertNamed(name, name + " is damaged");
       }
       Files.write(copy(name), intact);
     }
@@ -153,7 +170,7 @@ class FormatOneIT {
         .contains("it has the changes after order ID 2");
     assertThat(
             backup("restore", copy(""), "--key-file", KEY, "--to", 2, "--data", data).endedWith(0))
-        .contains(segment + " is damaged; leases", "restored 2 rows");
+        .contains(segment + " is damaged", "; leases", "restored 2 rows");
   }
 
   @Test

@@ -3,12 +3,17 @@ package dev.ordinal.backup;
 import static dev.ordinal.backup.Typed.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.archive.Merger;
+import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.destination.FolderDestination;
+import dev.ordinal.backup.format.Frames;
 import dev.ordinal.backup.restore.BackupSnapshot;
+import dev.ordinal.backup.restore.Verifier;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -18,16 +23,20 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -230,15 +239,62 @@ class SaveAndRestoreIT {
   void aDamagedBaseStopsPruningAndAnOlderBaseTakesItsPlace() {
     Path copy = copy();
     try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
-      archive.destination().put(archive.catalog().chains().getLast().base().piece(0), new byte[9]);
+      archive.destination().put(archive.listing().chains().getLast().base().piece(0), new byte[9]);
     }
-    assertThat(backup("prune", copy, "--keep", "0s").endedWith(6)).contains("nothing was pruned");
+    assertThat(backup("prune", copy, "--keep", "0s").endedWith(6))
+        .contains("deleted 0 bases", "is damaged");
     Path data = folder.resolve("data");
-    assertThat(backup("restore", copy, "--to", "latest", "--data", data).endedWith(6))
-        .contains("00000000 is damaged", "--base " + (middle - 1));
-    assertThat(
-            backup("restore", copy, "--to", "latest", "--data", data, "--base", first).endedWith(0))
+    assertThat(backup("restore", copy, "--to", "latest", "--data", data).endedWith(0))
+        .contains(
+            "00000000 is damaged", "chose order ID %d, from the base at %d".formatted(last, first))
         .containsAnyOf("./ordinal up --data " + data, "./ordinal up --data '" + data + "'");
+  }
+
+  @Test
+  void pruningTouchesNoForeignFile() throws IOException {
+    Path copy = copy();
+    BaseName oldest = Archive.open(new FolderDestination(copy), null).listing().bases().getFirst();
+    Path draft = copy.resolve("drafts/" + new UUID(1, 2));
+    List<Path> foreign =
+        Stream.of("drafts/plan", "journal/notes", oldest + "/notes").map(copy::resolve).toList();
+    for (Path file : Stream.concat(foreign.stream(), Stream.of(draft)).toList()) {
+      Files.setLastModifiedTime(Files.createFile(file), FileTime.fromMillis(0));
+    }
+    assertThat(backup("prune", copy, "--keep", "0s").endedWith(0)).contains("deleted 1 base");
+    assertThat(foreign).allMatch(Files::exists);
+    assertThat(draft).doesNotExist();
+    backup("list", copy).endedWith(0);
+  }
+
+  /** Version 0.3 saved such bases. */
+  @Test
+  void theBaseOfAnotherStoreTakesThePlaceOfNone() {
+    Path copy = copy();
+    try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
+      BaseName base = archive.listing().bases().getLast();
+      Frames parts = new Frames();
+      for (BasePart part : Frames.parse(archive.read(base.piece(0)), BasePart.parser(), "")) {
+        BasePart.Builder changed = part.toBuilder();
+        if (part.hasHeader()) {
+          changed.getHeaderBuilder().setJournalDigest(ByteString.copyFrom(new byte[32]));
+        }
+        parts.add(changed.build().toByteArray());
+      }
+      new BaseManifest(base, 1, 0, archive.write(base.piece(0), parts.content())).write(archive);
+    }
+    assertThat(backup("prune", copy, "--keep", "0s").endedWith(6))
+        .contains("nothing was pruned", "of another store");
+  }
+
+  @Test
+  void whatIsPrunedDuringAVerificationIsNoDamage() throws InterruptedException {
+    Path copy = copy();
+    try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
+      Verifier verifier =
+          new Verifier(
+              archive, folder, _ -> {}, _ -> backup("prune", copy, "--keep", "0s").endedWith(0));
+      assertThat(verifier.verifyAll()).isEmpty();
+    }
   }
 
   @Test
@@ -270,6 +326,10 @@ class SaveAndRestoreIT {
   void aFolderWithOtherFilesIsNotUsed() throws IOException {
     Files.writeString(folder.resolve("notes.txt"), "mine");
     assertThat(save(folder).endedWith(2)).contains("is not empty", "notes.txt");
+    Files.move(
+        folder.resolve("notes.txt"),
+        Files.createDirectory(folder.resolve("drafts")).resolve("plan"));
+    assertThat(save(folder).endedWith(2)).contains("is not empty", "drafts/plan");
   }
 
   @Test
@@ -277,6 +337,8 @@ class SaveAndRestoreIT {
     assertThat(backup("save", folder, "--keep", "7d").endedWith(2)).contains("need --follow");
     assertThat(backup("prune", folder, "--keep", "7").endedWith(2)).contains("is no duration");
     assertThat(backup("list", folder, "--s3-role").endedWith(2)).contains("is a folder");
+    assertThat(backup("restore", saved(), "--to", last, "--data", "host:/data").endedWith(2))
+        .contains("a folder of this machine");
     assertThat(backup("list", "gs://b").endedWith(2)).contains("neither a folder nor s3://");
     assertThat(backup("restore", saved(), "--to", last, "--node", 1, "--dir", folder).endedWith(2))
         .contains("--node needs --members and --cluster");

@@ -2,6 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.BaseManifest;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.Chain;
@@ -23,7 +24,8 @@ final class ListVerb extends BackupVerb {
       List<Base> bases,
       int unfinishedBases,
       List<Range> restorable,
-      List<String> problems) {}
+      List<String> problems,
+      long unreadPieces) {}
 
   private record Base(long order, String time, long rows, long bytes) {}
 
@@ -32,25 +34,20 @@ final class ListVerb extends BackupVerb {
   @Override
   int run(Output output) {
     try (Archive archive = open()) {
-      Listing listing = listing(archive, archive.catalog());
+      Listing listing = listing(archive);
       output.result(listing, () -> text(archive, listing));
       return listing.problems().isEmpty() ? 0 : BackupException.Kind.DAMAGED.exitCode();
     }
   }
 
-  private static Listing listing(Archive archive, BackupCatalog catalog) {
-    List<String> problems = new ArrayList<>();
-    catalog.problems().forEach(problem -> problems.add(archive.addressOf(problem)));
+  private static Listing listing(Archive archive) {
+    Inspector inspector = new Inspector(archive);
+    BackupCatalog catalog = inspector.inspect();
     List<Base> bases = new ArrayList<>();
     for (Chain chain : catalog.chains()) {
       BaseName name = chain.base();
-      if (catalog.has(name.manifest())) {
-        BaseManifest base = BaseManifest.read(archive, name);
-        bases.add(
-            new Base(name.order(), Output.time(name.timeMillis()), base.rows(), base.bytes()));
-        base.missingIn(catalog)
-            .ifPresent(piece -> problems.add(archive.addressOf(piece) + " is missing"));
-      }
+      BaseManifest base = inspector.manifest(name);
+      bases.add(new Base(name.order(), Output.time(name.timeMillis()), base.rows(), base.bytes()));
     }
     return new Listing(
         new HistoryId(archive.history()).toString(),
@@ -60,7 +57,8 @@ final class ListVerb extends BackupVerb {
         bases,
         catalog.unfinished().size(),
         catalog.restorable().stream().map(ListVerb::range).toList(),
-        problems);
+        catalog.problems().stream().map(archive::addressOf).toList(),
+        inspector.unread());
   }
 
   private static Range range(BackupCatalog.Restorable range) {
@@ -89,6 +87,11 @@ final class ListVerb extends BackupVerb {
     lines.add(listing.bases().isEmpty() ? "no base is complete" : bases.text());
     if (listing.unfinishedBases() > 0) {
       lines.add("being written, or given up: " + Output.count(listing.unfinishedBases(), "base"));
+    }
+    if (listing.unreadPieces() > 0) {
+      lines.add(
+          "present but not read: %s; 'ordinal backup verify' reads all"
+              .formatted(Output.count(listing.unreadPieces(), "piece")));
     }
     listing.restorable().forEach(range -> lines.add(text(range)));
     listing.problems().forEach(problem -> lines.add("damaged: " + problem));

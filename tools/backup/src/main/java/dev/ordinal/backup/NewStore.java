@@ -1,5 +1,6 @@
 package dev.ordinal.backup;
 
+import dev.ordinal.backup.destination.LocalPaths;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.config.Members;
@@ -66,6 +67,7 @@ class NewStore {
 
   /** Throws {@link IllegalArgumentException} if the options do not fit together. */
   void check() {
+    LocalPaths.require("--data", data);
     require(
         members == null || (replicas == null && port == null),
         "--members excludes --replicas and --port");

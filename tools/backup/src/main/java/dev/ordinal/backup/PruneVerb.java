@@ -2,6 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +35,17 @@ final class PruneVerb extends BackupVerb {
   @Override
   int run(Output output) throws InterruptedException {
     try (Archive archive = open()) {
-      Pruning pruning = new Pruning(archive, Instant.now(), keep);
+      Pruning pruning = Pruning.plan(archive, Instant.now(), keep, output::progress);
       if (!dryRun) {
         pruning.run(output::progress);
       }
       print(pruning, dryRun, output);
+      pruning
+          .obstacles()
+          .forEach(
+              problem -> output.note("warning: %s; the base before it is kept".formatted(problem)));
+      return pruning.obstacles().isEmpty() ? 0 : BackupException.Kind.DAMAGED.exitCode();
     }
-    return 0;
   }
 
   static void print(Pruning pruning, boolean dryRun, Output output) {

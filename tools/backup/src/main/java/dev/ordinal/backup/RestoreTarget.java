@@ -1,5 +1,6 @@
 package dev.ordinal.backup;
 
+import dev.ordinal.backup.destination.LocalPaths;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ final class RestoreTarget extends NewStore {
   @Override
   void check() {
     super.check();
+    LocalPaths.require("--dir", dir);
     require((node == null) == (dir == null), "--node and --dir need each other");
     require(
         node == null || !super.hasDirectories(), "--data makes all members, so it excludes --node");

@@ -2,6 +2,7 @@ package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ final class RestoreVerb extends BackupVerb {
   int run(Output output) throws InterruptedException {
     checkOptions();
     try (Archive archive = open()) {
-      BackupCatalog catalog = archive.catalog();
+      BackupCatalog catalog = new Inspector(archive).inspect();
       MomentFinder finder = new MomentFinder(archive, catalog);
       RestorePoint point = finder.find(moment, Objects.requireNonNullElse(baseMax, Long.MAX_VALUE));
       long end = catalog.lastOrder();
@@ -93,6 +95,9 @@ final class RestoreVerb extends BackupVerb {
       }
       ChosenMoment chosen = ChosenMoment.of(point, finder, end);
       output.result(chosen, chosen::text);
+      catalog.problems().stream()
+          .filter(problem -> !point.loss().equals(Optional.of(problem)))
+          .forEach(problem -> output.note("warning: " + archive.addressOf(problem)));
       point.loss().ifPresent(loss -> warnOf(archive.addressOf(loss), output));
       output.note("warning: rights that were revoked after that moment return; revoke them again");
       if (dryRun) {

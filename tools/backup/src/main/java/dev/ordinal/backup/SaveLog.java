@@ -79,8 +79,8 @@ final class SaveLog implements FollowReport {
   }
 
   @Override
-  public void measured(long objects, long bytes) {
-    metrics.measured(objects, bytes);
+  public void measured(long objects, long bytes, int problems) {
+    metrics.measured(objects, bytes, problems);
   }
 
   @Override
@@ -95,6 +95,11 @@ final class SaveLog implements FollowReport {
   @Override
   public void gap(String message) {
     metrics.gap();
+    warn(message);
+  }
+
+  @Override
+  public void warn(String message) {
     output.note("warning: " + message);
   }
 

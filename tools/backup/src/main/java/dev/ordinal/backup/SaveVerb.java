@@ -90,7 +90,9 @@ final class SaveVerb extends BackupVerb {
       if (follow) {
         follow(source, archive, policy, output);
       } else {
-        BaseManifest base = new BaseSaver(source, archive, output::progress).save();
+        BaseManifest base =
+            new BaseSaver(source, archive, output::progress)
+                .save(warning -> output.note("warning: " + warning));
         SaveLog.print(base, archive, output);
       }
     }

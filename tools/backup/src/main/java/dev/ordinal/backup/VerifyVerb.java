@@ -1,6 +1,7 @@
 package dev.ordinal.backup;
 
 import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.destination.LocalPaths;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.restore.Verifier;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ final class VerifyVerb extends BackupVerb {
 
   @Override
   int run(Output output) throws InterruptedException {
+    LocalPaths.require("--scratch", scratch);
     Path parent =
         Objects.requireNonNullElse(scratch, Path.of(System.getProperty("java.io.tmpdir")));
     try (Archive archive = open()) {

@@ -2,6 +2,7 @@ package dev.ordinal.backup.archive;
 
 import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
+import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.catalog.Segments;
@@ -17,6 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,67 +33,60 @@ public final class Archive implements AutoCloseable {
   /** The piece that makes a destination a backup. It never changes. */
   public static final String IDENTITY = "ordinal-backup";
 
-  /** A listing is not atomic: during a merge it can miss both the old segments and the new one. */
-  private static final int LISTINGS_MAX = 3;
+  /** The piece that has the last order ID which the store has recorded for this backup. */
+  private static final String RECEIPT = "receipt";
+
+  /** The piece in which a follower names the pieces that it has found damaged. */
+  static final String SUSPECTS = "damaged";
 
   private final Destination destination;
   private final Envelope envelope;
   private final long history;
 
-  private Archive(Destination destination, byte[] identity, @Nullable BackupKey key) {
-    String address = destination.addressOf(IDENTITY);
+  /** What was wrong with a piece when it was last read, by name. */
+  private final Map<String, String> damage = new ConcurrentHashMap<>();
+
+  private Archive(Destination destination, ArchiveIdentity identity) {
     this.destination = destination;
-    this.envelope = Envelope.of(identity, address, key);
-    this.history = new Facts(envelope.open(IDENTITY, identity, address), address).get("history");
+    this.envelope = identity.envelope();
+    this.history = identity.history();
   }
 
   /** Opens an existing backup. Closing it closes {@code destination}. */
   public static Archive open(Destination destination, @Nullable BackupKey key) {
-    Optional<byte[]> identity = destination.get(IDENTITY);
-    if (identity.isEmpty()) {
-      requireNoPieces(destination, destination.list(""));
-      throw Kind.INVALID.of(
-          "there is no backup in %s; 'ordinal backup save' makes one", destination);
-    }
-    return new Archive(destination, identity.get(), key);
+    return ArchiveIdentity.find(destination, key)
+        .map(identity -> new Archive(destination, identity))
+        .orElseThrow(() ->
+            Kind.INVALID.of(
+                "there is no backup in %s; 'ordinal backup save' makes one", destination));
   }
 
   /** Opens the backup of {@code history}, and begins one if the destination is empty. */
   public static Archive openFor(Destination destination, @Nullable BackupKey key, long history) {
-    if (destination.get(IDENTITY).isEmpty()) {
-      begin(destination, key, history);
+    if (ArchiveIdentity.find(destination, key).isEmpty()) {
+      begin(destination, new ArchiveIdentity(new Envelope(UUID.randomUUID(), key), history));
     }
     Archive archive = open(destination, key);
     archive.requireHistory(history);
     return archive;
   }
 
-  private static void begin(Destination destination, @Nullable BackupKey key, long history) {
-    List<StoredObject> present =
-        destination.list("").stream()
-            .filter(object -> !object.name().startsWith(Destination.DRAFTS))
-            .toList();
-    if (present.isEmpty()) {
-      byte[] content = Facts.content(Map.of("history", history));
-      destination.putIfAbsent(
-          IDENTITY, new Envelope(UUID.randomUUID(), key).seal(IDENTITY, content));
-    } else if (destination.get(IDENTITY).isEmpty()) {
-      requireNoPieces(destination, present);
-      throw Kind.INVALID.of(
-          "%s is not empty and is no backup: it has %s; name an empty or a new destination",
-          destination, present.getFirst().name());
+  /** Another process may be doing the same. */
+  private static void begin(Destination destination, ArchiveIdentity identity) {
+    for (StoredObject object : destination.list("")) {
+      if (!object.isDraft() && !isPiece(object.name())) {
+        throw Kind.INVALID.of(
+            "%s is not empty and is no backup: it has %s; name an empty or a new destination",
+            destination, object.name());
+      }
     }
-  }
-
-  private static void requireNoPieces(Destination destination, List<StoredObject> present) {
-    if (present.stream().anyMatch(object -> isPiece(object.name()))) {
-      throw Kind.DAMAGED.of("%s is missing", destination.addressOf(IDENTITY));
-    }
+    destination.putIfAbsent(IDENTITY, identity.envelope().seal(IDENTITY, identity.content()));
   }
 
   /** Whether the format knows this name. Other objects at a destination are ignored. */
   public static boolean isPiece(String name) {
-    return List.of(IDENTITY, BackupCatalog.FOLLOWER, JournalHead.NAME).contains(name)
+    return List.of(IDENTITY, RECEIPT, SUSPECTS, BackupCatalog.FOLLOWER, JournalHead.NAME)
+            .contains(name)
         || BaseName.ofPiece(name).isPresent()
         || SegmentName.of(name).isPresent();
   }
@@ -96,10 +94,23 @@ public final class Archive implements AutoCloseable {
   /** Refuses a store with another history, whose order IDs mean other transactions. */
   public void requireHistory(long ofStore) {
     if (ofStore != history) {
-      throw Kind.REFUSED.of(
+      throw Kind.CONFLICT.of(
           "%s is a backup of history %s, but the store has history %s: it is another store, or was"
               + " restored; name a new destination",
           destination, new HistoryId(history), new HistoryId(ofStore));
+    }
+  }
+
+  /** Throws if another backup has been begun in the place of this one. */
+  public void requireInPlace() {
+    boolean isReplaced =
+        BackupException.unlessDamaged(() -> destination.get(IDENTITY))
+            .flatMap(piece -> piece)
+            .filter(piece -> envelope.isOfAnother(piece, addressOf(IDENTITY)))
+            .isPresent();
+    if (isReplaced) {
+      throw Kind.CONFLICT.of(
+          "%s now holds another backup; run one follower for each destination", destination);
     }
   }
 
@@ -123,12 +134,46 @@ public final class Archive implements AutoCloseable {
   public int write(String name, byte[] content) {
     byte[] piece = envelope.seal(name, content);
     destination.put(name, piece);
+    damage.remove(name);
     return piece.length;
   }
 
   /** The content of a piece that may not exist. */
   public Optional<byte[]> find(String name) {
-    return destination.get(name).map(piece -> envelope.open(name, piece, addressOf(name)));
+    return load(name, piece -> envelope.open(name, piece, addressOf(name)));
+  }
+
+  /** Reads a piece, and returns whether it is intact. Later listings know of its damage. */
+  boolean check(String name) {
+    UnaryOperator<byte[]> checking =
+        piece -> {
+          envelope.check(name, piece, addressOf(name));
+          return piece;
+        };
+    return BackupException.unlessDamaged(() -> load(name, checking).isPresent()).orElse(false);
+  }
+
+  private Optional<byte[]> load(String name, UnaryOperator<byte[]> opening) {
+    try {
+      Optional<byte[]> content = destination.get(name).map(opening);
+      damage.remove(name);
+      return content;
+    } catch (BackupException e) {
+      e.throwUnlessDamage();
+      damage.put(name, problemOf(e));
+      throw e;
+    }
+  }
+
+  /** The message of a failure, without the address of the destination at its start. */
+  String problemOf(BackupException failure) {
+    return String.valueOf(failure.getMessage())
+        .replaceFirst("^" + Pattern.quote(addressOf("")), "");
+  }
+
+  /** What is wrong with the pieces that were read, by name. */
+  Map<String, String> damage() {
+    return Map.copyOf(damage);
   }
 
   /** The content of a piece that must exist. */
@@ -136,8 +181,9 @@ public final class Archive implements AutoCloseable {
     return find(name).orElseThrow(() -> missing(name));
   }
 
+  /** The facts of a small piece; empty if it is missing or damaged. No restore needs one. */
   public Optional<Facts> findFacts(String name) {
-    return find(name).map(content -> new Facts(content, addressOf(name)));
+    return BackupException.unlessDamaged(() -> new Facts(read(name), addressOf(name)));
   }
 
   public BackupException missing(String name) {
@@ -159,27 +205,63 @@ public final class Archive implements AutoCloseable {
     write(JournalHead.NAME, Facts.content(facts));
   }
 
-  /** Lists the backup. Other processes may write, merge and prune meanwhile. */
-  public BackupCatalog catalog() {
-    BackupCatalog catalog = list();
-    for (int i = 1; i < LISTINGS_MAX && !catalog.problems().isEmpty(); i++) {
-      catalog = list();
-    }
-    return catalog;
+  /** The last order ID that the store has recorded for this backup; 0 if none is known. */
+  public long receipt() {
+    return findFacts(RECEIPT).map(facts -> facts.get("order")).orElse(0L);
   }
 
-  private BackupCatalog list() {
+  public void raiseReceipt(long order) {
+    if (order > receipt()) {
+      write(RECEIPT, Facts.content(Map.of("order", order)));
+    }
+  }
+
+  /** Writes the small pieces again that are lost. Only a saver whose store continues it may. */
+  public void repair(BackupCatalog catalog) {
+    if (!check(IDENTITY)) {
+      requireInPlace();
+      write(IDENTITY, new ArchiveIdentity(envelope, history).content());
+    }
+    if (catalog.missingHead().isPresent()) {
+      writeHead(catalog.journalEnd());
+    }
+    catalog.chains().stream()
+        .map(Chain::base)
+        .filter(base -> !catalog.isIntact(base.manifest()))
+        .flatMap(
+            base -> BackupException.unlessDamaged(() -> BaseManifest.read(this, base)).stream())
+        .forEach(manifest -> manifest.write(this));
+  }
+
+  /** The backup by its names alone. Only an {@link Inspector} knows whether a base is whole. */
+  public BackupCatalog listing() {
+    return listing(_ -> {});
+  }
+
+  BackupCatalog listing(Consumer<List<StoredObject>> observer) {
     JournalHead head = head().orElse(null);
-    return new BackupCatalog(sizes(""), head);
+    List<StoredObject> objects = destination.list("");
+    observer.accept(objects);
+    Map<String, Long> sizes = sizes(objects);
+    damage.keySet().retainAll(sizes.keySet());
+    return new BackupCatalog(sizes, head, damage());
   }
 
   /** Lists only the journal. */
   public Segments segments() {
-    return new Segments(sizes(SegmentName.FOLDER));
+    return new Segments(sizes(destination.list(SegmentName.FOLDER)), damage());
   }
 
-  private Map<String, Long> sizes(String folder) {
-    return destination.list(folder).stream()
+  /** The names of the pieces that a base has now. */
+  List<String> piecesOf(BaseName base) {
+    return destination.list(base + "/").stream()
+        .map(StoredObject::name)
+        .filter(Archive::isPiece)
+        .toList();
+  }
+
+  static Map<String, Long> sizes(List<StoredObject> objects) {
+    return objects.stream()
         .collect(Collectors.toMap(StoredObject::name, StoredObject::bytes, (first, _) -> first));
   }
 

@@ -6,8 +6,12 @@ import dev.ordinal.backup.catalog.Segments;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Frames;
+import dev.ordinal.proto.backup.v1.BaseHeader;
 import dev.ordinal.proto.backup.v1.BasePart;
+import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
+import dev.ordinal.proto.backup.v1.ChangeList;
+import dev.ordinal.proto.store.v1.Record;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads bases and segments ahead of their consumer, and reports how far it is. */
 public final class ChainReader {
@@ -34,13 +39,42 @@ public final class ChainReader {
             "the base at order ID %,d".formatted(base.order()),
             LongStream.range(0, pieces).mapToObj(base::piece).iterator(),
             pieces,
-            name -> Frames.parse(archive.read(name), BasePart.parser(), archive.addressOf(name)));
+            this::partsOf);
     read(
         source,
         part -> {
           each.accept(part);
           return true;
         });
+  }
+
+  public BaseHeader headerOf(BaseName base) {
+    return partsOf(base.piece(0)).getFirst().getHeader();
+  }
+
+  private List<BasePart> partsOf(String piece) {
+    return Frames.parse(archive.read(piece), BasePart.parser(), archive.addressOf(piece));
+  }
+
+  /** Whether a base that was listed has been pruned since, or is being pruned. */
+  public boolean isPruned(BaseName base) {
+    List<BaseName> left = archive.listing().bases();
+    return !left.isEmpty() && left.getFirst().compareTo(base) > 0;
+  }
+
+  /** The transactions of a segment. */
+  public Stream<Record> recordsOf(SegmentName segment) {
+    String address = archive.addressOf(segment);
+    return batchesOf(segment).stream()
+        .flatMap(batch -> changesOf(batch, address).stream())
+        .filter(Change::hasRecord)
+        .map(Change::getRecord);
+  }
+
+  /** The changes of a batch; {@code address} says where it is, for messages. */
+  public static List<Change> changesOf(ChangeBatch batch, String address) {
+    return Frames.message(batch.getChanges().asReadOnlyByteBuffer(), ChangeList.parser(), address)
+        .getChangesList();
   }
 
   /** Passes the batches of {@code segments} to {@code each}, until it returns false. */

@@ -8,17 +8,23 @@ import java.util.List;
 
 /**
  * Merges small segments. A follower writes one each second, which would be 600,000 objects a week.
- * The merged segment is durable before its sources are deleted.
+ * The merged segment is durable, and is read back, before its sources are deleted.
  */
 public final class Merger {
   private static final int MERGED_BYTES = 8 << 20;
 
   private Merger() {}
 
+  /** Damage fails it only once, because the archive then lists the segment as damaged. */
   public static void merge(Archive archive) {
     Segments segments = archive.segments();
     // This comes first: at a destination that refuses deletions, merging would only add objects.
-    delete(archive, segments.replaced());
+    for (SegmentName merged : segments.current()) {
+      List<SegmentName> left = segments.replaced().stream().filter(merged::contains).toList();
+      if (!left.isEmpty() && archive.check(merged.toString())) {
+        delete(archive, left);
+      }
+    }
     for (List<SegmentName> run : segments.mergeable()) {
       List<SegmentName> sources = new ArrayList<>();
       ByteArrayOutputStream content = new ByteArrayOutputStream();
@@ -36,8 +42,11 @@ public final class Merger {
 
   private static void replace(Archive archive, List<SegmentName> sources, byte[] content) {
     if (sources.size() > 1) {
-      archive.write(SegmentName.merging(sources).toString(), content);
-      delete(archive, sources);
+      String merged = SegmentName.merging(sources).toString();
+      archive.write(merged, content);
+      if (archive.check(merged)) {
+        delete(archive, sources);
+      }
     }
   }
 

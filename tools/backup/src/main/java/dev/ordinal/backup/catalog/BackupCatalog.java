@@ -1,6 +1,7 @@
 package dev.ordinal.backup.catalog;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a backup contains, according to the names of its objects and its head. */
+/** What a backup can restore, according to its names, its head and its known defects. */
 public final class BackupCatalog {
   /**
    * The piece that names the process that follows into the backup. It is written after the head.
@@ -18,6 +19,7 @@ public final class BackupCatalog {
 
   private final SortedMap<String, Long> sizes;
   private final SortedMap<BaseName, List<String>> pieces = new TreeMap<>();
+  private final SortedMap<String, String> defects;
   private final Segments segments;
   private final @Nullable JournalHead head;
   private final List<Chain> chains;
@@ -25,18 +27,30 @@ public final class BackupCatalog {
   /**
    * @param sizes the stored bytes of each object, by name
    * @param head as it was before the objects were listed; null if there is none
+   * @param defects what is wrong, by the name of a piece or of a base
    */
-  public BackupCatalog(Map<String, Long> sizes, @Nullable JournalHead head) {
+  public BackupCatalog(
+      Map<String, Long> sizes, @Nullable JournalHead head, Map<String, String> defects) {
     this.sizes = new TreeMap<>(sizes);
-    this.segments = new Segments(this.sizes);
+    this.defects = new TreeMap<>(defects);
+    this.segments = new Segments(this.sizes, defects);
     this.head = head;
     for (String name : this.sizes.keySet()) {
       BaseName.ofPiece(name)
           .ifPresent(base -> pieces.computeIfAbsent(base, _ -> new ArrayList<>()).add(name));
     }
-    List<BaseName> bases = pieces.keySet().stream().filter(base -> !isUnfinished(base)).toList();
+    List<BaseName> bases = bases();
+    long lastSegment = lastSegment();
     this.chains =
-        bases.stream().map(base -> Chain.of(base, bases, segments.current(), head())).toList();
+        bases.stream()
+            .filter(base -> lossOf(base).isEmpty())
+            .map(base -> Chain.of(base, bases, segments, lastSegment))
+            .toList();
+  }
+
+  /** The same listing with other defects. */
+  public BackupCatalog with(Map<String, String> found) {
+    return new BackupCatalog(sizes, head, found);
   }
 
   private boolean isUnfinished(BaseName base) {
@@ -47,7 +61,23 @@ public final class BackupCatalog {
     return sizes.containsKey(name);
   }
 
-  /** One for each finished base, the oldest first. */
+  /** Whether a piece exists, and has no known defect. */
+  public boolean isIntact(String name) {
+    return has(name) && !defects.containsKey(name);
+  }
+
+  /** The finished bases, whole or not, the oldest first. */
+  public List<BaseName> bases() {
+    return pieces.keySet().stream().filter(base -> !isUnfinished(base)).toList();
+  }
+
+  /** Why a base cannot be restored. It can do without its manifest. */
+  public Optional<String> lossOf(BaseName base) {
+    // The numbered pieces sort between the base's own name and its marker.
+    return defects.subMap(base.toString(), base.marker()).values().stream().findFirst();
+  }
+
+  /** One for each base that can be restored, the oldest first. */
   public List<Chain> chains() {
     return chains;
   }
@@ -72,40 +102,92 @@ public final class BackupCatalog {
 
   /** Without its head, nothing says where a journal ends. */
   public Optional<String> missingHead() {
-    return head == null && (has(FOLLOWER) || !segments.current().isEmpty())
-        ? Optional.of(JournalHead.NAME + " is missing, so the end of the journal is unknown")
-        : Optional.empty();
+    if (head != null || (!has(FOLLOWER) && segments.all().isEmpty())) {
+      return Optional.empty();
+    }
+    String missing = JournalHead.NAME + " is missing, so the end of the journal is unknown";
+    return Optional.of(defects.getOrDefault(JournalHead.NAME, missing));
   }
 
   /** The highest order ID that the backup is known to have reached. */
   public long lastOrder() {
-    return Stream.of(
-            Stream.of(head().order()),
-            chains.stream().map(chain -> chain.base().order()),
-            segments.current().stream().map(SegmentName::lastOrder))
-        .flatMap(orders -> orders)
-        .reduce(0L, Math::max);
+    return bases().stream().map(BaseName::order).reduce(journalEnd().order(), Math::max);
+  }
+
+  /** How far the journal was written. The head may be lost, or one segment behind after a crash. */
+  public JournalHead journalEnd() {
+    long order =
+        segments.all().stream().map(SegmentName::lastOrder).reduce(head().order(), Math::max);
+    return new JournalHead(lastSegment(), order, head().timeMillis());
   }
 
   /** The highest number that a segment has had. */
-  public long lastSegment() {
-    return segments.current().stream().map(SegmentName::last).reduce(head().segment(), Math::max);
+  private long lastSegment() {
+    return Stream.concat(
+            segments.all().stream().map(SegmentName::last),
+            pieces.keySet().stream().map(base -> base.firstSegment() - 1))
+        .reduce(head().segment(), Math::max);
   }
 
-  /** The chain of the newest base at or before {@code order}. It may end before that order ID. */
+  /**
+   * Where a follower can go on, so that its changes can be restored: at the end of the journal, or
+   * else at a later base. It is empty if a new base is needed.
+   *
+   * @param orderMin the store cannot send the changes after a lower order ID
+   */
+  public Optional<JournalHead> resumption(long orderMin) {
+    JournalHead end = journalEnd();
+    List<BaseName> open =
+        chains.stream()
+            .filter(chain -> chain.gap().isEmpty() && chain.lastOrder() >= end.order())
+            .map(Chain::base)
+            .toList();
+    if (end.order() >= orderMin && open.stream().anyMatch(base -> base.order() <= end.order())) {
+      return Optional.of(end);
+    }
+    return open.reversed().stream()
+        .filter(base -> base.order() >= orderMin)
+        .findFirst()
+        .map(base -> new JournalHead(end.segment(), base.order(), base.timeMillis()));
+  }
+
+  /** The chain that leads furthest from a base at or before {@code order}; the newest of equals. */
   public Optional<Chain> chainAt(long order) {
-    return chains.reversed().stream().filter(chain -> chain.base().order() <= order).findFirst();
+    return chains.stream()
+        .filter(chain -> chain.base().order() <= order)
+        .max(
+            Comparator.comparingLong(Chain::lastOrder)
+                .thenComparing(chain -> chain.gap().isEmpty())
+                .thenComparing(Chain::base));
   }
 
-  /** What is missing, as far as names show it. Only a manifest knows the pieces of its base. */
+  /** The problems that may cost moments. */
+  public List<String> losses() {
+    List<String> losses = new ArrayList<>();
+    missingHead().ifPresent(losses::add);
+    bases().forEach(base -> lossOf(base).ifPresent(losses::add));
+    chains.forEach(chain -> chain.gap().ifPresent(losses::add));
+    long last = lastOrder();
+    if (losses.isEmpty()
+        && last > 0
+        && chains.stream().allMatch(chain -> chain.lastOrder() < last)) {
+      losses.add(BaseName.FOLDER + "* is missing: no base leads to the end of the journal");
+    }
+    return losses;
+  }
+
+  /** All that is missing or known to be damaged. */
   public List<String> problems() {
     Stream<String> manifests =
-        chains.stream()
-            .map(chain -> chain.base().manifest())
+        bases().stream()
+            .map(BaseName::manifest)
             .filter(name -> !has(name))
             .map(name -> name + " is missing");
-    Stream<String> gaps = chains.stream().flatMap(chain -> chain.gap().stream());
-    return Stream.of(missingHead().stream(), manifests, gaps)
+    Stream<String> others =
+        defects.entrySet().stream()
+            .filter(defect -> SegmentName.of(defect.getKey()).isEmpty())
+            .map(Map.Entry::getValue);
+    return Stream.of(losses().stream(), segments.damage(), manifests, others)
         .flatMap(problems -> problems)
         .distinct()
         .toList();
@@ -115,13 +197,11 @@ public final class BackupCatalog {
   public List<Restorable> restorable() {
     List<Restorable> ranges = new ArrayList<>();
     for (Chain chain : chains) {
-      if (has(chain.base().manifest())) {
-        Restorable range =
-            new Restorable(
-                chain.base().order(), chain.base().timeMillis(), chain.lastOrder(), endOf(chain));
-        boolean continues = !ranges.isEmpty() && ranges.getLast().lastOrder >= range.firstOrder;
-        ranges.add(continues ? ranges.removeLast().through(range) : range);
-      }
+      Restorable range =
+          new Restorable(
+              chain.base().order(), chain.base().timeMillis(), chain.lastOrder(), endOf(chain));
+      boolean continues = !ranges.isEmpty() && ranges.getLast().lastOrder >= range.firstOrder;
+      ranges.add(continues ? ranges.removeLast().through(range) : range);
     }
     return ranges;
   }

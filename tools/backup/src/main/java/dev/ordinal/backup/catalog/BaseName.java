@@ -18,7 +18,8 @@ public record BaseName(long order, long timeMillis, long firstSegment, int nonce
   public static final String FOLDER = "bases/";
 
   private static final Pattern PIECE =
-      Pattern.compile(FOLDER + "(0\\d{18})-(\\d{13})-(\\d{10})-([0-9a-f]{8})/[0-9a-z]+");
+      Pattern.compile(
+          FOLDER + "(\\d{19})-(\\d{13})-(\\d{10})-([0-9a-f]{8})/(\\d{8}|manifest|incomplete)");
 
   private static final Comparator<BaseName> OLDEST_FIRST =
       Comparator.comparingLong(BaseName::order)
@@ -29,7 +30,7 @@ public record BaseName(long order, long timeMillis, long firstSegment, int nonce
   /** The base that the object {@code name} belongs to. */
   public static Optional<BaseName> ofPiece(String name) {
     Matcher parts = PIECE.matcher(name);
-    return parts.matches()
+    return parts.matches() && isOrder(parts.group(1))
         ? Optional.of(
             new BaseName(
                 Long.parseLong(parts.group(1)),
@@ -39,11 +40,16 @@ public record BaseName(long order, long timeMillis, long firstSegment, int nonce
         : Optional.empty();
   }
 
+  /** Whether 19 digits are within the range of order IDs. */
+  static boolean isOrder(String digits) {
+    return Long.parseUnsignedLong(digits) >= 0;
+  }
+
   public String piece(long index) {
     return String.format(Locale.ROOT, "%s/%08d", this, index);
   }
 
-  /** Written last: the base is complete if this exists. */
+  /** Written last: the base was completed if this exists. */
   public String manifest() {
     return this + "/manifest";
   }

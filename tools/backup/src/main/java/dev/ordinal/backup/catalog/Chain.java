@@ -15,16 +15,16 @@ import java.util.Optional;
 public record Chain(
     BaseName base, List<SegmentName> segments, long lastOrder, Optional<String> gap) {
 
-  static Chain of(BaseName base, List<BaseName> bases, List<SegmentName> all, JournalHead head) {
+  static Chain of(BaseName base, List<BaseName> bases, Segments all, long lastSegment) {
     List<SegmentName> segments = new ArrayList<>();
     long order = base.order();
     long number = base.firstSegment() - 1;
-    for (SegmentName next : all) {
+    for (SegmentName next : all.current()) {
       if (base.replaces(next)) {
         continue;
       }
       if (next.first() > number + 1) {
-        return new Chain(base, segments, order, missing(number + 1, next.first() - 1, order));
+        return new Chain(base, segments, order, all.loss(number + 1, next.first() - 1, order));
       }
       if (next.afterOrder() > order) {
         return new Chain(base, segments, order, missingBase(bases, order, next));
@@ -39,16 +39,7 @@ public record Chain(
         base,
         segments,
         order,
-        number < head.segment() ? missing(number + 1, head.segment(), order) : Optional.empty());
-  }
-
-  private static Optional<String> missing(long first, long last, long order) {
-    String names =
-        first == last
-            ? String.format(Locale.ROOT, "%s%010d-*", SegmentName.FOLDER, first)
-            : String.format(Locale.ROOT, "%s%010d-* to %010d-*", SegmentName.FOLDER, first, last);
-    return Optional.of(
-        String.format(Locale.ROOT, "%s is missing, with changes after order ID %,d", names, order));
+        number < lastSegment ? all.loss(number + 1, lastSegment, order) : Optional.empty());
   }
 
   /** A follower that has lost its place goes on from a new base, and that is no damage. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public record Expired(
     Optional<BaseName> oldestKept, List<BaseName> bases, List<SegmentName> segments) {
 
-  /** Keeps every moment from {@code keptMillis} on, and so always the newest base. */
+  /** Keeps every moment from {@code keptMillis} on, and so always the newest whole base. */
   public static Expired before(long keptMillis, BackupCatalog catalog) {
     List<BaseName> all = catalog.chains().stream().map(Chain::base).toList();
     // A later base with an earlier time comes from a clock that was wrong, and proves nothing.
@@ -20,14 +20,21 @@ public record Expired(
     if (oldest < 0) {
       return new Expired(Optional.empty(), List.of(), List.of());
     }
+    // After a loss, an older base may lead further than a newer one.
+    long reach =
+        catalog.chains().stream().limit(oldest + 1L).map(Chain::lastOrder).reduce(0L, Math::max);
+    while (catalog.chains().get(oldest).lastOrder() < reach) {
+      oldest--;
+    }
     BaseName kept = all.get(oldest);
     List<BaseName> staying =
         Stream.concat(all.subList(oldest, all.size()).stream(), catalog.unfinished().stream())
             .toList();
     List<SegmentName> segments =
-        Stream.concat(catalog.segments().replaced().stream(), catalog.segments().current().stream())
+        catalog.segments().all().stream()
             .filter(segment -> staying.stream().allMatch(base -> base.replaces(segment)))
             .toList();
-    return new Expired(Optional.of(kept), all.subList(0, oldest), segments);
+    List<BaseName> older = catalog.bases().stream().takeWhile(base -> !base.equals(kept)).toList();
+    return new Expired(Optional.of(kept), older, segments);
   }
 }

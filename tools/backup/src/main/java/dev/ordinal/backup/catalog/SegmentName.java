@@ -21,11 +21,11 @@ public record SegmentName(
   public static final String FOLDER = "journal/";
 
   private static final Pattern NAME =
-      Pattern.compile(FOLDER + "(\\d{10})-(\\d{10})-(0\\d{18})-(0\\d{18})-(\\d{13})");
+      Pattern.compile(FOLDER + "(\\d{10})-(\\d{10})-(\\d{19})-(\\d{19})-(\\d{13})");
 
   public static Optional<SegmentName> of(String name) {
     Matcher parts = NAME.matcher(name);
-    return parts.matches()
+    return parts.matches() && BaseName.isOrder(parts.group(3)) && BaseName.isOrder(parts.group(4))
         ? Optional.of(
             new SegmentName(
                 Long.parseLong(parts.group(1)),

@@ -4,6 +4,7 @@ import dev.ordinal.backup.error.BackupException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Stores whole objects by name. Names are relative paths with {@code /} as separator. All methods
@@ -17,7 +18,15 @@ public interface Destination extends AutoCloseable {
   String DRAFTS = "drafts/";
 
   /** One line of a listing. */
-  record StoredObject(String name, long bytes, Instant modified) {}
+  record StoredObject(String name, long bytes, Instant modified) {
+    private static final Pattern DRAFT =
+        Pattern.compile(DRAFTS + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    /** Whether it is an unfinished write. Its folder may have other people's files too. */
+    public boolean isDraft() {
+      return DRAFT.matcher(name).matches();
+    }
+  }
 
   /** Writes or replaces an object, atomically. It is durable when this returns. */
   void put(String name, byte[] content);

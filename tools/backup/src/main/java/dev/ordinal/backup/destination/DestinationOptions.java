@@ -44,8 +44,11 @@ public class DestinationOptions {
       return new S3Destination(
           address, endpoint(address), region(), S3Credentials.of(credentials, role));
     }
-    if (address.isEmpty() || address.contains("://")) {
-      throw Kind.INVALID.of("'%s' is neither a folder nor s3://BUCKET/PREFIX", address);
+    if (address.isBlank() || LocalPaths.looksRemote(address)) {
+      throw Kind.INVALID.of(
+          "'%s' is neither a folder nor s3://BUCKET/PREFIX; mount the disk of another machine"
+              + " first, and begin the path of a folder with / or ./",
+          address);
     }
     if (isS3Given()) {
       throw Kind.INVALID.of(

@@ -4,6 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.ordinal.backup.catalog.BaseName;
+import dev.ordinal.backup.catalog.SegmentName;
+import dev.ordinal.backup.destination.Destination.StoredObject;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.terminal.Complaint;
@@ -17,19 +20,25 @@ import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A folder. Each file is written as a draft, synced, and then renamed. Only the owner can read the
@@ -46,6 +55,9 @@ public final class FolderDestination implements Destination {
   private static final String LOST_AND_FOUND = "lost+found";
 
   private final Path root;
+
+  /** The file system of the last write. */
+  private volatile @Nullable Object device;
 
   public FolderDestination(Path root) {
     this.root = root;
@@ -85,10 +97,13 @@ public final class FolderDestination implements Destination {
     Path file = root.resolve(name).toAbsolutePath();
     Path draft = root.resolve(DRAFTS + UUID.randomUUID()).toAbsolutePath();
     try {
+      requireMounted();
       createFolderOf(draft);
+      device = deviceOf(root);
       createFolderOf(file);
       try {
         writeSynced(draft, content);
+        inheritOwner(draft);
         publication.publish(draft, file);
       } finally {
         Files.deleteIfExists(draft);
@@ -96,6 +111,37 @@ public final class FolderDestination implements Destination {
       syncFolderOf(file);
     } catch (IOException e) {
       throw failure("write", name, e);
+    }
+  }
+
+  /** A mount point without its volume looks like an empty folder, on the machine's own disk. */
+  private void requireMounted() throws IOException {
+    Object known = device;
+    if (known != null && !Files.exists(root.resolve(DRAFTS)) && !known.equals(deviceOf(root))) {
+      throw new IOException("its volume is gone; mount it, or restart the backup for a new volume");
+    }
+  }
+
+  private static Object deviceOf(Path path) throws IOException {
+    Path parent = path.toAbsolutePath().getParent();
+    return parent == null || Files.exists(path)
+        ? Files.getAttribute(path, "unix:dev")
+        : deviceOf(parent);
+  }
+
+  /** What root saves into the backup of a service must stay readable for that service. */
+  private void inheritOwner(Path made) throws IOException {
+    Path drafts = root.resolve(DRAFTS).toAbsolutePath();
+    UserPrincipal owner =
+        Files.getOwner(made.equals(drafts) || !Files.exists(drafts) ? root : drafts);
+    FileOwnerAttributeView view =
+        Files.getFileAttributeView(made, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (!view.getOwner().equals(owner)) {
+        view.setOwner(owner);
+      }
+    } catch (FileSystemException _) {
+      // Only root can give files away. Others write here by a right that the owner has granted.
     }
   }
 
@@ -115,6 +161,9 @@ public final class FolderDestination implements Destination {
     if (folder != null && !Files.isDirectory(folder)) {
       createFolderOf(folder);
       Files.createDirectories(folder);
+      if (Files.isDirectory(root)) {
+        inheritOwner(folder);
+      }
       syncFolderOf(folder);
     }
   }
@@ -131,20 +180,32 @@ public final class FolderDestination implements Destination {
     try {
       long bytes = Files.size(file);
       if (bytes > OBJECT_BYTES_MAX) {
-        throw Kind.DAMAGED.of("%s has %,d bytes, more than any piece of a backup", file, bytes);
+        throw Kind.DAMAGED.of(
+            "%s has %,d bytes, more than any piece of a backup", addressOf(name), bytes);
       }
       return Optional.of(Files.readAllBytes(file));
     } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
-      throw failure("read", name, e);
+      throw isOfFileAlone(file, e)
+          ? Kind.DAMAGED.of("%s cannot be read: %s", addressOf(name), Complaint.words(e))
+          : failure("read", name, e);
     }
+  }
+
+  /** A bad block or a wrong owner costs one piece. Retries would never get past it. */
+  private boolean isOfFileAlone(Path file, IOException failure) {
+    boolean isBadBlock = failure.getClass() == IOException.class;
+    boolean isDenied =
+        failure instanceof AccessDeniedException && Files.isWritable(root.resolve(DRAFTS));
+    return (isBadBlock || isDenied) && Files.exists(file);
   }
 
   @Override
   public List<StoredObject> list(String folder) {
     Listing listing = new Listing();
     try {
+      requireMounted();
       Files.walkFileTree(
           root.resolve(folder), Set.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, listing);
     } catch (IOException e) {
@@ -173,7 +234,15 @@ public final class FolderDestination implements Destination {
       if (failure instanceof NoSuchFileException || file.endsWith(LOST_AND_FOUND)) {
         return FileVisitResult.CONTINUE;
       }
-      throw failure;
+      if (Stream.of(BaseName.FOLDER, SegmentName.FOLDER)
+              .map(root::resolve)
+              .anyMatch(file::startsWith)
+          || file.equals(root)) {
+        throw failure;
+      }
+      // Somebody else's folder need not be readable.
+      objects.add(new StoredObject(root.relativize(file).toString(), 0, Instant.EPOCH));
+      return FileVisitResult.CONTINUE;
     }
   }
 
@@ -185,7 +254,7 @@ public final class FolderDestination implements Destination {
         // Pruning relies on the order of its deletions.
         syncFolderOf(file.toAbsolutePath());
       }
-      if (Path.of(name).getNameCount() == DEPTH_MAX) {
+      if (Path.of(name).getNameCount() == DEPTH_MAX && !Files.isSymbolicLink(file.getParent())) {
         Files.deleteIfExists(file.getParent());
       }
     } catch (DirectoryNotEmptyException | NoSuchFileException _) {

@@ -1,5 +1,6 @@
 package dev.ordinal.backup.destination;
 
+import dev.ordinal.backup.destination.Destination.StoredObject;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import java.io.ByteArrayInputStream;
@@ -12,13 +13,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.RetryableException;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -99,7 +100,7 @@ final class S3Destination implements Destination {
   public void put(String name, byte[] content) {
     try {
       client.putObject(upload(name, content).build(), body(content));
-    } catch (SdkException e) {
+    } catch (RuntimeException e) {
       throw failure("write", name, e);
     }
   }
@@ -108,7 +109,7 @@ final class S3Destination implements Destination {
   public void putIfAbsent(String name, byte[] content) {
     try {
       client.putObject(upload(name, content).ifNoneMatch("*").build(), body(content));
-    } catch (SdkException e) {
+    } catch (RuntimeException e) {
       int status = e instanceof S3Exception answer ? answer.statusCode() : 0;
       if (status != PRECONDITION_FAILED && status != NOT_IMPLEMENTED) {
         throw failure("write", name, e);
@@ -142,7 +143,7 @@ final class S3Destination implements Destination {
       return Optional.of(content);
     } catch (NoSuchKeyException _) {
       return Optional.empty();
-    } catch (SdkException e) {
+    } catch (RuntimeException e) {
       throw failure("read", name, e);
     }
   }
@@ -175,7 +176,7 @@ final class S3Destination implements Destination {
                   object.key().substring(prefix.length()), object.size(), object.lastModified()))
           .sorted(Comparator.comparing(StoredObject::name))
           .toList();
-    } catch (SdkException e) {
+    } catch (RuntimeException e) {
       throw failure("list", folder, e);
     }
   }
@@ -186,14 +187,19 @@ final class S3Destination implements Destination {
       client.deleteObject(delete -> delete.bucket(bucket).key(prefix + name));
     } catch (NoSuchKeyException _) {
       // Amazon reports success here, and other servers do not.
-    } catch (SdkException e) {
+    } catch (RuntimeException e) {
       throw failure("delete", name, e);
     }
   }
 
-  private BackupException failure(String action, String name, SdkException cause) {
+  /** The SDK also throws plain exceptions, for example at an answer that it cannot parse. */
+  private BackupException failure(String action, String name, RuntimeException cause) {
     String failed = "cannot %s %s at %s: ".formatted(action, addressOf(name), endpoint);
     return switch (cause) {
+      case BackupException own -> own;
+      case S3Exception answer when hasExpired(answer) ->
+          new BackupException(
+              Kind.UNAVAILABLE, failed + reason(answer) + "; renew the credentials", cause);
       case NoSuchBucketException _ ->
           new BackupException(
               Kind.INVALID, failed + "there is no bucket " + bucket + "; create it first", cause);
@@ -209,6 +215,11 @@ final class S3Destination implements Destination {
               cause);
       default -> new BackupException(Kind.UNAVAILABLE, failed + cause.getMessage(), cause);
     };
+  }
+
+  private static boolean hasExpired(S3Exception answer) {
+    return Set.of("ExpiredToken", "TokenRefreshRequired")
+        .contains(String.valueOf(answer.awsErrorDetails().errorCode()));
   }
 
   private static boolean isRequestWrong(S3Exception answer) {

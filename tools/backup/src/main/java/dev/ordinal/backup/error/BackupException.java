@@ -1,13 +1,17 @@
 package dev.ordinal.backup.error;
 
 import dev.ordinal.terminal.ExpectedFailure;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An expected failure. Its message names what failed, and says what to do. */
 public final class BackupException extends RuntimeException implements ExpectedFailure {
   /** What went wrong. The exit codes are those of all verbs. */
   public enum Kind {
-    /** The destination belongs to another store or process, or denies access. */
+    /** The destination belongs to another store or process. Only this ends a follower. */
+    CONFLICT(1),
+    /** Access is denied. */
     REFUSED(1),
     /** An argument is wrong, such as the key or the destination. */
     INVALID(2),
@@ -40,6 +44,22 @@ public final class BackupException extends RuntimeException implements ExpectedF
   public BackupException(Kind kind, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.kind = kind;
+  }
+
+  /** The result of {@code reading}; empty if it meets a damaged or missing piece. */
+  public static <T> Optional<T> unlessDamaged(Supplier<T> reading) {
+    try {
+      return Optional.of(reading.get());
+    } catch (BackupException e) {
+      e.throwUnlessDamage();
+      return Optional.empty();
+    }
+  }
+
+  public void throwUnlessDamage() {
+    if (kind != Kind.DAMAGED) {
+      throw this;
+    }
   }
 
   public Kind kind() {

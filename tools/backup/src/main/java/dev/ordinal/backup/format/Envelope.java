@@ -67,6 +67,12 @@ public final class Envelope {
     return new Envelope(header.backup(), key);
   }
 
+  /** Whether {@code piece} is intact, and belongs to another backup. */
+  public boolean isOfAnother(byte[] piece, String address) {
+    return BackupException.unlessDamaged(() -> !Header.of(piece, address).backup().equals(backup))
+        .orElse(false);
+  }
+
   public UUID backup() {
     return backup;
   }
@@ -121,6 +127,15 @@ public final class Envelope {
    */
   public byte[] open(String name, byte[] piece, String address) {
     Header header = Header.of(piece, address);
+    return decompress(body(name, piece, header, address), header.contentBytes(), address);
+  }
+
+  /** Throws as {@link #open} does, without the cost of decompressing. */
+  public void check(String name, byte[] piece, String address) {
+    var _ = body(name, piece, Header.of(piece, address), address);
+  }
+
+  private ByteBuffer body(String name, byte[] piece, Header header, String address) {
     if (!header.backup().equals(backup)) {
       throw damaged(address, "it belongs to another backup, " + header.backup());
     }
@@ -130,11 +145,9 @@ public final class Envelope {
     if (header.isEncrypted() != isEncrypted()) {
       throw damaged(address, "it is not encrypted as the rest of the backup is");
     }
-    ByteBuffer body =
-        key == null
-            ? ByteBuffer.wrap(piece, header.bytes(), header.bodyBytes(piece))
-            : ByteBuffer.wrap(decrypt(piece, header, key, damaged(address, "it was altered")));
-    return decompress(body, header.contentBytes(), address);
+    return key == null
+        ? ByteBuffer.wrap(piece, header.bytes(), header.bodyBytes(piece))
+        : ByteBuffer.wrap(decrypt(piece, header, key, damaged(address, "it was altered")));
   }
 
   private static byte[] decrypt(

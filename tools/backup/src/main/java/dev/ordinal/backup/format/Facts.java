@@ -2,6 +2,7 @@ package dev.ordinal.backup.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,10 @@ public final class Facts {
             .map(fact -> fact.getKey() + "=" + fact.getValue() + "\n")
             .collect(Collectors.joining())
             .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  public Set<String> names() {
+    return Set.copyOf(values.keySet());
   }
 
   public long get(String name) {

@@ -27,6 +27,7 @@ public final class FollowMetrics implements AutoCloseable {
   private volatile JournalHead head = JournalHead.NONE;
   private volatile long objects;
   private volatile long bytes;
+  private volatile int problems;
   private @Nullable HttpListener server;
 
   public FollowMetrics() {
@@ -35,8 +36,9 @@ public final class FollowMetrics implements AutoCloseable {
         "complete.timestamp.seconds",
         "The backup has every commit that was acknowledged before this time",
         () -> head.timeMillis() / 1000.0);
-    gauge("objects", "Objects at the destination, counted hourly", () -> objects);
+    gauge("objects", "Objects at the destination", () -> objects);
     gauge("size.bytes", "Their size", () -> bytes);
+    gauge("problems", "Lost and damaged pieces at the destination", () -> problems);
   }
 
   private Counter counter(String name, String description) {
@@ -66,7 +68,8 @@ public final class FollowMetrics implements AutoCloseable {
     head = durable;
   }
 
-  public void measured(long objects, long bytes) {
+  public void measured(long objects, long bytes, int problems) {
+    this.problems = problems;
     this.objects = objects;
     this.bytes = bytes;
   }

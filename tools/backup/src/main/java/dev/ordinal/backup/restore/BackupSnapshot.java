@@ -3,6 +3,7 @@ package dev.ordinal.backup.restore;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -47,7 +48,7 @@ public final class BackupSnapshot implements AutoCloseable {
   /** The same for a backup that is open. */
   public static BackupSnapshot open(
       Archive archive, MomentArgument moment, Consumer<String> progress) {
-    MomentFinder finder = new MomentFinder(archive, archive.catalog());
+    MomentFinder finder = new MomentFinder(archive, new Inspector(archive).inspect());
     RestorePoint point = finder.find(moment, Long.MAX_VALUE);
     Optional<Instant> time =
         finder

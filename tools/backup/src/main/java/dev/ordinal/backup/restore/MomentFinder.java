@@ -8,9 +8,6 @@ import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
-import dev.ordinal.backup.format.Frames;
-import dev.ordinal.proto.backup.v1.Change;
-import dev.ordinal.proto.backup.v1.ChangeList;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Instant;
@@ -90,9 +87,7 @@ public final class MomentFinder {
       var _ = reader.batchesOf(segment);
       return Optional.empty();
     } catch (BackupException e) {
-      if (e.kind() != Kind.DAMAGED) {
-        throw e;
-      }
+      e.throwUnlessDamage();
       return Optional.of(segment + " is damaged");
     }
   }
@@ -142,7 +137,7 @@ public final class MomentFinder {
             .filter(
                 i -> i == first || timed.get(i).latestMillis() < timed.get(i - 1).latestMillis())
             .mapToObj(timed::get)
-            .flatMap(this::records)
+            .flatMap(reader::recordsOf)
             .filter(record -> record.getTimeMillis() > 0 && record.getTimeMillis() <= millis)
             .map(Record::getOrder);
     return first == 0 ? within : Stream.concat(Stream.of(timed.get(first - 1).lastOrder()), within);
@@ -158,23 +153,14 @@ public final class MomentFinder {
         .filter(segment -> segment.afterOrder() < order && order <= segment.lastOrder())
         .filter(segment -> damageOf(segment).isEmpty())
         .findFirst()
-        .flatMap(segment -> records(segment).filter(each -> each.getOrder() == order).findFirst());
-  }
-
-  private Stream<Record> records(SegmentName segment) {
-    String address = archive.addressOf(segment);
-    return reader.batchesOf(segment).stream()
-        .map(batch -> batch.getChanges().asReadOnlyByteBuffer())
-        .map(changes -> Frames.message(changes, ChangeList.parser(), address))
-        .flatMap(changes -> changes.getChangesList().stream())
-        .filter(Change::hasRecord)
-        .map(Change::getRecord);
+        .flatMap(segment ->
+            reader.recordsOf(segment).filter(each -> each.getOrder() == order).findFirst());
   }
 
   private BackupException outOfRange(String moment, long baseMax) {
-    if (!catalog.problems().isEmpty()) {
+    if (!catalog.losses().isEmpty()) {
       return Kind.DAMAGED.of(
-          "cannot restore %s: %s", moment, archive.addressOf(catalog.problems().getFirst()));
+          "cannot restore %s: %s", moment, archive.addressOf(catalog.losses().getFirst()));
     }
     if (catalog.chains().isEmpty()) {
       return Kind.OUT_OF_RANGE.of("%s has no complete base yet", archive);

@@ -3,6 +3,7 @@ package dev.ordinal.backup.restore;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.SegmentName;
+import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.server.backup.BackupRefused;
@@ -21,6 +22,11 @@ public record RestorePoint(Chain chain, long order) {
       reader.readChanges(
           segments(), batch -> batch.getLastOrder() < chain.base().order() || sink.add(batch));
       return end.get();
+    } catch (BackupException e) {
+      throw e.kind() == Kind.DAMAGED && reader.isPruned(chain.base())
+          ? Kind.OUT_OF_RANGE.of(
+              "%s was pruned while it was read; see 'ordinal backup list'", chain.base())
+          : e;
     } catch (BackupRefused e) {
       throw Kind.DAMAGED.of(
           "cannot restore order ID %,d from %s: %s", order, chain.base(), e.getMessage());

@@ -2,6 +2,7 @@ package dev.ordinal.backup.restore;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.catalog.Chain;
@@ -15,6 +16,7 @@ import dev.ordinal.proto.backup.v1.StateDigest;
 import dev.ordinal.server.backup.BackupSink;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Restores a backup in a scratch folder, and compares digests. Each base must give the digest that
@@ -31,13 +34,16 @@ import java.util.function.Consumer;
  * checks the chain of digests through every transaction.
  */
 public final class Verifier {
+  private static final int LISTINGS_MAX = 3;
+
   private final Archive archive;
-  private final BackupCatalog catalog;
   private final Path scratchParent;
   private final ChainReader reader;
   private final Consumer<Verified> results;
 
   private final Set<String> problems = new LinkedHashSet<>();
+  private final Set<BaseName> basesRead = new HashSet<>();
+  private final Set<BaseName> pruned = new HashSet<>();
   private final Set<SegmentName> segmentsRead = new HashSet<>();
 
   /** What the store computed for each base that was read, by order ID. */
@@ -54,7 +60,6 @@ public final class Verifier {
   public Verifier(
       Archive archive, Path scratchParent, Consumer<String> progress, Consumer<Verified> results) {
     this.archive = archive;
-    this.catalog = archive.catalog();
     this.scratchParent = scratchParent;
     this.reader = new ChainReader(archive, progress);
     this.results = results;
@@ -62,13 +67,18 @@ public final class Verifier {
 
   /** Verifies every piece, and returns what is wrong. */
   public List<String> verifyAll() throws InterruptedException {
+    BackupCatalog catalog = verifyUnpruned(BackupCatalog::chains);
     catalog.problems().forEach(problem -> problems.add(archive.addressOf(problem)));
-    verify(chains());
     for (String name : catalog.names()) {
       boolean isRead =
-          BaseName.ofPiece(name).filter(base -> !name.equals(base.marker())).isPresent()
+          BaseName.ofPiece(name)
+                  .filter(base -> basesRead.contains(base) && !name.equals(base.marker()))
+                  .isPresent()
               || SegmentName.of(name).filter(segmentsRead::contains).isPresent();
-      if (!isRead && Archive.isPiece(name) && problems.stream().noneMatch(p -> p.contains(name))) {
+      String address = archive.addressOf(name);
+      if (!isRead
+          && Archive.isPiece(name)
+          && problems.stream().noneMatch(p -> p.contains(address))) {
         attempt(() -> archive.find(name));
       }
     }
@@ -77,17 +87,32 @@ public final class Verifier {
 
   /** Verifies the newest base and the journal after it, and returns what is wrong. */
   public List<String> verifyLatest() throws InterruptedException {
-    Chain newest = chains().getLast();
-    newest.gap().or(catalog::missingHead).map(archive::addressOf).ifPresent(problems::add);
-    verify(List.of(newest));
+    BackupCatalog catalog = verifyUnpruned(all -> all.chainAt(Long.MAX_VALUE).stream().toList());
+    List<String> losses = new ArrayList<>();
+    catalog.missingHead().ifPresent(losses::add);
+    catalog.lossOf(catalog.bases().getLast()).ifPresent(losses::add);
+    if (catalog.resumption(0).isEmpty()) {
+      losses.addAll(catalog.losses());
+    }
+    losses.forEach(loss -> problems.add(archive.addressOf(loss)));
     return List.copyOf(problems);
   }
 
-  private List<Chain> chains() {
-    if (catalog.chains().isEmpty()) {
-      throw Kind.DAMAGED.of("%s has no complete base in %s", archive, BaseName.FOLDER);
+  /** Lists again if even the newest base was pruned meanwhile, and returns the last listing. */
+  private BackupCatalog verifyUnpruned(Function<BackupCatalog, List<Chain>> choice)
+      throws InterruptedException {
+    for (int i = 0; i < LISTINGS_MAX; i++) {
+      BackupCatalog catalog = new Inspector(archive).catalog();
+      if (catalog.bases().isEmpty()) {
+        throw Kind.DAMAGED.of("%s has no complete base in %s", archive, BaseName.FOLDER);
+      }
+      List<Chain> chains = choice.apply(catalog);
+      verify(chains);
+      if (chains.isEmpty() || !pruned.contains(chains.getLast().base())) {
+        return catalog;
+      }
     }
-    return catalog.chains();
+    throw Kind.UNAVAILABLE.of("%s is pruned faster than it can be verified; raise --keep", archive);
   }
 
   private void verify(List<Chain> chains) throws InterruptedException {
@@ -110,7 +135,14 @@ public final class Verifier {
     StateDigest found;
     try (Scratch scratch = new Scratch(scratchParent, point.order())) {
       found = point.load(reader, new Observed(base, scratch.state()), scratch.state()::digest);
+    } catch (BackupException e) {
+      if (e.kind() != Kind.OUT_OF_RANGE) {
+        throw e;
+      }
+      pruned.add(base);
+      return;
     }
+    basesRead.add(base);
     // The loader stops at the order ID, so it may not have needed the last of them.
     point.segments().stream()
         .filter(segment -> segment.lastOrder() < point.order())
@@ -149,9 +181,7 @@ public final class Verifier {
     try {
       step.run();
     } catch (BackupException e) {
-      if (e.kind() != Kind.DAMAGED) {
-        throw e;
-      }
+      e.throwUnlessDamage();
       problems.add(String.valueOf(e.getMessage()));
     }
   }

@@ -4,12 +4,14 @@ import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.BaseManifest;
 import dev.ordinal.backup.archive.Pipeline;
 import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.backup.catalog.BackupCatalog;
 import dev.ordinal.backup.catalog.BaseName;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Frames;
 import dev.ordinal.client.BackupCalls;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.proto.backup.v1.BackupEnd;
 import dev.ordinal.proto.backup.v1.BaseHeader;
 import dev.ordinal.proto.backup.v1.BasePart;
 import java.time.Duration;
@@ -33,13 +35,21 @@ public final class BaseSaver {
     this.progress = progress;
   }
 
-  /** Saves a base beside whatever journal the backup has. */
-  public BaseManifest save() throws InterruptedException {
-    long firstSegment = archive.head().map(head -> head.segment() + 1).orElse(1L);
-    String hold = "%s/%08x".formatted(archive.id(), ThreadLocalRandom.current().nextInt());
+  /** Saves a base beside whatever journal the backup has, and replaces lost small pieces. */
+  public BaseManifest save(Consumer<String> warnings) throws InterruptedException {
+    BackupCatalog listing = archive.listing();
+    store.requireContinuing(archive, BackupEnds.read(archive, listing)).ifPresent(warnings);
+    listing.problems().stream().map(archive::addressOf).forEach(warnings);
+    BaseManifest base = fromAnyReplica();
+    archive.repair(archive.listing());
+    return base;
+  }
+
+  private BaseManifest fromAnyReplica() throws InterruptedException {
+    String hold = "%08x".formatted(ThreadLocalRandom.current().nextInt());
     for (int attempt = 1; ; attempt++) {
       try {
-        return attempt(firstSegment, hold);
+        return attempt(hold);
       } catch (OrdinalException e) {
         if (attempt == Retries.REPLICAS_MAX || !Retries.mayPass(e)) {
           throw e;
@@ -52,21 +62,24 @@ public final class BaseSaver {
   /**
    * Tries one replica.
    *
-   * @param firstSegment the number of the next segment of the journal
+   * @param purpose keeps its hold apart from those of other bases that are being saved
    */
-  BaseManifest attempt(long firstSegment, String hold) throws InterruptedException {
-    long held = store.holdNewest(hold, LEASE);
-    BaseManifest base;
-    try (BackupCalls.Replies parts = store.base()) {
-      base = copy(parts, firstSegment, new Hold(hold, held));
+  BaseManifest attempt(String purpose) throws InterruptedException {
+    BackupCatalog listing = archive.listing();
+    BackupEnd end = BackupEnds.read(archive, listing);
+    Hold hold = new Hold(archive.id() + "/" + purpose, end);
+    try (BackupCalls.Replies parts = store.base(end)) {
+      // A replica of version 0.3 does not check the end.
+      if (hold.order < end.getReachedOrder()) {
+        throw Kind.CONFLICT.of(
+            "the store ends at order ID %,d, but %s has reached %,d. It was formatted again or"
+                + " rolled back; restore the backup, or name a new destination",
+            hold.order, archive, end.getReachedOrder());
+      }
+      return copy(parts, listing.journalEnd().segment() + 1, hold);
     } finally {
-      Retries.ifPossible(() -> store.release(hold));
+      Retries.ifPossible(() -> store.release(hold.name));
     }
-    BaseName name = base.name();
-    Retries.ifPossible(() ->
-        store.completed(
-            archive.id().toString(), archive.history(), name.order(), name.timeMillis()));
-    return base;
   }
 
   private BaseManifest copy(BackupCalls.Replies parts, long firstSegment, Hold hold)
@@ -93,13 +106,15 @@ public final class BaseSaver {
         hold.renewIfDue();
       }
       base = pieces.finish(part.getTrailer().getDigest().getRows());
+      base.write(archive);
     } catch (OrdinalException | BackupException e) {
       Retries.ifPossible(() -> Pruning.deleteBase(archive, name));
       throw e;
     }
-    base.write(archive);
     // The manifest overrules the marker, so a destination may refuse deletions.
     Retries.ifPossible(() -> archive.destination().delete(name.marker()));
+    Retries.ifPossible(
+        () -> store.completed(archive, name.order(), name.timeMillis(), BackupEnds.of(header)));
     return base;
   }
 
@@ -111,18 +126,20 @@ public final class BaseSaver {
 
   private final class Hold {
     private final String name;
+    private final BackupEnd end;
     private final long order;
     private long renewedNanos = System.nanoTime();
 
-    Hold(String name, long order) {
+    Hold(String name, BackupEnd end) {
       this.name = name;
-      this.order = order;
+      this.end = end;
+      this.order = store.holdNewest(name, LEASE, end);
     }
 
     void renewIfDue() {
       if (System.nanoTime() - renewedNanos >= RENEWAL.toNanos()) {
         renewedNanos = System.nanoTime();
-        Retries.ifPossible(() -> store.hold(name, order, LEASE));
+        Retries.ifPossible(() -> store.hold(name, order, LEASE, end));
       }
     }
   }

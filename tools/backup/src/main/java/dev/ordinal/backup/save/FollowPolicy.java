@@ -10,4 +10,9 @@ import java.util.Optional;
  * @param keep how much of the past survives the pruning after each base; empty: all
  * @param hold how long the store keeps changes for a backup that makes no progress
  */
-public record FollowPolicy(Duration baseEvery, Optional<Duration> keep, Duration hold) {}
+public record FollowPolicy(
+    Duration baseEvery, Optional<Duration> keep, Duration hold, FollowPace pace) {
+  public FollowPolicy(Duration baseEvery, Optional<Duration> keep, Duration hold) {
+    this(baseEvery, keep, hold, FollowPace.USUAL);
+  }
+}

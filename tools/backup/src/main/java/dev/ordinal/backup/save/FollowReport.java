@@ -16,8 +16,11 @@ public interface FollowReport {
 
   void pruned(Pruning pruning);
 
-  /** What the destination holds. */
-  void measured(long objects, long bytes);
+  /** What the destination holds, and how many problems it has. */
+  void measured(long objects, long bytes, int problems);
+
+  /** A piece is lost or damaged, or the store has no proof. */
+  void warn(String message);
 
   /** Something failed, and will be tried again. */
   void retrying(String message);

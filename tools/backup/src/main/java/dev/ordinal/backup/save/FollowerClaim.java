@@ -2,10 +2,10 @@ package dev.ordinal.backup.save;
 
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.catalog.BackupCatalog;
-import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Facts;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -19,24 +19,24 @@ final class FollowerClaim {
 
   FollowerClaim(Archive archive) {
     this.archive = archive;
-    if (archive.head().isEmpty() && archive.segments().current().isEmpty()) {
-      archive.writeHead(JournalHead.NONE);
+  }
+
+  void take() {
+    if (archive.head().isEmpty()) {
+      archive.writeHead(archive.listing().journalEnd());
     }
     archive.write(BackupCatalog.FOLLOWER, Facts.content(Map.of("id", id)));
   }
 
-  /** Throws if another process has taken over, or if the backup is gone. */
-  void check() {
-    Facts claim =
-        archive
-            .findFacts(BackupCatalog.FOLLOWER)
-            .orElseThrow(() ->
-                Kind.DAMAGED.of(
-                    "%s is missing: the backup was deleted, or its volume is not mounted",
-                    archive.addressOf(BackupCatalog.FOLLOWER)));
-    if (claim.get("id") != id) {
-      throw Kind.REFUSED.of(
+  /** False if the claim is missing or damaged. Throws if another process has taken over. */
+  boolean isHeld() {
+    Optional<Facts> claim = archive.findFacts(BackupCatalog.FOLLOWER);
+    if (claim.isEmpty()) {
+      archive.requireInPlace();
+    } else if (claim.get().get("id") != id) {
+      throw Kind.CONFLICT.of(
           "another process now follows into %s; run one follower for each destination", archive);
     }
+    return claim.isPresent();
   }
 }

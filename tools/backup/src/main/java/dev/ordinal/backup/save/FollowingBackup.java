@@ -1,53 +1,45 @@
 package dev.ordinal.backup.save;
 
 import dev.ordinal.backup.archive.Archive;
-import dev.ordinal.backup.archive.BaseManifest;
-import dev.ordinal.backup.archive.Merger;
 import dev.ordinal.backup.catalog.BackupCatalog;
-import dev.ordinal.backup.catalog.BaseName;
-import dev.ordinal.backup.catalog.Chain;
 import dev.ordinal.backup.catalog.JournalHead;
-import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.client.BackupCalls;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.proto.backup.v1.BackupEnd;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Archives the journal of a store until it is stopped. The caller's thread only copies changes.
- * Other threads move the hold, take bases, merge and prune, so that none of these delays a change.
- * All state is in the backup: a new process resumes where the last one ended.
+ * Other threads move the hold and do the upkeep, so that neither delays a change.
+ *
+ * <p>All state is in the backup. After any failure the follower begins as a new process does: it
+ * lists the backup, has the store prove that it continues it, and resumes or takes a base.
  */
 public final class FollowingBackup {
-  /** A replica sends at least one batch a second. */
+  /** A replica sends at least one batch a second, unless that batch is large. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(3);
-
-  private static final Duration TRACK_INTERVAL = Duration.ofSeconds(5);
-  private static final Duration BASE_CHECK_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration MERGE_INTERVAL = Duration.ofMinutes(5);
-  private static final Duration MEASURE_INTERVAL = Duration.ofHours(1);
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
   private final SourceStore store;
   private final Archive archive;
   private final FollowPolicy policy;
   private final FollowReport report;
   private final FollowerClaim claim;
-  private final SegmentWriter journal;
-  private final Bases bases;
-  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final ArchiveUpkeep upkeep;
 
+  private volatile SegmentWriter journal;
   private volatile @Nullable RuntimeException fatal;
+  private volatile boolean isStopped;
   private volatile boolean isStreaming;
 
-  /** Whether the journal's end can be restored, and the store may still have what follows it. */
-  private boolean canResume;
+  /** Set when a chore has found a loss. It ends the stream, and the reports to the store. */
+  private volatile boolean isInDoubt;
+
+  /** The store cannot send the changes after a lower order ID. */
+  private long resumeOrderMin;
 
   /** The failures since the last batch. */
   private int failures;
@@ -55,10 +47,15 @@ public final class FollowingBackup {
   /** How many replicas could not send the next changes, since the last batch. */
   private int refusals;
 
-  /** Confined to the thread that tracks. */
+  /** The order ID whose loss has been reported, since the last batch; 0 if none. */
+  private long withdrawnOrder;
+
+  private boolean isUnproved;
+
+  /** What the store was last told. Guarded by this. */
   private JournalHead tracked = JournalHead.NONE;
 
-  /** Takes the backup over from any other follower. */
+  /** Writes nothing yet, and throws unless the store continues the backup. */
   public FollowingBackup(
       SourceStore store, Archive archive, FollowPolicy policy, FollowReport report) {
     this.store = store;
@@ -66,108 +63,135 @@ public final class FollowingBackup {
     this.policy = policy;
     this.report = report;
     this.claim = new FollowerClaim(archive);
-    BackupCatalog catalog = archive.catalog();
-    catalog.problems().forEach(problem -> report.gap(archive.addressOf(problem)));
-    measure(catalog);
-    this.journal = new SegmentWriter(archive, endOf(catalog));
-    this.bases = new Bases(store, archive, journal, policy, report);
-    Optional<Chain> intact =
-        catalog.chainAt(Long.MAX_VALUE).filter(chain -> isWhole(chain, catalog));
-    intact.ifPresent(chain -> bases.adopt(chain, catalog));
-    this.canResume = intact.isPresent() && journal.order() > 0;
-  }
-
-  private boolean isWhole(Chain chain, BackupCatalog catalog) {
-    if (chain.gap().isPresent() || !catalog.has(chain.base().manifest())) {
-      return false;
-    }
-    Optional<String> missing = BaseManifest.read(archive, chain.base()).missingIn(catalog);
-    missing.ifPresent(piece -> report.gap(archive.addressOf(piece) + " is missing"));
-    return missing.isEmpty();
-  }
-
-  /** After a crash, the head may be one segment behind. */
-  private static JournalHead endOf(BackupCatalog catalog) {
-    long order =
-        catalog.segments().current().stream()
-            .map(SegmentName::lastOrder)
-            .max(Comparator.naturalOrder())
-            .orElse(0L);
-    JournalHead head = catalog.head();
-    return new JournalHead(catalog.lastSegment(), Math.max(order, head.order()), head.timeMillis());
+    this.upkeep =
+        new ArchiveUpkeep(archive, new BaseSaver(store, archive, report::progress), policy, report);
+    BackupCatalog catalog = upkeep.inspect();
+    this.journal =
+        new SegmentWriter(archive, catalog.journalEnd(), continuedEnd(catalog), policy.pace());
   }
 
   /**
-   * Follows until {@link #stop}, or until a failure that needs an operator.
+   * Takes the backup over from any other follower. Then it follows until {@link #stop}, until the
+   * store refuses, or until another process takes over.
    *
    * @return the last order ID in the backup
    */
   public long run() throws InterruptedException {
-    List<Thread> chores =
-        List.of(
-            every(TRACK_INTERVAL, "track", this::track),
-            every(BASE_CHECK_INTERVAL, "base", this::renewBase),
-            every(MERGE_INTERVAL, "merge", () -> Merger.merge(archive)),
-            every(MEASURE_INTERVAL, "measure", () -> measure(archive.catalog())));
-    try {
-      while (!isStopped()) {
+    takeOver();
+    FollowPace pace = policy.pace();
+    try (FollowChores chores = new FollowChores(pace.retry(), this::failed)) {
+      chores.every(pace::report, "track", this::track);
+      chores.every(upkeep::inspectionInterval, "inspect", this::inspect);
+      chores.every(pace::segment, "base", this::renewBase);
+      // A full destination stops the stream and the bases, and must be pruned all the same.
+      chores.every(pace::report, "prune", upkeep::pruneIfDue);
+      chores.every(pace::merge, "merge", upkeep::merge);
+      while (!isStopped) {
         followOrPause();
-      }
-    } finally {
-      stop();
-      chores.forEach(Thread::interrupt);
-      for (Thread chore : chores) {
-        chore.join();
       }
     }
     RuntimeException failure = fatal;
     if (failure != null) {
       throw failure;
     }
-    if (journal.hasPending()) {
-      journal.flush();
-    }
+    writeLeftover();
     return journal.durable().order();
   }
 
   /** Makes {@link #run} write what it has received, and return. The store keeps the hold. */
   public void stop() {
-    stopped.countDown();
+    isStopped = true;
   }
 
-  private boolean isStopped() {
-    return stopped.getCount() == 0;
+  private void takeOver() throws InterruptedException {
+    try {
+      claim.take();
+    } catch (BackupException _) {
+      // The destination may be full.
+      upkeep.pruneIfDue();
+      claim.take();
+    }
   }
 
   private void followOrPause() throws InterruptedException {
     try {
       // After a failure of the destination, nothing more is received until this has succeeded.
-      if (journal.hasPending()) {
-        journal.flush();
-      }
+      writeLeftover();
+      // This comes before the listing, so that a store that is down causes none.
       archive.requireHistory(store.history());
-      if (!canResume) {
-        restartFromBase();
-      }
+      resume();
       followFromHere();
     } catch (OrdinalException | BackupException e) {
-      if (!Retries.mayPass(e)) {
-        throw e;
+      failed(e);
+      if (!isStopped) {
+        Retries.pause(++failures);
       }
-      report.retrying(describe(e));
-      Retries.pause(++failures);
     }
   }
 
-  /** Continues from a later base of the backup if there is one, or else from a new base. */
-  private void restartFromBase() throws InterruptedException {
-    Optional<BaseName> later = bases.newest().filter(base -> base.order() > journal.order());
-    if (later.isEmpty()) {
-      long _ = store.holdNewest(holdName(), policy.hold());
+  /**
+   * Writes the changes of a stream that has ended, if the backup is as it was. Another saver may
+   * have gone on meanwhile, with a store that has lost them.
+   */
+  private void writeLeftover() {
+    if (journal.hasPending()) {
+      archive.requireInPlace();
+      BackupCatalog catalog = upkeep.catalog();
+      if (catalog.lastOrder() <= journal.end().getReachedOrder()
+          && catalog.resumption(0).isPresent()) {
+        journal.flush();
+      }
     }
-    BaseName base = later.isPresent() ? later.get() : bases.take();
-    journal.skipTo(base.order(), base.timeMillis());
-    canResume = true;
+  }
+
+  private BackupEnd continuedEnd(BackupCatalog catalog) {
+    BackupEnd end = BackupEnds.read(archive, catalog);
+    Optional<String> warning = store.requireContinuing(archive, end);
+    if (!isUnproved) {
+      warning.ifPresent(report::warn);
+    }
+    isUnproved = warning.isPresent();
+    return end;
+  }
+
+  /** Moves the journal to a place that can be restored. That may need a new base. */
+  private void resume() throws InterruptedException {
+    isInDoubt = false;
+    boolean isClaimed = claim.isHeld();
+    BackupCatalog catalog = upkeep.catalog();
+    BackupEnd end = continuedEnd(catalog);
+    if (catalog.resumption(0).isEmpty()) {
+      withdraw(end);
+    }
+    if (!isClaimed) {
+      claim.take();
+      report.warn(archive.addressOf(BackupCatalog.FOLLOWER) + " was lost, and is written again");
+    }
+    if (catalog.resumption(resumeOrderMin).isEmpty()) {
+      long _ = store.holdNewest(holdName(), policy.hold(), end);
+      resumeOrderMin = upkeep.takeBase().order();
+      catalog = upkeep.catalog();
+      end = continuedEnd(catalog);
+    }
+    JournalHead start =
+        catalog
+            .resumption(resumeOrderMin)
+            .orElseThrow(
+                () -> Kind.DAMAGED.of("%s has lost the base that was just saved", archive));
+    journal = new SegmentWriter(archive, start, end, policy.pace());
+  }
+
+  /** The store must not show a backup that cannot be restored. */
+  private synchronized void withdraw(BackupEnd end) {
+    long order = Math.max(tracked.order(), end.getReachedOrder());
+    if (order > withdrawnOrder) {
+      report.gap("%s cannot restore order ID %,d; a base comes next".formatted(archive, order));
+      report.reached(JournalHead.NONE);
+      withdrawnOrder = order;
+    }
+    if (order > 0) {
+      Retries.ifPossible(() -> store.withdraw(archive, order, end));
+    }
   }
 
   private void followFromHere() throws InterruptedException {
@@ -175,10 +199,14 @@ public final class FollowingBackup {
     try {
       // The head exists before the first segment does. If it cannot be written, the hold runs out.
       journal.flush();
-      store.hold(holdName(), journal.durable().order(), policy.hold());
+      store.hold(holdName(), journal.order(), policy.hold(), journal.end());
       isHeld = true;
       copyChanges();
     } catch (OrdinalException e) {
+      // These may be the last changes of a store that is lost.
+      if (journal.hasPending()) {
+        journal.flush();
+      }
       // Another replica may have what this one cannot send, for example during an upgrade.
       if (e.kind() != OrdinalException.Kind.OUT_OF_RANGE
           || (isHeld && ++refusals < Retries.REPLICAS_MAX)) {
@@ -186,7 +214,7 @@ public final class FollowingBackup {
       }
       refusals = 0;
       archive.requireHistory(store.history());
-      canResume = false;
+      resumeOrderMin = journal.order() + 1;
       report.gap(
           "the store cannot send the changes after order ID %,d; a base comes next: %s"
               .formatted(journal.order(), e.getMessage()));
@@ -197,8 +225,9 @@ public final class FollowingBackup {
   }
 
   private void copyChanges() throws InterruptedException {
-    try (BackupCalls.Replies batches = store.follow(archive.history(), journal.order())) {
-      while (!isStopped()) {
+    try (BackupCalls.Replies batches =
+        store.follow(archive.history(), journal.order(), journal.end())) {
+      while (!isStopped && !isInDoubt) {
         if (!journal.hasPending() || batches.await(journal.untilDue())) {
           receive(batches);
         }
@@ -207,6 +236,11 @@ public final class FollowingBackup {
         }
       }
     }
+    if (fatal == null && !isInDoubt) {
+      journal.flush();
+      // The store then knows the exact end, even after it has dropped its records.
+      track();
+    }
   }
 
   private void receive(BackupCalls.Replies batches) throws InterruptedException {
@@ -214,18 +248,14 @@ public final class FollowingBackup {
     journal.add(
         batches
             .next(isStreaming ? SILENCE_MAX : store.timeout())
-            .orElseThrow(() -> BackupException.Kind.UNAVAILABLE.of("a replica ended the stream")));
+            .orElseThrow(() -> Kind.UNAVAILABLE.of("a replica ended the stream")));
     failures = 0;
     refusals = 0;
     if (!isStreaming) {
       isStreaming = true;
+      withdrawnOrder = 0;
       report.following(before);
     }
-  }
-
-  private static String describe(RuntimeException failure) {
-    return (failure instanceof OrdinalException ? "a call to the store failed: " : "")
-        + failure.getMessage();
   }
 
   private String holdName() {
@@ -233,75 +263,55 @@ public final class FollowingBackup {
   }
 
   /** Only progress renews the hold. So a backup that cannot write does not fill the store. */
-  private void track() {
+  private synchronized void track() {
     try {
-      claim.check();
-    } catch (BackupException e) {
-      if (!Retries.mayPass(e)) {
-        end(e);
+      if (!claim.isHeld()) {
+        isInDoubt = true;
       }
-      return;
-    }
-    JournalHead head = journal.durable();
-    report.reached(head);
-    if (isStreaming && !head.equals(tracked)) {
-      // The stream reports it if the store cannot be reached.
-      Retries.ifPossible(() -> {
-        store.hold(holdName(), head.order(), policy.hold());
-        store.completed(holdName(), archive.history(), head.order(), head.timeMillis());
+      SegmentWriter current = journal;
+      JournalHead head = current.durable();
+      if (isStreaming && !isInDoubt && head.timeMillis() > 0 && !head.equals(tracked)) {
+        report.reached(head);
+        store.hold(holdName(), head.order(), policy.hold(), current.end());
+        store.completed(archive, head.order(), head.timeMillis(), current.end());
         tracked = head;
-      });
+      }
+    } catch (OrdinalException _) {
+      // The stream reports it if the store cannot be reached.
+    } catch (BackupException e) {
+      failed(e);
     }
   }
 
-  private void measure(BackupCatalog catalog) {
-    report.measured(catalog.names().size(), catalog.bytesOf(catalog.names()));
+  private void inspect() {
+    long written = journal.durable().order();
+    BackupCatalog catalog = upkeep.inspect();
+    if (catalog.resumption(0).isEmpty() || catalog.lastOrder() < written) {
+      isInDoubt = true;
+    } else if (isStreaming) {
+      upkeep.repair(catalog);
+    }
   }
 
   private void renewBase() throws InterruptedException {
-    if (isStreaming) {
-      bases.takeIfDue();
-      bases.pruneIfDue();
+    if (isStreaming && !isInDoubt) {
+      upkeep.takeBaseIfDue(journal.durable().order());
+      upkeep.pruneIfDue();
     }
   }
 
-  private void end(RuntimeException failure) {
-    if (!isStopped()) {
+  private void failed(RuntimeException failure) {
+    if (isStopped) {
+      return;
+    }
+    if (!Retries.mayPass(failure)) {
       fatal = failure;
       stop();
-    }
-  }
-
-  private interface Chore {
-    void run() throws InterruptedException;
-  }
-
-  private Thread every(Duration interval, String name, Chore chore) {
-    return Thread.ofPlatform().name("backup-" + name).daemon().start(() -> repeat(interval, chore));
-  }
-
-  private void repeat(Duration interval, Chore chore) {
-    try {
-      Duration pause = interval;
-      while (!stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-        pause = succeeds(chore) ? interval : interval.plus(RETRY_INTERVAL);
-      }
-    } catch (InterruptedException _) {
-      // The backup has stopped.
-    } catch (RuntimeException bug) {
-      end(bug);
-    }
-  }
-
-  private boolean succeeds(Chore chore) throws InterruptedException {
-    try {
-      chore.run();
-      return true;
-    } catch (OrdinalException | BackupException e) {
-      if (!isStopped()) {
-        report.retrying(describe(e));
-      }
-      return false;
+    } else if (failure instanceof OrdinalException) {
+      report.retrying("a call to the store failed: " + failure.getMessage());
+    } else {
+      upkeep.requestPruning();
+      report.retrying(String.valueOf(failure.getMessage()));
     }
   }
 }

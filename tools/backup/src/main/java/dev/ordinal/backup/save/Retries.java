@@ -16,12 +16,12 @@ final class Retries {
 
   private Retries() {}
 
-  /** Whether the failure can end without an operator. */
+  /** Whether to try again. Any failure of a destination can pass, even a denial. */
   static boolean mayPass(RuntimeException failure) {
     return switch (failure) {
       // Even an unknown call can pass: during an upgrade, another replica knows it.
       case OrdinalException store -> store.kind() != OrdinalException.Kind.REFUSED;
-      case BackupException backup -> backup.kind() == BackupException.Kind.UNAVAILABLE;
+      case BackupException backup -> backup.kind() != BackupException.Kind.CONFLICT;
       default -> false;
     };
   }

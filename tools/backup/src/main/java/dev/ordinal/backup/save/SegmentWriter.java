@@ -5,32 +5,32 @@ import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Frames;
+import dev.ordinal.proto.backup.v1.BackupEnd;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Appends batches of changes to the journal of a backup. After a failure it keeps what it has not
  * written, and the next attempt writes the same segment again. One thread writes.
  */
 final class SegmentWriter {
-  /** A shorter interval would make more objects, and a longer one would risk more changes. */
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  /** While nothing changes, the head is rewritten this often to record the time. */
-  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
-
   private final Archive archive;
+  private final FollowPace pace;
+  private final List<ChangeBatch> batches = new ArrayList<>();
   private Frames pending = new Frames();
   private long order;
   private long latestMillis;
   private long completeMillis;
-  private long flushedNanos = System.nanoTime() - IDLE_INTERVAL.toNanos();
+  private long flushedNanos = System.nanoTime();
 
   private volatile JournalHead durable;
-  private final AtomicLong storedBytes = new AtomicLong();
+  private volatile BackupEnd end;
 
-  SegmentWriter(Archive archive, JournalHead start) {
+  SegmentWriter(Archive archive, JournalHead start, BackupEnd end, FollowPace pace) {
+    this.end = end;
+    this.pace = pace;
     this.archive = archive;
     this.durable = start;
     this.order = start.order();
@@ -42,24 +42,14 @@ final class SegmentWriter {
     return durable;
   }
 
-  /** The size of all segments that this has written. Any thread may ask. */
-  long storedBytes() {
-    return storedBytes.get();
+  /** The end of the backup with all that this has written. Any thread may ask. */
+  BackupEnd end() {
+    return end;
   }
 
   /** The last order ID that was added. */
   long order() {
     return order;
-  }
-
-  /** Goes on after a base, because the store no longer has the changes that lead to it. */
-  void skipTo(long baseOrder, long baseMillis) {
-    if (hasPending()) {
-      flush();
-    }
-    order = baseOrder;
-    completeMillis = baseMillis;
-    durable = new JournalHead(durable.segment(), baseOrder, baseMillis);
   }
 
   void add(byte[] encoded) {
@@ -71,6 +61,7 @@ final class SegmentWriter {
     }
     if (!batch.getChanges().isEmpty()) {
       pending.add(encoded);
+      batches.add(batch);
     }
     order = batch.getLastOrder();
     latestMillis = Math.max(latestMillis, batch.getLatestMillis());
@@ -86,7 +77,7 @@ final class SegmentWriter {
 
   /** The time until the next {@link #flush}; not positive if it is due. */
   Duration untilDue() {
-    Duration interval = pending.isEmpty() ? IDLE_INTERVAL : INTERVAL;
+    Duration interval = pending.isEmpty() ? pace.idleHead() : pace.segment();
     return pending.isFull() ? Duration.ZERO : interval.minusNanos(System.nanoTime() - flushedNanos);
   }
 
@@ -96,7 +87,9 @@ final class SegmentWriter {
     if (!pending.isEmpty()) {
       number++;
       SegmentName name = new SegmentName(number, number, durable.order(), order, latestMillis);
-      storedBytes.addAndGet(archive.write(name.toString(), pending.content()));
+      archive.write(name.toString(), pending.content());
+      end = BackupEnds.after(end, batches);
+      batches.clear();
       pending = new Frames();
       latestMillis = 0;
     }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class BackupCatalogTest {
   private final Map<String, Long> objects = new HashMap<>();
+  private final Map<String, String> defects = new HashMap<>();
   private JournalHead head = JournalHead.NONE;
 
   private BaseName base(long order, long time) {
@@ -29,7 +30,7 @@ class BackupCatalogTest {
   }
 
   private BackupCatalog catalog() {
-    return new BackupCatalog(objects, head);
+    return new BackupCatalog(objects, head, defects);
   }
 
   private List<String> ranges() {
@@ -103,11 +104,67 @@ class BackupCatalogTest {
     objects.put(segment(2, 3, 3).toString(), 4L << 20);
     segment(3, 4, 4);
     List<SegmentName> afterGap = List.of(segment(9, 10, 5), segment(10, 10, 0));
-    assertThat(new Segments(objects).mergeable()).containsExactly(first, afterGap);
+    assertThat(catalog().segments().mergeable()).containsExactly(first, afterGap);
 
     objects.put(SegmentName.merging(first).toString(), 20L);
-    assertThat(new Segments(objects).mergeable()).containsExactly(afterGap);
-    assertThat(new Segments(objects).replaced()).isEqualTo(first);
+    assertThat(catalog().segments().mergeable()).containsExactly(afterGap);
+    assertThat(catalog().segments().replaced()).isEqualTo(first);
+  }
+
+  @Test
+  void aDamagedBaseOffersNothingAndTakesThePlaceOfNoOther() {
+    BaseName old = base(10, 100);
+    segment(10, 20, 200);
+    defects.put(base(20, 200).piece(0), "one");
+    defects.put(base(30, 300).piece(0), "another");
+    assertThat(ranges()).containsExactly("10-20");
+    assertThat(catalog().chainAt(20).map(Chain::base)).contains(old);
+    assertThat(Expired.before(999, catalog()).bases()).isEmpty();
+
+    base(40, 400);
+    assertThat(Expired.before(999, catalog()).bases()).hasSize(3);
+  }
+
+  @Test
+  void aFollowerResumesOnlyWhereItsChangesCanBeRestored() {
+    base(0, 100);
+    assertThat(catalog().resumption(0)).contains(JournalHead.NONE);
+    assertThat(catalog().resumption(1)).isEmpty();
+
+    defects.put(segment(0, 5, 200).toString(), "rotten");
+    segment(5, 7, 300);
+    assertThat(ranges()).containsExactly("0-0");
+    assertThat(catalog().problems()).singleElement().asString().startsWith("rotten");
+    assertThat(catalog().resumption(0)).isEmpty();
+
+    base(9, 400);
+    assertThat(catalog().resumption(0)).contains(new JournalHead(2, 9, 400));
+  }
+
+  @Test
+  void aJournalWithoutAnyBaseIsAProblem() {
+    segment(3, 5, 200);
+    assertThat(catalog().problems()).singleElement().asString().contains("no base leads");
+  }
+
+  @Test
+  void anOlderBaseStaysIfItLeadsFurther() {
+    objects.remove(segment(0, 10, 50).toString());
+    base(10, 100);
+    segment(10, 30, 300);
+    objects.put(new BaseName(20, 200, 1, 7).manifest(), 10L);
+    assertThat(catalog().chainAt(25).map(Chain::lastOrder)).contains(30L);
+    assertThat(Expired.before(250, catalog()).bases()).isEmpty();
+  }
+
+  @Test
+  void namesHoldEveryOrderIdAndNoMore() {
+    long high = Long.MAX_VALUE - 1;
+    BaseName base = base(high, 100);
+    SegmentName segment = segment(high, high + 1, 200);
+    assertThat(ranges()).containsExactly(high + "-" + (high + 1));
+    assertThat(BaseName.ofPiece(base.manifest().replace("922", "999"))).isEmpty();
+    assertThat(SegmentName.of(segment.toString().replace("922", "999"))).isEmpty();
   }
 
   /** Times equal order IDs here. */
@@ -150,7 +207,7 @@ class BackupCatalogTest {
   }
 
   private void merge() {
-    for (List<SegmentName> run : new Segments(objects).mergeable()) {
+    for (List<SegmentName> run : catalog().segments().mergeable()) {
       objects.put(SegmentName.merging(run).toString(), 10L);
       run.forEach(segment -> objects.remove(segment.toString()));
     }

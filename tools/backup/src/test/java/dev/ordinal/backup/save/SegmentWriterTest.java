@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.destination.FolderDestination;
+import dev.ordinal.proto.backup.v1.BackupEnd;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,12 @@ class SegmentWriterTest {
   @Test
   void theHeadForgetsAWrongClockAndRefusesAGap() {
     try (Archive archive = Archive.openFor(new FolderDestination(folder), null, 1)) {
-      SegmentWriter journal = new SegmentWriter(archive, new JournalHead(0, 7, 100));
+      SegmentWriter journal =
+          new SegmentWriter(
+              archive,
+              new JournalHead(0, 7, 100),
+              BackupEnd.getDefaultInstance(),
+              FollowPace.USUAL);
       journal.add(idle(7, 999_999));
       journal.add(idle(7, 200));
       journal.add(idle(7, 0));
