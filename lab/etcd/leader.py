@@ -9,6 +9,8 @@ import urllib.request
 
 SECONDS_MAX = 90
 TLS = ssl.create_default_context(cafile=os.environ.get("ETCD_CACERT"))
+if os.environ.get("ETCD_CERT"):
+    TLS.load_cert_chain(os.environ["ETCD_CERT"], os.environ.get("ETCD_KEY"))
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=TLS))
 
 

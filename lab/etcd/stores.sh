@@ -73,10 +73,34 @@ ordinal_members() {
 
 # Makes the replicas refuse plaintext, and gives the API server a certificate.
 use_tls() {
-  "$ordinal" cert 127.0.0.1 --client apiserver --dir "$work/certs" >"$work/cert.log"
+  "$ordinal" cert 127.0.0.1 --client apiserver --client admin --dir "$work/certs" >"$work/cert.log"
   server_options+=(--tls-cert "$work/certs/127.0.0.1.pem" --require-tls)
   scheme=https
   export ETCD_CACERT=$work/certs/ca.pem ETCD_CERT=$work/certs/apiserver.pem ETCD_KEY=$work/certs/apiserver.pem
+}
+
+# For Ordinal's own clients.
+ordinal_addresses() {
+  local node addresses=''
+  for node in $(seq "$MEMBERS"); do addresses+="${addresses:+,}127.0.0.1:$(port 2 "$node")"; done
+  echo "$addresses"
+}
+
+# Starts Ordinal with TLS and access control, and with the manual's grant for the API server.
+start_secured_ordinal() {
+  use_tls
+  ETCD_CERT=$work/certs/admin.pem ETCD_KEY=$work/certs/admin.pem start_ordinal --administrator admin
+  ORDINAL_ADDRESSES=$(ordinal_addresses) "$ordinal" access grant kubernetes --write etcd/ --subscribe etcd/ --to apiserver \
+    --tls-cert "$work/certs/admin.pem" >"$work/access.log"
+}
+
+# Prints the peak of each replica's resident memory, and fails if a replica ran short of memory.
+check_memory() {
+  local node
+  for node in $(seq "$MEMBERS"); do
+    awk -v node="$node" '/^VmHWM/ { printf "       node %d took at most %d MiB\n", node, $2 / 1024 }' "/proc/${running[store-$node]}/status"
+  done
+  ! grep -E 'OutOfMemoryError|used the most memory' "$work"/store-*.log
 }
 
 start_replica() {
@@ -84,13 +108,14 @@ start_replica() {
     --listen-metrics off --listen-etcd "127.0.0.1:$(port 0 "$1")" "${server_options[@]}"
 }
 
+# start_ordinal [FORMAT OPTION...]
 start_ordinal() {
   require_ports
   local node cluster
   cluster=$(python3 -c 'import uuid; print(uuid.uuid4())')
   for node in $(seq "$MEMBERS"); do
     "$ordinal" format --dir "$work/ordinal/node-$node" --node "$node" --profile "$profile" --cluster "$cluster" \
-      --members "$(ordinal_members)" >>"$work/format.log"
+      --members "$(ordinal_members)" "$@" >>"$work/format.log"
   done
   start_members start_replica
 }

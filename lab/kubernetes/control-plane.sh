@@ -1,4 +1,4 @@
-# Starts and stops the programs of a Kubernetes control plane on loopback. The other two scripts source this file.
+# Starts and stops the programs of a Kubernetes control plane on loopback. The other scripts source this file.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../etcd/processes.sh"
 source "$here/../etcd/stores.sh"

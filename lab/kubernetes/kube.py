@@ -4,12 +4,15 @@ import sys
 
 import api
 import checks
+import large
 import placement
 
 VERBS = {
     "ready": api.ready,
     "check": checks.run_checks,
     "verdict": checks.verdict,
+    "fill": large.fill,
+    "intact": large.intact,
     "load": placement.load,
     "appears": placement.appears,
     "measure": placement.measure,

@@ -2,7 +2,6 @@
 
 # Limits
 differs '^OK' 'ordinal: key bytes' put "$(printf 'k%.0s' {1..4092})" value
-differs 'granted' 'too large lease TTL' lease grant $((367 * 24 * 3600))
 
 # Reads and transactions
 ctl put sorted/a 3
@@ -12,7 +11,7 @@ differs '^2' '^1' get sorted/ --prefix --sort-by VALUE --limit 1 --print-value-o
 differs SUCCESS 'duplicate key' txn <<<$'\nput zebra 1\ndel z --from-key\n\n'
 
 # Maintenance
-differs ', 3\.[45]\.[0-9]+, .*, true, false, ' ', 1, 3\.5\.16, .*, true, false, ' endpoint status
+differs ', 3\.[45]\.[0-9]+, .*, true, false, ' ', 1, 3\.5\.26, .*, true, false, ' endpoint status
 
 # Not served
 differs 'saved' "Snapshot is not served.*ordinal backup" snapshot save snapshot.db

@@ -23,6 +23,8 @@ import dev.ordinal.journal.store.CollectionFigures;
 import dev.ordinal.journal.store.IndexFigures;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
@@ -33,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -261,6 +264,14 @@ public final class Journal implements AutoCloseable {
   /** Returns a live lease with its keys, or null. Never waits for a write. */
   public @Nullable LeaseImage lease(long lease) {
     return store.lease(lease);
+  }
+
+  /** The keys and claimed counters of {@code lease} in {@code range}. It reads no others. */
+  public List<Key> leasedKeys(long lease, KeyRange range) {
+    LeaseImage part = store.lease(lease, range);
+    return part == null
+        ? List.of()
+        : Stream.concat(part.keys().stream(), part.claims().keySet().stream()).toList();
   }
 
   /** The same without its keys, which is much faster for a lease with many. */

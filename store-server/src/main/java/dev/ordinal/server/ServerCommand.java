@@ -4,9 +4,9 @@ import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.consensus.driver.DriverSettings.Threading;
 import dev.ordinal.consensus.driver.Halt;
+import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ConfigRefused;
-import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.config.JvmMemory;
 import dev.ordinal.server.config.MemoryPlan;
@@ -115,26 +115,7 @@ final class ServerCommand implements Callable<Integer> {
               + " the client port plus 200.")
   private @Nullable String listenMetrics;
 
-  @Option(
-      names = "--listen-etcd",
-      paramLabel = "HOST:PORT|off",
-      description = "The address that serves etcd's v3 API, as gRPC and as JSON.")
-  private String listenEtcd = OFF;
-
-  @Option(
-      names = "--advertise-etcd",
-      paramLabel = "HOST:PORT",
-      description =
-          "The address in etcd's member list. By default that of --listen-etcd, with the"
-              + " advertised client host in place of 0.0.0.0.")
-  private @Nullable String advertiseEtcd;
-
-  @Within(min = 1, max = 2_048)
-  @Option(
-      names = "--etcd-max-txn-ops",
-      paramLabel = "N",
-      description = "The most operations in a transaction of etcd's API, as etcd's --max-txn-ops.")
-  private int etcdTxnOpsMax = EtcdSettings.TXN_OPS_DEFAULT;
+  @Mixin private EtcdOptions etcd = new EtcdOptions();
 
   @Option(
       names = "--dial-from",
@@ -272,6 +253,15 @@ final class ServerCommand implements Callable<Integer> {
       description = "The most concurrent subscriptions on this replica.")
   private int subscribersMax = ServerConfig.ClientLimits.DEFAULT.subscribersMax();
 
+  @Option(
+      names = "--share",
+      paramLabel = "[IDENTITY:]KIND=N",
+      split = ",",
+      description =
+          "How much one identity may hold under access control, such as watches=50000."
+              + " Without an identity, it applies to each. Use the same shares on all members.")
+  private List<String> shares = List.of();
+
   /** {@code stores} lets tests wrap the log and the state. */
   ServerCommand(Stores stores) {
     this.stores = stores;
@@ -282,6 +272,8 @@ final class ServerCommand implements Callable<Integer> {
     if (config != null) {
       LOG.info("configured by {}", config);
     }
+    // Under TLS 1.2, a caller could otherwise repeat the costly handshake without end.
+    System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     ServerConfig given = config(JvmMemory.ofThisProcess());
     LOG.info("plans for {} MiB of memory", given.memory().totalMib());
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
@@ -303,15 +295,20 @@ final class ServerCommand implements Callable<Integer> {
 
   ServerConfig config(JvmMemory jvm) {
     try {
+      ServerConfig.Tls tls = encryption.read();
       return new ServerConfig(
               cluster.node(),
               addressing(),
               consensus(),
               memory(jvm),
               new ServerConfig.ClientLimits(
-                  streamCredit, readThreads, readQueueMax, subscribersMax),
-              encryption.read())
-          .withEtcd(etcd());
+                  streamCredit,
+                  readThreads,
+                  readQueueMax,
+                  subscribersMax,
+                  ShareSettings.parse(shares)),
+              tls)
+          .withEtcd(etcd.read(tls.clients()));
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());
     }
@@ -363,19 +360,6 @@ final class ServerCommand implements Callable<Integer> {
     return listenMetrics.equals(OFF)
         ? new Addressing.Metrics.Nowhere()
         : new Addressing.Metrics.At(HostPort.parse(listenMetrics));
-  }
-
-  private @Nullable EtcdSettings etcd() {
-    if (!listenEtcd.equals(OFF)) {
-      return new EtcdSettings(
-          HostPort.parse(listenEtcd),
-          advertiseEtcd == null ? null : HostPort.parse(advertiseEtcd),
-          etcdTxnOpsMax);
-    }
-    if (advertiseEtcd != null) {
-      throw new ConfigRefused("advertise-etcd has no effect without listen-etcd: give both");
-    }
-    return null;
   }
 
   private Consensus consensus() {

@@ -20,6 +20,9 @@ final class Tail {
   private static final int RECORDS_MAX = 1 << 13;
   private static final int RECORD_OVERHEAD_BYTES = 256;
 
+  /** The heap of a deletion beside its key. One short command can make a great many of them. */
+  private static final int DELETION_BYTES = 96;
+
   private final long bytesMax;
 
   /** For each order ID, its {@link JournalRecord} or its {@link Gap}. */
@@ -85,7 +88,8 @@ final class Tail {
     append(kept);
     records++;
     bytes += bytesOf(kept);
-    while (records > RECORDS_MAX || bytes > bytesMax) {
+    // The newest record stays, or each subscriber would decode its own copy.
+    while (records > RECORDS_MAX || (records > 1 && bytes > bytesMax)) {
       dropOldest();
     }
   }
@@ -149,6 +153,7 @@ final class Tail {
     long bytes = RECORD_OVERHEAD_BYTES;
     for (Effect effect : counted.effects()) {
       bytes += effect.key().length() + PageLimit.bytesOf(effect.state());
+      bytes += effect.state().exists() ? 0 : DELETION_BYTES;
     }
     return bytes;
   }

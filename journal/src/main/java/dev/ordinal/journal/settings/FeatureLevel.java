@@ -17,10 +17,13 @@ public enum FeatureLevel {
    * slot are bounded in bytes. Transactions can be conditional, values can have 1.5 MiB, and each
    * version keeps its lease.
    */
-  V0_3(2, "0.3");
+  V0_3(2, "0.3"),
+
+  /** Range deletions, conditions and leases can have far more keys, and leases can last longer. */
+  V0_4(3, "0.4");
 
   /** The highest level that this program supports. */
-  public static final FeatureLevel NEWEST = V0_3;
+  public static final FeatureLevel NEWEST = V0_4;
 
   private final int number;
   private final String version;

@@ -8,7 +8,7 @@ import dev.ordinal.journal.transaction.Limits;
  * @param sessionsMax open sessions; one more evicts the least recently used
  * @param outcomesMax stored outcomes per session; one more evicts the lowest sequence
  * @param deletedKeysMax the most keys that a transaction with range deletions may write, and that
- *     its conditions on ranges may visit
+ *     its conditions on ranges may visit, below feature level 0.4
  */
 record Capacity(
     int sessionsMax, int outcomesMax, int deletedKeysMax, Leasing leasing, Bytes bytes) {
@@ -26,20 +26,21 @@ record Capacity(
         new Leasing(
             LeaseBounds.LEASES_MAX,
             leases.keysMax(),
-            LeaseBounds.LEASE_KEYS_MAX,
-            LeaseBounds.LEASE_KEY_BYTES_MAX,
+            Limits.STANDARD.operationsMax(),
+            1 << 20,
             1024),
         new Bytes(leases.bytesMax(), 32L << 20, 4L << 20));
   }
 
   /**
-   * The limits of leases. All leases that expire in one tick share one order ID, so together they
-   * have the limits of one lease.
+   * The limits of leases. All leases that expire in one tick share one order ID, so their keys are
+   * limited together. A larger lease expires alone.
    *
    * @param leasesMax live leases, including the implicit ones for keys with a time to live
    * @param keysMax keys attached to all leases; each claim on a counter counts as one. Below
    *     feature level 0.3 it is at most that of {@link LeaseBounds#SMALL}
-   * @param leaseKeysMax keys attached to one lease, and keys changed by one tick
+   * @param leaseKeysMax keys of the leases that expire together; below feature level 0.4 also keys
+   *     attached to one lease
    * @param leaseKeyBytesMax the same in bytes of keys
    * @param endsMax leases that one tick expires
    */

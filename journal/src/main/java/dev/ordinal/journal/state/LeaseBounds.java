@@ -1,6 +1,5 @@
 package dev.ordinal.journal.state;
 
-import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.journal.validation.LeaseView;
 import java.util.List;
@@ -16,12 +15,6 @@ import java.util.List;
 public record LeaseBounds(int keysMax, long bytesMax) {
   /** The most leases of any store. */
   public static final int LEASES_MAX = 100_000;
-
-  /** The most keys and claims of one lease, so that its end fits into one transaction. */
-  public static final int LEASE_KEYS_MAX = Limits.STANDARD.operationsMax();
-
-  /** The most bytes of those keys. */
-  public static final long LEASE_KEY_BYTES_MAX = 1 << 20;
 
   /** Also the bound on keys of every store below feature level 0.3. */
   public static final LeaseBounds SMALL = new LeaseBounds(200_000, 48L << 20);

@@ -6,6 +6,7 @@ import dev.ordinal.journal.record.SideEffects.Tie;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.Claimed;
@@ -48,6 +49,9 @@ final class Leases implements LeaseView {
   private long bytesMax = Long.MAX_VALUE;
   private int keysMax;
 
+  /** What a lease without keys has room for. */
+  private LeaseRoom emptyRoom;
+
   private final NavigableMap<Long, Lease> touchedInSlot = new TreeMap<>();
   private List<LeaseChange> changes = new ArrayList<>();
 
@@ -60,6 +64,7 @@ final class Leases implements LeaseView {
   Leases(StateView stored, Capacity.Leasing capacity, Holdings holdings) {
     this.holdings = holdings;
     this.capacity = capacity;
+    this.emptyRoom = new LeaseRoom(capacity.leaseKeysMax(), capacity.leaseKeyBytesMax());
     this.keysMax = Math.min(capacity.keysMax(), LeaseBounds.SMALL.keysMax());
     this.madeCount = stored.head().leasesMade();
     for (LeaseImage image : stored.leases()) {
@@ -84,6 +89,11 @@ final class Leases implements LeaseView {
   void useNewBounds(long max) {
     bytesMax = max;
     keysMax = capacity.keysMax();
+  }
+
+  /** Switches to the bounds that one lease has from feature level 0.4 on. */
+  void allowBulk() {
+    emptyRoom = new LeaseRoom(Limits.BULK_KEYS_MAX, Limits.BULK_KEY_BYTES_MAX);
   }
 
   long bytes() {
@@ -400,8 +410,7 @@ final class Leases implements LeaseView {
   public LeaseRoom room(long id) {
     Lease lease = required(id);
     return new LeaseRoom(
-        capacity.leaseKeysMax() - lease.keys().size(),
-        capacity.leaseKeyBytesMax() - lease.keyBytes());
+        emptyRoom.keys() - lease.keys().size(), emptyRoom.keyBytes() - lease.keyBytes());
   }
 
   @Override

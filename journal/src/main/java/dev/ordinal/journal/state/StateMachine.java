@@ -26,6 +26,7 @@ import dev.ordinal.journal.validation.ConflictIndex;
 import dev.ordinal.journal.validation.Evaluation;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.journal.validation.Modifications;
+import dev.ordinal.journal.validation.RangeLimits;
 import dev.ordinal.journal.validation.Validator;
 import dev.ordinal.journal.validation.Verdict;
 import dev.ordinal.journal.validation.Write;
@@ -59,6 +60,7 @@ public final class StateMachine {
   private final Leases leases;
   private final SideLog sideLog;
   private final Capacity.Bytes bounds;
+  private final int earlyKeysMax;
   private final Digests digests = new Digests();
   private final RangeCache ranges = new RangeCache();
 
@@ -88,6 +90,7 @@ public final class StateMachine {
     this.sideLog = new SideLog(leases, head, capacity.leasing().leasesMax());
     this.hasRules = !stored.existingIn(Reserved.RULES, 1).isEmpty();
     this.bounds = capacity.bytes();
+    this.earlyKeysMax = capacity.deletedKeysMax();
     followLevel();
   }
 
@@ -96,6 +99,13 @@ public final class StateMachine {
       leases.useNewBounds(bounds.leasesMax());
       sessions.boundBytes(bounds.sessionsMax());
     }
+    if (isInForce(FeatureLevel.V0_4)) {
+      leases.allowBulk();
+    }
+  }
+
+  private RangeLimits rangeLimits() {
+    return RangeLimits.at(head.settings().level(), earlyKeysMax);
   }
 
   /**
@@ -104,8 +114,7 @@ public final class StateMachine {
   public static StateMachine open(StateView stored) {
     Capacity capacity = Capacity.with(LeaseBounds.of(stored.head().horizon().limits()));
     long history = stored.head().history();
-    return open(
-        stored, capacity, index -> new Validator(index, history, capacity.deletedKeysMax()));
+    return open(stored, capacity, index -> new Validator(index, history));
   }
 
   /** For tests, which use small limits and inject faulty validators. */
@@ -371,7 +380,7 @@ public final class StateMachine {
     if (transaction.isConditional()) {
       return evaluate(transaction, owner, work);
     }
-    Verdict verdict = validator.validate(transaction, work.present(), isInForce(FeatureLevel.V0_3));
+    Verdict verdict = validator.validate(transaction, work.present(), rangeLimits());
     slotBytes += verdict.bytesRead();
     return switch (verdict) {
       case Verdict.Refuse(Outcome refusal, _) -> refusal;
@@ -384,7 +393,7 @@ public final class StateMachine {
   }
 
   private Outcome evaluate(Transaction transaction, long owner, Work work) {
-    Evaluation evaluation = validator.evaluate(transaction, work.present());
+    Evaluation evaluation = validator.evaluate(transaction, work.present(), rangeLimits());
     slotBytes += evaluation.bytesRead();
     long last = head.order().order();
     Refusal refusal = evaluation.refusal();

@@ -3,6 +3,7 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,6 +33,28 @@ final class LeaseBytes {
     Reader rows = new Reader();
     database.scan(StateFamily.LEASE, start, end, rows::add);
     return rows.images();
+  }
+
+  /** One lease with its keys and claims in {@code keys}; null if it has no header. */
+  static @Nullable LeaseImage image(StateDatabase database, long lease, KeyRange keys) {
+    byte[] header = database.get(StateFamily.LEASE, headerRow(lease));
+    if (header == null) {
+      return null;
+    }
+    Reader rows = new Reader();
+    boolean _ = rows.add(headerRow(lease), header);
+    // The row of the empty key would be the header.
+    Key start = keys.start().length() == 0 ? Key.EMPTY.successor() : keys.start();
+    if (keys.contains(start)) {
+      byte[] nextLease = lease == -1 ? null : headerRow(lease + 1);
+      Key end = keys.end();
+      database.scan(
+          StateFamily.LEASE,
+          keyRow(lease, start),
+          end == null ? nextLease : keyRow(lease, end),
+          rows::add);
+    }
+    return rows.images().getFirst();
   }
 
   static byte[] headerRow(long lease) {

@@ -29,8 +29,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.3 on. */
-  static final int FORMAT = 8;
+  /** The newest format that this program reads. It is written from feature level 0.4 on. */
+  static final int FORMAT = 9;
+
+  /** The format at feature level 0.3. It has the same rows, but version 0.3 can read its head. */
+  static final int FORMAT_0_3 = 8;
 
   /** The format that is written at lower feature levels, so that version 0.2 can still read it. */
   static final int FORMAT_0_2 = 6;
@@ -50,7 +53,11 @@ final class MetaBytes {
 
   /** The format of a state at {@code level}. */
   static int formatAt(FeatureLevel level) {
-    return level.isAtLeast(FeatureLevel.V0_3) ? FORMAT : FORMAT_0_2;
+    return switch (level) {
+      case V0_1, V0_2 -> FORMAT_0_2;
+      case V0_3 -> FORMAT_0_3;
+      case V0_4 -> FORMAT;
+    };
   }
 
   /** Reads the format version from an owner row, even from one of a newer format. */

@@ -258,24 +258,19 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   }
 
   @Override
-  public @Nullable LeaseImage lease(long lease) {
-    return lease(lease, lease == -1 ? null : LeaseBytes.headerRow(lease + 1));
-  }
-
-  @Override
   public @Nullable LeaseHeader leaseHeader(long lease) {
-    LeaseImage image = lease(lease, LeaseBytes.keyRow(lease, Key.EMPTY.successor()));
+    LeaseImage image = lease(lease, new KeyRange(Key.EMPTY, Key.EMPTY));
     return image == null ? null : image.header();
   }
 
-  /** Reads the lease's rows until {@code end}. */
-  private @Nullable LeaseImage lease(long lease, byte @Nullable [] end) {
+  @Override
+  public @Nullable LeaseImage lease(long lease, KeyRange keys) {
     while (true) {
       WriteBuffer unsaved = writer.unsaved();
-      List<LeaseImage> saved = LeaseBytes.images(database, LeaseBytes.headerRow(lease), end);
+      LeaseImage saved = LeaseBytes.image(database, lease, keys);
       // If another save began meanwhile, the database may be ahead of these changes.
       if (writer.unsaved().equals(unsaved)) {
-        return unsaved.lease(lease, saved.isEmpty() ? null : saved.getFirst());
+        return unsaved.lease(lease, keys, saved);
       }
     }
   }

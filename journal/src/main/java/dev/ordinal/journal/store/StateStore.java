@@ -78,7 +78,12 @@ public interface StateStore extends StateView, AutoCloseable {
   @Nullable SessionHeader session(long session);
 
   /** The lease of this number with its keys; null if it is not alive. Never waits for a write. */
-  @Nullable LeaseImage lease(long lease);
+  default @Nullable LeaseImage lease(long lease) {
+    return lease(lease, KeyRange.EVERYTHING);
+  }
+
+  /** The same with only the keys and claims in {@code keys}. It does not read the others. */
+  @Nullable LeaseImage lease(long lease, KeyRange keys);
 
   /** The header of {@link #lease}. Prefer it: it does not read the saved keys. */
   default @Nullable LeaseHeader leaseHeader(long lease) {

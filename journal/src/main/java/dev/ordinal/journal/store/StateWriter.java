@@ -281,14 +281,13 @@ final class StateWriter {
     RowBatch rows = new RowBatch();
     FeatureLevel level = through.settings().level();
     boolean getsReferences =
-        MetaBytes.formatAt(level) == MetaBytes.FORMAT && !layout.hasReferences();
+        MetaBytes.formatAt(level) >= MetaBytes.FORMAT_0_3 && !layout.hasReferences();
     ValueLayout after = getsReferences ? ValueLayout.following(generations) : layout;
     unsaved.sealedDelta().putInto(rows, after);
-    if (getsReferences) {
+    if (getsReferences || level != saved.settings().level()) {
       // The format rises in the same write as the head that needs it.
       StateOwner owner = MetaBytes.owner(StateDirectory.required(database, MetaBytes.OWNER_ROW));
-      after
-          .putInto(rows)
+      (getsReferences ? after.putInto(rows) : rows)
           .put(StateFamily.META, MetaBytes.OWNER_ROW, MetaBytes.encode(owner, level));
     }
     database.write(rows.put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(through)));

@@ -76,12 +76,14 @@ public sealed interface Command {
    *
    * @param lease chosen by the client at random
    * @param ttlMillis how long it lives after its last renewal, in replicated time
-   * @param onlyIfNew leaves an existing lease as it is; from feature level 0.3 on
+   * @param onlyIfNew leaves an existing lease as it is, as etcd does; from feature level 0.3 on.
+   *     From level 0.4 on, such a lease may also last as long as in etcd
    */
   record GrantLease(long lease, long ttlMillis, boolean onlyIfNew) implements Command {
     public GrantLease {
       Numbers.requireWithin("a lease", lease, 1, Long.MAX_VALUE);
-      Numbers.requireTtl(ttlMillis);
+      long longest = onlyIfNew ? Limits.LONG_TTL_MILLIS_MAX : Limits.TTL_MILLIS_MAX;
+      Numbers.requireWithin("ttl_millis", ttlMillis, 1, longest);
     }
 
     public GrantLease(long lease, long ttlMillis) {

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param groupsMax of a transaction
  * @param partsMax read keys, guards, alternatives and conditions of a transaction, each kind by
  *     itself
- * @param operationsMax of a transaction, all alternatives together, and its steps; also how many
- *     keys its delete-ranges may bring it to write
+ * @param operationsMax of a transaction, all alternatives together, and its steps
  * @param rangesMax read ranges, delete-ranges and conditions on ranges of a transaction together
  */
 public record Limits(
@@ -59,6 +58,18 @@ public record Limits(
 
   /** A year; of sessions, leases and keys. */
   public static final long TTL_MILLIS_MAX = 366L * 24 * 60 * 60 * 1000;
+
+  /** Of a lease that etcd's API grants, from feature level 0.4 on: 285 years, as in etcd. */
+  public static final long LONG_TTL_MILLIS_MAX = 9_000_000_000_000L;
+
+  /** The keys that a range deletion or the end of a lease changes, from feature level 0.4 on. */
+  public static final int BULK_KEYS_MAX = 1 << 17;
+
+  /**
+   * The bytes of those keys. Their record reaches subscribers and backups as one message, and a
+   * backup gets leased keys twice. That must fit the send buffers of the smallest replica.
+   */
+  public static final int BULK_KEY_BYTES_MAX = 12 << 20;
 
   /** An exceeded limit. */
   public record Breach(String what, long value, long allowed) {

@@ -24,7 +24,9 @@ public final class Ownership {
   private static final int WHOLE_LENGTH_MAX = 64;
 
   private static final String LEASES = Reserved.PREFIX + "lease/";
-  private static final KeyRange LEASE_KEYS = KeyRange.under(Key.of(LEASES));
+
+  /** The keys that record the owners of leases. */
+  public static final KeyRange LEASE_KEYS = KeyRange.under(Key.of(LEASES));
 
   private Ownership() {}
 

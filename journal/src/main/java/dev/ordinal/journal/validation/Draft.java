@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Draft {
   private final CurrentState present;
-  private final int keysMax;
-  private final long rangeBytesMax;
+  private final RangeLimits limits;
   private final NavigableMap<Key, Write> writes = new TreeMap<>();
   private final Attachments attachments;
 
@@ -34,19 +33,15 @@ final class Draft {
 
   private long rangeBytes;
 
+  /** Of the keys of {@link #writes}. */
+  private long keyBytes;
+
   /** Null: the draft had no write of the key. */
   private record Replaced(Key key, @Nullable Write before) {}
 
-  /**
-   * The draft of one transaction.
-   *
-   * @param keysMax the most keys that the draft may write after a range deletion
-   * @param rangeBytesMax beyond these {@link #rangeBytes}, every range deletion is refused
-   */
-  Draft(CurrentState present, int keysMax, long rangeBytesMax) {
+  Draft(CurrentState present, RangeLimits limits) {
     this.present = present;
-    this.keysMax = keysMax;
-    this.rangeBytesMax = rangeBytesMax;
+    this.limits = limits;
     this.attachments = new Attachments(present.leases());
   }
 
@@ -180,7 +175,7 @@ final class Draft {
 
   /** Deletions that overlap read the same keys again, so the keys that they write bound nothing. */
   private @Nullable Refusal deleteRange(KeyRange range) {
-    if (rangeBytes > rangeBytesMax) {
+    if (rangeBytes > limits.readBytesMax()) {
       return new Refusal.RangeTooLarge(range);
     }
     List<Key> doomed = new ArrayList<>();
@@ -190,20 +185,36 @@ final class Draft {
         doomed.add(write.getKey());
       }
     }
-    int room = keysMax - writes.size();
     rangeBytes += Evaluation.RANGE_BYTES;
-    for (Key key : present.existing(range, keysMax + 1)) {
-      rangeBytes += Horizon.Limits.bytesOf(key.length());
-      if (!writes.containsKey(key)) {
-        doomed.add(key);
-        room--;
-      }
-    }
-    if (room < 0 || rangeBytes > rangeBytesMax) {
+    if (!addUnwritten(range, doomed)) {
       return new Refusal.RangeTooLarge(range);
     }
     doomed.forEach(key -> write(key, Write.DELETED));
     return null;
+  }
+
+  /** Adds the existing keys of {@code range} that have no write. Returns false beyond a limit. */
+  private boolean addUnwritten(KeyRange range, List<Key> doomed) {
+    int keys = writes.size();
+    long bytes = keyBytes;
+    int pageKeys = Math.min(RangeLimits.PAGE_KEYS, limits.keysMax() + 1);
+    KeyRange rest = range;
+    while (true) {
+      List<Key> page = present.existing(rest, pageKeys);
+      for (Key key : page) {
+        rangeBytes += Horizon.Limits.bytesOf(key.length());
+        if (!writes.containsKey(key)) {
+          doomed.add(key);
+          keys++;
+          bytes += key.length();
+        }
+      }
+      boolean fits = limits.admit(keys, bytes) && rangeBytes <= limits.readBytesMax();
+      if (!fits || page.size() < pageKeys) {
+        return fits;
+      }
+      rest = new KeyRange(page.getLast().successor(), range.end());
+    }
   }
 
   private NavigableMap<Key, Write> inRange(KeyRange range) {
@@ -254,9 +265,11 @@ final class Draft {
     Write before = next == null ? writes.remove(key) : writes.put(key, next);
     if (before != null) {
       attachments.leave(key, before);
+      keyBytes -= key.length();
     }
     if (next != null) {
       attachments.enter(key, next);
+      keyBytes += key.length();
     }
     return before;
   }

@@ -36,7 +36,7 @@ public final class Evaluation {
   private static final int PAGE_GROWTH = 8;
 
   private final CurrentState present;
-  private final int keysMax;
+  private final RangeLimits limits;
   private final Draft draft;
   private final List<Boolean> path = new ArrayList<>();
   private @Nullable Refusal refusal;
@@ -44,15 +44,14 @@ public final class Evaluation {
   private long visitedBytes;
   private long keptBytes;
 
-  private Evaluation(CurrentState present, int keysMax) {
+  private Evaluation(CurrentState present, RangeLimits limits) {
     this.present = present;
-    this.keysMax = keysMax;
-    this.draft = new Draft(present, keysMax, VISITED_BYTES_MAX);
+    this.limits = limits;
+    this.draft = new Draft(present, limits);
   }
 
-  /** {@code keysMax} bounds both the keys that ranges delete and those that conditions visit. */
-  static Evaluation of(List<Step> steps, CurrentState present, int keysMax) {
-    Evaluation evaluation = new Evaluation(present, keysMax);
+  static Evaluation of(List<Step> steps, CurrentState present, RangeLimits limits) {
+    Evaluation evaluation = new Evaluation(present, limits);
     List<Step> taken = new ArrayList<>();
     evaluation.choose(steps, taken);
     for (int i = 0; evaluation.refusal == null && i < taken.size(); i++) {
@@ -122,7 +121,7 @@ public final class Evaluation {
     VersionHeader header = present.header(key);
     boolean readsValue = header != null && condition.operand() instanceof Condition.Content;
     visitedBytes += header != null && readsValue ? header.valueBytes() : 0;
-    if (visitedKeys > keysMax || visitedBytes > VISITED_BYTES_MAX) {
+    if (visitedKeys > limits.keysMax() || visitedBytes > limits.readBytesMax()) {
       refusal =
           new Refusal.RangeTooLarge(
               condition.scope() instanceof Condition.EveryKey(KeyRange range)
@@ -151,7 +150,8 @@ public final class Evaluation {
       if (page.size() < wanted) {
         return true;
       }
-      wanted = Math.min(wanted * PAGE_GROWTH, keysMax - visitedKeys + 1);
+      int room = Math.min(RangeLimits.PAGE_KEYS, limits.keysMax() - visitedKeys + 1);
+      wanted = Math.min(wanted * PAGE_GROWTH, room);
       page = present.existing(new KeyRange(page.getLast().successor(), range.end()), wanted);
     }
     return false;
@@ -175,7 +175,7 @@ public final class Evaluation {
   /** Conditions and deletions share one bound. */
   private @Nullable Refusal delete(Operation.DeleteRange deletion) {
     Refusal refused = draft.perform(deletion);
-    return visitedBytes + draft.rangeBytes() > VISITED_BYTES_MAX
+    return visitedBytes + draft.rangeBytes() > limits.readBytesMax()
         ? new Refusal.RangeTooLarge(deletion.range())
         : refused;
   }

@@ -29,39 +29,27 @@ import org.jspecify.annotations.Nullable;
 public final class Validator {
   private final Modifications modifications;
   private final long history;
-  private final int deletedKeysMax;
   private final ReadCheck reads;
 
-  /**
-   * A validator of one history.
-   *
-   * @param deletedKeysMax how many keys a transaction may write through delete-ranges
-   */
-  public Validator(Modifications modifications, long history, int deletedKeysMax) {
+  /** A validator of one history. */
+  public Validator(Modifications modifications, long history) {
     this.modifications = modifications;
     this.history = history;
-    this.deletedKeysMax = deletedKeysMax;
     this.reads = new ReadCheck(modifications);
   }
 
   /** Evaluates a conditional transaction. It has no snapshot, so it cannot conflict. */
-  public Evaluation evaluate(Transaction transaction, CurrentState present) {
-    return Evaluation.of(transaction.steps(), present, deletedKeysMax);
+  public Evaluation evaluate(Transaction transaction, CurrentState present, RangeLimits limits) {
+    return Evaluation.of(transaction.steps(), present, limits);
   }
 
-  /**
-   * Validates an optimistic transaction.
-   *
-   * @param boundsReads whether the bytes that range deletions read are bounded, as they are from
-   *     feature level 0.3
-   */
-  public Verdict validate(Transaction transaction, CurrentState present, boolean boundsReads) {
+  /** Validates an optimistic transaction. */
+  public Verdict validate(Transaction transaction, CurrentState present, RangeLimits limits) {
     Outcome early = beforeGroups(transaction);
     if (early != null) {
       return new Verdict.Refuse(early, 0);
     }
-    long bytesMax = boundsReads ? Evaluation.VISITED_BYTES_MAX : Long.MAX_VALUE;
-    Draft draft = new Draft(present, deletedKeysMax, bytesMax);
+    Draft draft = new Draft(present, limits);
     List<GroupOutcome> outcomes = new ArrayList<>(transaction.groups().size());
     int accepted = 0;
     for (Group group : transaction.groups()) {

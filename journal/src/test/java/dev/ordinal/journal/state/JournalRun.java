@@ -138,11 +138,7 @@ final class JournalRun {
 
   private StateMachine open() {
     return StateMachine.open(
-        store,
-        CAPACITY,
-        index ->
-            new Validator(
-                variant.source().apply(store, index), HISTORY, CAPACITY.deletedKeysMax()));
+        store, CAPACITY, index -> new Validator(variant.source().apply(store, index), HISTORY));
   }
 
   void run() {

@@ -261,8 +261,7 @@ final class LeasesTest {
   }
 
   private StateMachine open() {
-    return StateMachine.open(
-        store, CAPACITY, index -> new Validator(index, HISTORY, CAPACITY.deletedKeysMax()));
+    return StateMachine.open(store, CAPACITY, index -> new Validator(index, HISTORY));
   }
 
   private static Operation leased(String key, long lease) {

@@ -102,8 +102,8 @@ class OverStore implements StateStore {
   }
 
   @Override
-  public @Nullable LeaseImage lease(long id) {
-    return inner.lease(id);
+  public @Nullable LeaseImage lease(long id, KeyRange keys) {
+    return inner.lease(id, keys);
   }
 
   @Override

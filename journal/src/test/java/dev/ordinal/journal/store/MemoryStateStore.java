@@ -183,9 +183,15 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
-  public synchronized @Nullable LeaseImage lease(long lease) {
+  public synchronized @Nullable LeaseImage lease(long lease, KeyRange keys) {
     LeaseHeader header = tables.leases.get(lease);
-    return header == null ? null : image(header);
+    if (header == null) {
+      return null;
+    }
+    LeaseImage whole = image(header);
+    NavigableMap<Key, Long> claims = new TreeMap<>(whole.claims());
+    claims.keySet().removeIf(key -> !keys.contains(key));
+    return new LeaseImage(header, whole.keys().stream().filter(keys::contains).toList(), claims);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.state.Changes;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.nio.file.Path;
@@ -212,6 +213,11 @@ class StateStoreConformanceTest {
     private void compareLookups() {
       for (long id = -3; id <= 4; id++) {
         assertThat(disk.lease(id)).isEqualTo(memory.lease(id));
+        LeaseImage whole = memory.lease(id);
+        Key cut = whole == null || whole.keys().isEmpty() ? Key.EMPTY : whole.keys().getLast();
+        KeyRange below = new KeyRange(Key.EMPTY, cut);
+        assertThat(disk.lease(id, below)).isEqualTo(memory.lease(id, below));
+        assertThat(disk.lease(id, KeyRange.of(cut))).isEqualTo(memory.lease(id, KeyRange.of(cut)));
         assertThat(disk.leaseHeader(id)).isEqualTo(memory.leaseHeader(id));
         assertThat(disk.session(id)).isEqualTo(memory.session(id));
       }

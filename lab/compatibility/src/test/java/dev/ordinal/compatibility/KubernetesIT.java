@@ -15,4 +15,11 @@ class KubernetesIT {
     assertThat(LabScript.run("lab/kubernetes/kubernetes.sh", "ordinal", "--tls"))
         .endsWith("24 of 24 hold\n");
   }
+
+  @Test
+  @Tag("long")
+  void aLargeClusterComesBackAfterARestartAndAKilledLeader() throws Exception {
+    LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
+    assertThat(LabScript.run("lab/kubernetes/large.sh")).endsWith("the cluster came back\n");
+  }
 }

@@ -14,8 +14,10 @@ import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Step;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
@@ -146,16 +148,43 @@ class MixedVersionsIT {
       awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
 
       cluster.restart(3, Store.launcher());
-      awaitLevel("0.3", cluster.addresses(), client);
+      awaitLevel("0.4", cluster.addresses(), client);
       assertThat(client.evaluate(conditional).changed()).isTrue();
       client.commit(large).orThrow();
       assertThatAllAgreeUnder(3, cluster, client);
 
       ReplicaProcess late = cluster.join(client.membership().list().cluster());
-      String refusal = "runs version 0.2, but the store is at feature level 0.3: start a newer";
+      String refusal = "runs version 0.2, but the store is at feature level 0.4: start a newer";
       await()
           .atMost(PATIENCE)
           .untilAsserted(() -> assertThat(Files.readString(late.output())).contains(refusal));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aLargeDeletionIsRefusedByAllUntilTheLastReplicaIsUpgraded() throws Exception {
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, NODES);
+    try (LocalCluster cluster =
+            LocalCluster.start(Release.named("73ed43d0").launcher(), layout, false);
+        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      for (String half : List.of("many/a", "many/b")) {
+        var puts = Transaction.blind();
+        for (int i = 0; i < 2_500; i++) {
+          puts.put(Key.of(half + i), Value.of(""));
+        }
+        client.commit(puts.build()).orThrow();
+      }
+      Transaction deletion = Transaction.blind().deleteRange(KeyRange.prefix("many/")).build();
+      for (int node = 1; node <= NODES; node++) {
+        assertThat(client.commit(deletion)).isInstanceOf(Outcome.Refused.class);
+        cluster.restart(node, Store.launcher());
+        assertThatAllAgreeUnder(node, cluster, client);
+      }
+
+      awaitLevel("0.4", cluster.addresses(), client);
+      client.commit(deletion).orThrow();
+      assertThatAllAgreeUnder(1, cluster, client);
     }
   }
 

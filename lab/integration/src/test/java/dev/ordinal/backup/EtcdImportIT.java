@@ -152,11 +152,13 @@ class EtcdImportIT {
       Channel member = store.etcdChannel(store.aFollower());
       RangeResponse copy = all(member, false);
       assertThat(copy.getKvsList().equals(source.getKvsList())).as("the same keys").isTrue();
-      assertThat(copy.getHeader().getRevision()).isEqualTo(revision);
+      assertThat(copy.getHeader().getRevision())
+          .as("after the empty transaction that a watch can start at")
+          .isEqualTo(revision + 1);
       var unused = LeaseTimeToLiveRequest.newBuilder().setID(LEASE_WITHOUT_KEYS).build();
       assertThat(leases(member).leaseTimeToLive(unused).getGrantedTTL()).isEqualTo(3_600);
 
-      assertThat(put(member, pair("key/1", 1))).isEqualTo(revision + 1);
+      assertThat(put(member, pair("key/1", 1))).isEqualTo(revision + 2);
       revoke(member, LEASE);
       assertThat(all(member, true).getKvsList())
           .hasSize(134 - 59)

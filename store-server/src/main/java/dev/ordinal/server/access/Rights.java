@@ -64,6 +64,21 @@ public final class Rights {
     return false;
   }
 
+  /** The ranges on which no grant gives {@code right}, ascending. */
+  public List<KeyRange> gaps(Right right) {
+    List<KeyRange> gaps = new ArrayList<>();
+    Key from = Key.EMPTY;
+    for (KeyRange range : ranges.getOrDefault(right, List.of())) {
+      gaps.add(new KeyRange(from, range.start()));
+      from = range.end();
+      if (from == null) {
+        return gaps;
+      }
+    }
+    gaps.add(new KeyRange(from, null));
+    return gaps;
+  }
+
   /** Whether a part of what {@code need} asks for is allowed. */
   public boolean reach(RequiredRight need) {
     return ranges.getOrDefault(need.right(), List.of()).stream()

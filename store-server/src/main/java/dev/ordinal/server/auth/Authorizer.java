@@ -3,7 +3,6 @@ package dev.ordinal.server.auth;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseBounds;
-import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +48,14 @@ public final class Authorizer {
    *
    * @param nodesLacking the nodes that keep the store below a feature level
    */
-  public Authorizer(Journal journal, Function<FeatureLevel, List<Integer>> nodesLacking) {
+  public Authorizer(
+      Journal journal, Function<FeatureLevel, List<Integer>> nodesLacking, ShareSettings settings) {
     this.journal = journal;
     this.nodesLacking = nodesLacking;
     this.owners = new Owners(journal);
     this.shares =
-        new IdentityQuotas(journal::holdingOf, LeaseBounds.of(journal.head().horizon().limits()));
+        new IdentityQuotas(
+            journal::holdingOf, LeaseBounds.of(journal.head().horizon().limits()), settings);
     this.policy = AccessPolicy.of(journal);
     journal.onRules(this::reload);
   }
@@ -347,21 +347,10 @@ public final class Authorizer {
     Principal who = authenticated.who();
     Rights rights = policy.rights().of(who.name());
     for (long lease : leases) {
-      LeaseImage foreign = owners.leaseNotOf(who.name(), lease);
-      if (foreign != null && !mayEnd(rights, foreign)) {
+      if (!owners.mayUse(who.name(), rights, lease)) {
         throw denied(authenticated, "lease %d is not its own".formatted(lease));
       }
     }
-  }
-
-  /**
-   * A lease from before {@code access on} has no owner. Anyone who may write all its keys can use
-   * it.
-   */
-  private static boolean mayEnd(Rights rights, LeaseImage lease) {
-    return Stream.concat(lease.keys().stream(), lease.claims().keySet().stream())
-        .allMatch(
-            key -> !Ownership.isLeaseKey(key) && rights.allow(RequiredRight.of(Right.WRITE, key)));
   }
 
   /** Returns {@code session} with {@code caller} recorded as its owner. */

@@ -9,6 +9,7 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public final class IdentityQuotas {
       this.most = most;
     }
 
-    /** In a store with the profile {@code small}. */
+    /** The default in a store with the profile {@code small}. */
     public int most() {
       return most;
     }
@@ -66,9 +67,9 @@ public final class IdentityQuotas {
       };
     }
 
-    /** In the words of an error: {@code 256 subscriptions}. */
-    String share(LeaseBounds store) {
-      return most(store) + " " + words;
+    /** Its name in the option {@code --share}. */
+    String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Whether it lasts as long as a call or connection. The other kinds wait for the log. */
@@ -130,6 +131,7 @@ public final class IdentityQuotas {
 
   private final LongFunction<Holding> holdings;
   private final LeaseBounds store;
+  private final ShareSettings settings;
   private final Amounts refused = new Amounts();
 
   /** By owner ID; no value is empty. */
@@ -139,7 +141,8 @@ public final class IdentityQuotas {
    * @param holdings what an owner ID has in the state; it must include a command before the
    *     command's reservation is released
    */
-  public IdentityQuotas(LongFunction<Holding> holdings, LeaseBounds store) {
+  public IdentityQuotas(LongFunction<Holding> holdings, LeaseBounds store, ShareSettings settings) {
+    this.settings = settings;
     this.store = store;
     this.holdings = holdings;
   }
@@ -160,7 +163,7 @@ public final class IdentityQuotas {
     if (origin.hasSession()
         && origin.acknowledgedThrough() < origin.sequence() - 1
         && !hasRoom(who, Amounts.of(kind, 1))) {
-      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), kind.share(store))));
+      throw counted(new Refusal(kind, Errors.shareBusy(who.name(), share(who, kind))));
     }
   }
 
@@ -193,18 +196,25 @@ public final class IdentityQuotas {
     Kind busy = null;
     for (Kind kind : wanted.byKind.keySet()) {
       long more = wanted.get(kind);
+      long most = settings.most(who.name(), kind, store);
       long has = kind.in(holding) + (kind.endsWithItsCaller() ? taken.get(kind) : 0);
-      if (more > 0 && has + more > kind.most(store)) {
+      if (more > 0 && has + more > most) {
         return new Refusal(
             kind,
             Errors.shareExhausted(
-                who.name(), kind.share(store), has, more, kind.endsWithItsCaller()));
+                who.name(), share(who, kind), has, more, kind.endsWithItsCaller()));
       }
-      if (more > 0 && kind.in(holding) + taken.get(kind) + more > kind.most(store)) {
+      if (more > 0 && kind.in(holding) + taken.get(kind) + more > most) {
         busy = kind;
       }
     }
-    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), busy.share(store)));
+    return busy == null ? null : new Refusal(busy, Errors.shareBusy(who.name(), share(who, busy)));
+  }
+
+  /** In the words of an error, which names the setting. */
+  private String share(Principal who, Kind kind) {
+    return "%s %s (the replica's --share %s=N)"
+        .formatted(settings.most(who.name(), kind, store), kind.words, kind.label());
   }
 
   private synchronized void release(Principal who, Amounts returned) {

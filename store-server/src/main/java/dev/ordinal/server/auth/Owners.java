@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandEncoder;
-import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Ownership;
@@ -12,6 +11,9 @@ import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.access.Right;
+import dev.ordinal.server.access.Rights;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +53,17 @@ public final class Owners {
   }
 
   /**
-   * The lease if {@code identity} does not own it; null if it does, or the lease does not exist.
+   * Whether {@code identity} may use {@code lease}, or it does not exist. A lease from before
+   * {@code access on} has no owner. Anyone who may write all its keys can use it.
    */
-  @Nullable LeaseImage leaseNotOf(String identity, long lease) {
-    return isLeaseOf(identity, lease) ? null : journal.lease(lease);
+  boolean mayUse(String identity, Rights rights, long lease) {
+    if (isLeaseOf(identity, lease)) {
+      return true;
+    }
+    return journal.leasedKeys(lease, Ownership.LEASE_KEYS).isEmpty()
+        && rights.gaps(Right.WRITE).stream()
+            .flatMap(gap -> journal.leasedKeys(lease, gap).stream())
+            .allMatch(key -> rights.allow(RequiredRight.of(Right.WRITE, key)));
   }
 
   public boolean isLeaseOf(String identity, long lease) {

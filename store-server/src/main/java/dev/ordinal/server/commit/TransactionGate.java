@@ -5,9 +5,9 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.settings.FeatureLevel;
-import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Ownership;
@@ -23,11 +23,8 @@ import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +115,7 @@ final class TransactionGate {
     access.shares().requireRoomForOutcome(author.who(), transaction.origin());
     LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
     if (use.keys() > 0 && !access.shares().hasRoom(author.who(), IdentityQuotas.Amounts.of(use))) {
-      use = LeaseUse.of(transaction, attachments());
+      use = LeaseUse.of(transaction, this::isAttached);
     }
     IdentityQuotas.Reservation pooled =
         use.keys() == 0 ? IdentityQuotas.Reservation.NONE : reserveOwnerless(author, transaction);
@@ -146,33 +143,23 @@ final class TransactionGate {
         LeaseUse.ofGranted(
             transaction,
             lease -> ownerless.computeIfAbsent(lease, id -> isOwnerless(author.who(), id)),
-            attachments());
+            this::isAttached);
     return use.keys() == 0
         ? IdentityQuotas.Reservation.NONE
         : access.reserve(author, Principal.OWNERLESS, IdentityQuotas.Amounts.of(use));
   }
 
   private boolean isOwnerless(Principal author, long lease) {
-    LeaseImage image = access.isLeaseOf(author.name(), lease) ? null : journal.lease(lease);
-    return image != null && image.keys().stream().noneMatch(Ownership::isLeaseKey);
+    return !access.isLeaseOf(author.name(), lease)
+        && journal.leaseHeader(lease) != null
+        && journal.leasedKeys(lease, Ownership.LEASE_KEYS).isEmpty();
   }
 
   /**
    * Tells whether a lease has a key already. It reads the leases, which is slow, but it lets an
    * identity with a full share update its keys and return its claims.
    */
-  private BiPredicate<Long, Key> attachments() {
-    Map<Long, Set<Key>> attached = new HashMap<>();
-    return (lease, key) -> attached.computeIfAbsent(lease, this::keysOf).contains(key);
-  }
-
-  private Set<Key> keysOf(long lease) {
-    Set<Key> keys = new HashSet<>();
-    LeaseImage image = journal.lease(lease);
-    if (image != null) {
-      keys.addAll(image.keys());
-      keys.addAll(image.claims().keySet());
-    }
-    return keys;
+  private boolean isAttached(long lease, Key key) {
+    return !journal.leasedKeys(lease, KeyRange.of(key)).isEmpty();
   }
 }

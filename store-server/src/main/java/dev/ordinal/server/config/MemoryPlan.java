@@ -82,7 +82,7 @@ public record MemoryPlan(long totalMib) {
     return Math.clamp(processors / 2, 1, isLarge() ? 16 : 4);
   }
 
-  private boolean isLarge() {
+  boolean isLarge() {
     return totalMib >= Profile.LARGE.memoryMib();
   }
 }

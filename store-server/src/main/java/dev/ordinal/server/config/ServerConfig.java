@@ -6,6 +6,7 @@ import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.consensus.driver.DriverSettings;
 import dev.ordinal.consensus.driver.DriverSettings.Threading;
+import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.net.EventLoops;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,6 +76,13 @@ public record ServerConfig(
   /** The number of event loops for clients. */
   public int clientThreads() {
     return memory.clientThreads(processors);
+  }
+
+  /** The shares of identities. With more memory, a replica has more connections to share. */
+  public ShareSettings shares() {
+    return memory.isLarge()
+        ? clientLimits.shares().over(ShareSettings.LARGE)
+        : clientLimits.shares();
   }
 
   /** Whether peers use the event loop of the clients. */
@@ -175,9 +183,15 @@ public record ServerConfig(
    * @param streamCredit transactions in flight on one stream
    * @param readThreads threads for large reads, and reads that had to wait
    * @param readQueueMax reads that may wait for a thread, or for this replica to catch up
+   * @param shares those that the operator has set
    */
   public record ClientLimits(
-      int streamCredit, int readThreads, int readQueueMax, int subscribersMax) {
-    public static final ClientLimits DEFAULT = new ClientLimits(2048, 2, 1024, 1024);
+      int streamCredit,
+      int readThreads,
+      int readQueueMax,
+      int subscribersMax,
+      ShareSettings shares) {
+    public static final ClientLimits DEFAULT =
+        new ClientLimits(2048, 2, 1024, 1024, ShareSettings.NONE);
   }
 }

@@ -2,7 +2,7 @@ package dev.ordinal.server.etcd;
 
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.common.ListenFailure;
-import dev.ordinal.server.config.EtcdSettings;
+import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.call.EtcdGate;
 import dev.ordinal.server.etcd.call.EtcdMessages;
@@ -21,6 +21,7 @@ import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.net.SharedPort;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -52,25 +53,24 @@ public final class EtcdPort implements AutoCloseable {
   private final Future<?> polling;
 
   /**
-   * Where and how the port listens.
+   * How the port listens.
    *
    * @param advertisedHost the host in this replica's URL
    */
-  public record Setup(
-      EtcdSettings settings, String advertisedHost, Encryption encryption, EventLoops loops) {}
+  public record Setup(String advertisedHost, Encryption encryption, EventLoops loops) {}
 
   /** Throws {@link ListenFailure} if the address cannot be listened on. */
   public EtcdPort(Setup setup, EtcdBackend backend, Outbound outbound) {
     this.backend = backend;
     this.gate = new EtcdGate(backend);
-    KvEngine engine = new KvEngine(backend.store(), outbound);
+    KvEngine engine = new KvEngine(backend, outbound);
     EtcdLeases leases = new EtcdLeases(backend);
     this.locks = new EtcdLocks(backend, engine, leases);
     this.watches = new WatchService(backend, outbound);
     boolean peersUseTls = setup.loops.encryption().credentials() != null;
     List<JsonGateway.Route> routes =
         Stream.of(
-                new EtcdKv(backend, engine, setup.settings.txnOpsMax()).methods(),
+                new EtcdKv(backend, engine).methods(),
                 leases.methods(),
                 locks.methods(),
                 watches.methods(),
@@ -95,7 +95,7 @@ public final class EtcdPort implements AutoCloseable {
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.ETCD,
-            setup.settings.listen(),
+            backend.settings().listen(),
             setup.encryption,
             services(routes),
             builder -> {
@@ -115,13 +115,27 @@ public final class EtcdPort implements AutoCloseable {
     Map<String, ServerServiceDefinition.Builder> services = new TreeMap<>();
     for (JsonGateway.Route route : routes) {
       String name = Objects.requireNonNull(route.method().getMethodDescriptor().getServiceName());
-      services.computeIfAbsent(name, ServerServiceDefinition::builder).addMethod(route.method());
+      services
+          .computeIfAbsent(name, ServerServiceDefinition::builder)
+          .addMethod(allowingPieces(route.method()));
     }
     // Load balancers and some clients ask for gRPC's own health check.
     return Stream.concat(
             services.values().stream().map(ServerServiceDefinition.Builder::build),
             Stream.of(new HealthStatusManager().getHealthService().bindService()))
         .toList();
+  }
+
+  /** gRPC does not see an answer that is sent in pieces, and would miss it in a unary call. */
+  private static <Q, R> ServerMethodDefinition<Q, R> allowingPieces(
+      ServerMethodDefinition<Q, R> method) {
+    MethodDescriptor<Q, R> declared = method.getMethodDescriptor();
+    if (!KVGrpc.SERVICE_NAME.equals(declared.getServiceName())) {
+      return method;
+    }
+    return ServerMethodDefinition.create(
+        declared.toBuilder().setType(MethodDescriptor.MethodType.SERVER_STREAMING).build(),
+        method.getServerCallHandler());
   }
 
   private void poll() {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,16 @@ public final class CallerCertificate {
         session.putValue(SESSION_KEY, new CallerCertificate(this, chain));
       }
       return connection;
+    }
+
+    /** Logs one failed handshake a minute. Its caller sees only a TLS alert. */
+    void logFailed(SSLHandshakeException failure) {
+      if (logged.asMap().putIfAbsent("handshake", true) == null) {
+        LOG.warn(
+            "a TLS handshake at the port for {} failed: {}",
+            callers,
+            Printable.line(String.valueOf(failure.getMessage())));
+      }
     }
 
     private static List<X509Certificate> shown(SSLSession session) {

@@ -21,12 +21,15 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * preface of HTTP/2 belongs to gRPC.
  */
 public final class SharedPort implements ProtocolNegotiator {
+  /** The transport attribute of each connection that belongs to gRPC. */
+  public static final Attributes.Key<Http2> HTTP2 = Attributes.Key.create("http2");
+
   private static final byte[] PREFACE = "PRI ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] HTTP_REFUSAL =
       "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\nthis port takes only https\n"
@@ -44,6 +50,9 @@ public final class SharedPort implements ProtocolNegotiator {
   private final boolean tlsRequired;
   private final @Nullable SslContext tls;
   private final CallerCertificate.@Nullable Port certificates;
+
+  /** A connection below gRPC. Only its event loop may use the handler. */
+  public record Http2(Channel channel, Http2ConnectionHandler handler) {}
 
   /** Serves the connections that do not speak HTTP/2. */
   public interface Http {
@@ -122,6 +131,11 @@ public final class SharedPort implements ProtocolNegotiator {
     /** gRPC's negotiation starts only when the protocol is known. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
+      if (certificates != null
+          && event instanceof SslHandshakeCompletionEvent handshake
+          && handshake.cause() instanceof SSLHandshakeException failure) {
+        certificates.logFailed(failure);
+      }
       if (!(event instanceof ProtocolNegotiationEvent)) {
         super.userEventTriggered(context, event);
       }
@@ -144,10 +158,12 @@ public final class SharedPort implements ProtocolNegotiator {
       }
       Attributes connection = attributes(context.channel(), encrypted);
       if (isGrpc) {
+        Http2 below = new Http2(context.channel(), handler);
         context.pipeline().addAfter(context.name(), null, grpc.newHandler(handler));
         context.fireUserEventTriggered(
             InternalProtocolNegotiationEvent.withAttributes(
-                InternalProtocolNegotiationEvent.getDefault(), connection));
+                InternalProtocolNegotiationEvent.getDefault(),
+                connection.toBuilder().set(HTTP2, below).build()));
       } else {
         Attributes checked =
             certificates == null ? connection : certificates.transportReady(connection);

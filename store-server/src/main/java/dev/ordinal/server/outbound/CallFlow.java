@@ -2,9 +2,11 @@ package dev.ordinal.server.outbound;
 
 import io.grpc.Context;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +26,15 @@ public final class CallFlow {
   private final ClientConnection connection;
   private final Context.CancellableContext call;
   private final boolean repeatable;
+  private final @Nullable PieceWriter pieceWriter;
   private final Queue<QueuedMessage> waiting = new ArrayDeque<>(2);
   private final InFlightBytes load = new InFlightBytes();
   private @Nullable Runnable whenTaken;
   private long sinceNanos;
+  private boolean closed;
+
+  /** Whether a piece is in flight. The readiness of the gRPC call says nothing about it. */
+  private volatile boolean writesPiece;
 
   /** The heap that this call adds to the account of its connection; 0 once it has ended. */
   private long heldBytes;
@@ -42,12 +49,15 @@ public final class CallFlow {
    *
    * @param repeatable whether the client can safely repeat the call; it cannot on a stream of
    *     requests, whose replies would be lost
+   * @param pieceWriter null if the port sends only whole messages
    */
   CallFlow(
       Outbound outbound,
       ClientConnection connection,
       Context.CancellableContext call,
-      boolean repeatable) {
+      boolean repeatable,
+      @Nullable PieceWriter pieceWriter) {
+    this.pieceWriter = pieceWriter;
     this.outbound = outbound;
     this.connection = connection;
     this.call = call;
@@ -106,8 +116,35 @@ public final class CallFlow {
     }
   }
 
+  PieceWriter pieceWriter() {
+    return Objects.requireNonNull(pieceWriter, "this port sends only whole messages");
+  }
+
+  /** Sends a piece on a drained call. {@code write} gets what to run once the piece is written. */
+  synchronized void sendPiece(long bytes, Consumer<Runnable> write) {
+    if (!isClosed()) {
+      writesPiece = true;
+      transmit(bytes + OVERHEAD_BYTES, () -> write.accept(this::pieceWritten));
+    }
+  }
+
+  private void pieceWritten() {
+    writesPiece = false;
+    taken(() -> true);
+  }
+
+  /** Whether the client has taken all that was sent. */
+  synchronized boolean isDrained() {
+    return waiting.isEmpty() && load.bytes() == 0;
+  }
+
+  synchronized boolean isClosed() {
+    return closed || ended;
+  }
+
   /** Closes the call after its queued messages. No effect if the call has ended. */
   synchronized void close(Runnable close) {
+    closed = true;
     if (ended) {
       return;
     }
@@ -170,7 +207,7 @@ public final class CallFlow {
     Runnable next;
     synchronized (this) {
       bytes = load.bytes();
-      if (bytes == 0 || !all.getAsBoolean()) {
+      if (bytes == 0 || writesPiece || !all.getAsBoolean()) {
         return;
       }
       awaited = load.release(bytes);
@@ -189,6 +226,7 @@ public final class CallFlow {
     synchronized (this) {
       hold(-heldBytes);
       ended = true;
+      writesPiece = false;
       whenTaken = null;
       waiting.clear();
     }

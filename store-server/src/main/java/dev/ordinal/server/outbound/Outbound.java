@@ -3,6 +3,7 @@ package dev.ordinal.server.outbound;
 import dev.ordinal.server.memory.CountedPort;
 import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.memory.MemoryLimits;
+import dev.ordinal.server.net.SharedPort;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -22,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +42,6 @@ public final class Outbound implements AutoCloseable {
   /** The limit of concurrent HTTP/2 streams on one connection. gRPC clients queue further calls. */
   private static final int CALLS_MAX = 4_096;
 
-  /** Unsent memory that the largest reply leaves to short ones. */
-  private static final long SPARE_BYTES = 2 << 20;
-
   private static final Attributes.Key<ClientConnection> CONNECTION =
       Attributes.Key.create("client-connection");
   private static final Context.Key<Context.CancellableContext> CALL = Context.key("call");
@@ -53,7 +52,7 @@ public final class Outbound implements AutoCloseable {
   private final List<Runnable> waiting = new CopyOnWriteArrayList<>();
   private final AtomicLong cancelledCalls = new AtomicLong();
   private final long patienceNanos;
-  private final long unsentBytesMax;
+  private final long workingBytesMax;
   private final CountedPort port;
 
   /** How many of {@code cancelledCalls} are logged. This and the next field belong to the timer. */
@@ -74,7 +73,9 @@ public final class Outbound implements AutoCloseable {
    */
   public Outbound(ScheduledExecutorService timer, Duration patience, MemoryLimits limits) {
     this.port = new CountedPort(limits);
-    this.unsentBytesMax = limits.unsentBytesMax();
+    this.workingBytesMax =
+        Math.min(
+            limits.unsentBytesMax() - TrafficClass.PAGE.bytesMax(), limits.heapBytesMax() / 4 * 3);
     this.patienceNanos = patience.toNanos();
     long everyNanos = patienceNanos / POLLS_PER_TIMEOUT;
     this.polling =
@@ -118,18 +119,22 @@ public final class Outbound implements AutoCloseable {
             this,
             Objects.requireNonNull(call.getAttributes().get(CONNECTION)),
             context,
-            call.getMethodDescriptor().getType().clientSendsOneMessage());
+            call.getMethodDescriptor().getType().clientSendsOneMessage(),
+            pieceWriter(call));
     return OutboundCall.start(call, flow, headers, next);
   }
 
-  /** The largest reply that fits whenever a {@link TrafficClass#PAGE} may be built. */
-  public long replyBytesMax() {
-    return unsentBytesMax - SPARE_BYTES - TrafficClass.PAGE.bytesMax();
+  private static @Nullable PieceWriter pieceWriter(ServerCall<?, ?> call) {
+    if (call instanceof PieceWriter own) {
+      return own;
+    }
+    SharedPort.Http2 connection = call.getAttributes().get(SharedPort.HTTP2);
+    return connection == null ? null : new GrpcPieces(connection);
   }
 
-  /** Whether a reply of {@code bytes} can be sent now without closing any connection. */
-  public boolean hasRoomForReply(long bytes) {
-    return load.bytes() + bytes <= unsentBytesMax - SPARE_BYTES;
+  /** The heap that one call may fill while it builds its reply. */
+  public long workingBytesMax() {
+    return workingBytesMax;
   }
 
   /** The memory that the connections hold. */

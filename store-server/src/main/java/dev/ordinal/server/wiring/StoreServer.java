@@ -141,7 +141,7 @@ public final class StoreServer implements AutoCloseable {
       loops = opened(config.loops("clients", config.clientThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.memory().clients()));
       ClientServices.Threads threads = threads();
-      access = new Authorizer(folder.journal(), this::nodesLacking);
+      access = new Authorizer(folder.journal(), this::nodesLacking, config.shares());
       PeerIdentity identity = identity();
       snapshots =
           opened(new SnapshotExchange(folder, identity, config, this::peerAddress, restarter));
@@ -215,7 +215,7 @@ public final class StoreServer implements AutoCloseable {
     every(Pace.DEFAULT.poll(), loops.timer(), new TickProposer(replica, commits)::poll);
     every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
     every(Duration.ofMillis(100), loops.timer(), features::poll);
-    every(second, blocking, new FloorProposer(replica, commits)::poll);
+    every(second, blocking, new FloorProposer(replica, commits, facts.gate(), EtcdKeys.ALL)::poll);
     every(second, blocking, new BackupHoldLimit(replica, commits, facts.gate())::poll);
     every(
         second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::poll);
@@ -362,9 +362,10 @@ public final class StoreServer implements AutoCloseable {
       return null;
     }
     String host = settings.reachable(endpoints.address().clients()).host();
-    EtcdPort.Setup setup = new EtcdPort.Setup(settings, host, config.tls().clients(), loops);
+    EtcdPort.Setup setup = new EtcdPort.Setup(host, config.tls().clients(), loops);
     EtcdBackend backend =
-        new EtcdBackend(api, access, threads.pool(), threads.timer(), new Replies(this::failed));
+        new EtcdBackend(
+            api, access, threads.pool(), threads.timer(), new Replies(this::failed), settings);
     EtcdPort port = opened(new EtcdPort(setup, backend, outbound));
     metrics.etcd(port);
     return port;

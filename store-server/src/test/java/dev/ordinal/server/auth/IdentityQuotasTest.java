@@ -1,6 +1,7 @@
 package dev.ordinal.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.ordinal.journal.state.Holding;
@@ -9,13 +10,17 @@ import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityQuotasTest {
   @Test
   void whatBeganBeforeRightsWereJudged() {
-    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL);
+    IdentityQuotas quotas =
+        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, ShareSettings.NONE);
     IdentityQuotas.Kind kind = IdentityQuotas.Kind.SUBSCRIPTIONS;
     IdentityQuotas.Reservation early =
         quotas.count(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, kind.most() + 1));
@@ -27,7 +32,8 @@ class IdentityQuotasTest {
 
   @Test
   void bytesThatWaitForTheLog() {
-    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL);
+    IdentityQuotas quotas =
+        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, ShareSettings.NONE);
     IdentityQuotas.Amounts large =
         IdentityQuotas.Amounts.of(IdentityQuotas.Kind.TRANSACTION_BYTES, 4 << 20);
     IdentityQuotas.Reservation first = quotas.reserve(Principal.NOBODY, large);
@@ -47,7 +53,9 @@ class IdentityQuotasTest {
     Holding full = new Holding(1, kind.most(), 0, 0, 0);
     IdentityQuotas quotas =
         new IdentityQuotas(
-            owner -> owner == hoarder.ownerId() ? full : Holding.NONE, LeaseBounds.SMALL);
+            owner -> owner == hoarder.ownerId() ? full : Holding.NONE,
+            LeaseBounds.SMALL,
+            ShareSettings.NONE);
     Origin unacknowledged = new Origin(1, 5, 3);
     RequestFailure refused =
         catchThrowableOfType(
@@ -70,7 +78,8 @@ class IdentityQuotasTest {
 
   @Test
   void inALargeStoreOneIdentityMayHaveAMillionLeasedKeys() {
-    IdentityQuotas large = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.LARGE);
+    IdentityQuotas large =
+        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.LARGE, ShareSettings.NONE);
     assertThat(
             large.hasRoom(
                 Principal.NOBODY,
@@ -80,5 +89,28 @@ class IdentityQuotasTest {
             large.hasRoom(
                 Principal.NOBODY, IdentityQuotas.Amounts.of(new LeaseUse(1, 1_100_001, 1))))
         .isFalse();
+  }
+
+  @Test
+  void theShareOfOneIdentityWinsOverThatOfEachAndTheRefusalNamesTheSetting() {
+    ShareSettings settings =
+        ShareSettings.parse(List.of("connections=2", " system:kube:connections = 5000"))
+            .over(ShareSettings.LARGE);
+    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, settings);
+    var many =
+        IdentityQuotas.Amounts.of(IdentityQuotas.Kind.CONNECTIONS, 5_000)
+            .and(IdentityQuotas.Kind.CALLS, 5_000);
+
+    quotas.reserve(new Principal("system:kube", Long.MAX_VALUE, null), many).release();
+    assertExhausted(
+        "2 connections (the replica's --share connections=N)",
+        () -> quotas.reserve(Principal.NOBODY, many));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"watch=1", "watches", "watches=-1", "watches=1k", "calls=1,calls=2"})
+  void aMistypedShareIsRefused(String typed) {
+    assertThatThrownBy(() -> ShareSettings.parse(List.of(typed.split(",", -1))))
+        .hasMessageStartingWith("share '");
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.server.etcd;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
+import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.LeaseGrantRequest;
 import dev.ordinal.proto.etcd.LeaseGrpc;
@@ -63,10 +64,18 @@ final class Etcd {
     return RequestOp.newBuilder().setRequestPut(put).build();
   }
 
+  static DeleteRangeRequest.Builder deletionUnder(String name) {
+    return DeleteRangeRequest.newBuilder().setKey(bytes(name + "/")).setRangeEnd(bytes(name + "0"));
+  }
+
   static void fill(ManagedChannel etcd, String name, int keys) {
+    fill(etcd, name, keys, 0);
+  }
+
+  static void fill(ManagedChannel etcd, String name, int keys, long lease) {
     List<RequestOp> puts =
         IntStream.range(0, keys)
-            .mapToObj(i -> op(putOf("%s/%05d".formatted(name, i), "v")))
+            .mapToObj(i -> op(putOf("%s/%05d".formatted(name, i), "v").setLease(lease)))
             .toList();
     for (List<RequestOp> part : Lists.partition(puts, 128)) {
       var _ = kv(etcd).txn(TxnRequest.newBuilder().addAllSuccess(part).build());

@@ -7,12 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.Right;
 import dev.ordinal.proto.etcd.CampaignRequest;
 import dev.ordinal.proto.etcd.CompactionRequest;
 import dev.ordinal.proto.etcd.Compare;
-import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.ElectionGrpc;
 import dev.ordinal.proto.etcd.HashRequest;
 import dev.ordinal.proto.etcd.LeaderRequest;
@@ -25,8 +26,11 @@ import dev.ordinal.proto.etcd.MaintenanceGrpc;
 import dev.ordinal.proto.etcd.RequestOp;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.proto.etcd.WatchResponse;
+import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
@@ -41,6 +45,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -191,14 +196,70 @@ class EtcdAccessIT {
     assertThatThrownBy(() -> ElectionGrpc.newBlockingStub(waiter).observe(name).next())
         .hasMessageContaining("256 subscriptions");
     await().until(() -> Etcd.kv(admin).range(Etcd.under("app/lock").build()).getCount() == 1);
-    var _ = Etcd.kv(admin).deleteRange(allUnder("app/lock"));
+    var _ = Etcd.kv(admin).deleteRange(Etcd.deletionUnder("app/lock").build());
   }
 
-  private static DeleteRangeRequest allUnder(String name) {
-    return DeleteRangeRequest.newBuilder()
-        .setKey(Etcd.bytes(name + "/"))
-        .setRangeEnd(Etcd.bytes(name + "0"))
-        .build();
+  /** An API server of Kubernetes opens a stream for each kind. */
+  @Test
+  void aWatchStreamIsNoSubscription() {
+    List<Watching> streams =
+        Stream.generate(() -> new Watching(app))
+            .limit(IdentityQuotas.Kind.SUBSCRIPTIONS.most() + 1)
+            .toList();
+
+    streams.forEach(each -> each.create(Watching.under("app/kind")));
+    streams.forEach(Watching::close);
+  }
+
+  @Test
+  void onlyThisPortTakesTls12() throws IOException {
+    SocketFactory tls = credentials("app").context().getSocketFactory();
+
+    shakeHandsWithTls12(tls, cluster.server(1).etcdAddress());
+    assertThatThrownBy(() -> shakeHandsWithTls12(tls, cluster.members().member(1).clients()))
+        .isInstanceOf(IOException.class);
+  }
+
+  private static void shakeHandsWithTls12(SocketFactory tls, HostPort port) throws IOException {
+    try (SSLSocket socket = (SSLSocket) tls.createSocket(port.host(), port.port())) {
+      socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+      socket.startHandshake();
+    }
+  }
+
+  @Test
+  void aCallerWithFewRightsCanWatchFromThePresentAfterTheFloorHasReachedIt() {
+    long last = Etcd.put(app, "app/floor/k", "v");
+    StoreApi store = cluster.server(1).api();
+    store.submitInternal(new Command.Retain(new RetentionChange.MoveFloor(last)), _ -> {}, _ -> {});
+    await().until(() -> store.head().retention().floor() == last);
+
+    try (Watching watch = new Watching(app)) {
+      long present = Etcd.get(app, "app/floor/k").getHeader().getRevision();
+      watch.create(Watching.under("app/floor").setStartRevision(present));
+      Etcd.put(app, "app/floor/k", "next");
+      assertThat(watch.next().getEventsCount()).isOne();
+    }
+    var _ = Etcd.kv(app).deleteRange(Etcd.deletionUnder("app/floor").build());
+  }
+
+  @Test
+  void aCertificateCanBeRequiredWithoutRules(@TempDir Path folder) throws IOException {
+    Encryption tls = new Encryption(credentials("open"), false);
+    EtcdSettings strict =
+        new EtcdSettings(new HostPort("127.0.0.1", 0), null, 128, 4, "3.6.1", true);
+    try (TestCluster open =
+            TestCluster.start(folder, 1, usual -> encrypted(usual, tls).withEtcd(strict));
+        RawHttp stranger = new RawHttp(SocketFactory.getDefault(), open.server(1).etcdAddress());
+        RawHttp known =
+            new RawHttp(
+                credentials("any").context().getSocketFactory(), open.server(1).etcdAddress())) {
+      assertThat(stranger.post("/v3/kv/range", "{\"key\":\"aw==\"}"))
+          .startsWith("401")
+          .contains("--etcd-client-cert-auth");
+      assertThat(known.post("/v3/kv/range", "{\"key\":\"aw==\"}")).startsWith("200");
+      assertThat(stranger.post("/version", "")).contains("3.6.1", "3.6.0");
+    }
   }
 
   @Test

@@ -105,7 +105,7 @@ class EtcdApiTest {
         .hasMessage("INVALID_ARGUMENT: etcdserver: value is provided");
     assertThatThrownBy(() -> Etcd.kv(etcd).put(Etcd.putOf("k", "v").setLease(-5).build()))
         .hasMessage("NOT_FOUND: etcdserver: requested lease not found");
-    assertThatThrownBy(() -> Etcd.grant(etcd, 400L * 24 * 3_600))
+    assertThatThrownBy(() -> Etcd.grant(etcd, 9_000_000_001L))
         .hasMessage("OUT_OF_RANGE: etcdserver: too large lease TTL");
     assertThatThrownBy(() -> Etcd.put(etcd, "k".repeat(4_092), "v"))
         .hasMessageContainingAll("INVALID_ARGUMENT", "key bytes");
@@ -269,7 +269,7 @@ class EtcdApiTest {
     StatusResponse status =
         MaintenanceGrpc.newBlockingStub(etcd).status(StatusRequest.getDefaultInstance());
 
-    assertThat(status.getVersion()).isEqualTo("3.5.16");
+    assertThat(status.getVersion()).isEqualTo("3.5.26");
     assertThat(status.getLeader()).isEqualTo(status.getHeader().getMemberId()).isEqualTo(1);
     assertThat(status.getHeader().getRevision()).isPositive();
     assertThat(status.getErrorsList()).isEmpty();

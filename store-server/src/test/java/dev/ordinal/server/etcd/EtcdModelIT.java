@@ -17,6 +17,7 @@ import dev.ordinal.proto.etcd.LeaseTimeToLiveRequest;
 import dev.ordinal.proto.etcd.LeaseTimeToLiveResponse;
 import dev.ordinal.proto.etcd.PutRequest;
 import dev.ordinal.proto.etcd.RangeRequest;
+import dev.ordinal.proto.etcd.RequestOp;
 import dev.ordinal.proto.etcd.ResponseHeader;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.server.testing.TestCluster;
@@ -25,8 +26,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -51,32 +54,66 @@ class EtcdModelIT {
     if (endpoint != null) {
       ManagedChannel etcd = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
       try {
-        compare(List.of(etcd));
+        compare(List.of(etcd), REQUESTS, List::of);
       } finally {
         etcd.shutdownNow();
       }
       return;
     }
     try (TestCluster cluster = TestCluster.start(dir, 3, TestCluster.withEtcd())) {
-      compare(Stream.of(1, 2, 3).map(cluster::etcdChannel).toList());
+      compare(Stream.of(1, 2, 3).map(cluster::etcdChannel).toList(), REQUESTS, List::of);
     }
   }
 
-  private static void compare(List<ManagedChannel> members) {
+  @Test
+  void answersThatAreSentInPiecesAreTheSame() {
+    try (TestCluster cluster = TestCluster.start(dir, 1, TestCluster.withEtcd())) {
+      compare(List.of(cluster.etcdChannel(1)), REQUESTS / 2, EtcdModelIT::afterLongReads);
+    }
+  }
+
+  /** Puts a KV request into a transaction whose answer is too long to be held. */
+  private static List<Message> afterLongReads(Message request) {
+    RequestOp.Builder op = RequestOp.newBuilder();
+    switch (request) {
+      case RangeRequest range -> op.setRequestRange(range);
+      case PutRequest put -> op.setRequestPut(put);
+      case DeleteRangeRequest delete -> op.setRequestDeleteRange(delete);
+      case TxnRequest txn -> op.setRequestTxn(txn);
+      default -> {
+        return List.of(request);
+      }
+    }
+    PutRequest ballast = Etcd.putOf("ballast", "x".repeat(128 << 10)).build();
+    RequestOp read =
+        RequestOp.newBuilder()
+            .setRequestRange(RangeRequest.newBuilder().setKey(ballast.getKey()))
+            .build();
+    return List.of(
+        ballast,
+        TxnRequest.newBuilder()
+            .addAllSuccess(Collections.nCopies(16, read))
+            .addSuccess(op)
+            .build());
+  }
+
+  private static void compare(
+      List<ManagedChannel> members, int count, Function<Message, List<Message>> expand) {
     EtcdModel model = new EtcdModel();
     RandomRequests requests = new RandomRequests(SEED);
     assertThat(Etcd.get(members.getFirst(), "any").getHeader().getRevision())
         .as("the revision of a new store")
         .isEqualTo(1);
-    for (int i = 0; i < REQUESTS; i++) {
-      Message request = requests.next(model.revision());
+    for (int i = 0; i < count; i++) {
       Channel member = members.get(i % members.size());
-      Object expected = outcome(() -> model.apply(request));
-      assertThat(outcome(() -> withRevisionOnly(send(member, request))))
-          .as(
-              "request %d of -Pintegration -Dit.test=EtcdModelIT -Detcd.seed=%d:%n%s",
-              i, SEED, request)
-          .isEqualTo(expected);
+      for (Message request : expand.apply(requests.next(model.revision()))) {
+        Object expected = outcome(() -> model.apply(request));
+        assertThat(outcome(() -> withRevisionOnly(send(member, request))))
+            .as(
+                "request %d of -Pintegration -Dit.test=EtcdModelIT -Detcd.seed=%d:%n%s",
+                i, SEED, request)
+            .isEqualTo(expected);
+      }
     }
   }
 

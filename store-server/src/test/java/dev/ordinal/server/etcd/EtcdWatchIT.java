@@ -110,7 +110,9 @@ class EtcdWatchIT {
 
     try (Watching watching = new Watching(member)) {
       watching.create(Watching.under("compact").setStartRevision(deleted).setPrevKv(true));
-      assertThat(watching.events(1).getFirst().getPrevKv().getValue()).isEqualTo(bytes("1"));
+      assertThat(watching.events(1).getFirst())
+          .returns(Event.EventType.DELETE, Event::getType)
+          .returns(false, Event::hasPrevKv);
       watching.create(Watching.under("compact").setStartRevision(deleted - 1));
       assertThat(watching.next())
           .returns(true, WatchResponse::getCanceled)

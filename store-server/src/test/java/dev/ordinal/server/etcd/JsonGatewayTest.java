@@ -3,7 +3,10 @@ package dev.ordinal.server.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.util.JsonFormat;
 import dev.ordinal.proto.etcd.RangeRequest;
+import dev.ordinal.proto.etcd.TxnRequest;
+import dev.ordinal.proto.etcd.WatchResponse;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JsonGatewayTest {
@@ -115,6 +120,34 @@ class JsonGatewayTest {
     assertThat(http.chunk()).isEmpty();
   }
 
+  /** Python's etcd3gw parses each chunk by itself. The second size is sent in pieces. */
+  @ParameterizedTest
+  @ValueSource(ints = {50_000, 600_000})
+  void aLongMessageOfAWatchIsOneChunk(int valueBytes) throws IOException {
+    assertThat(
+            http.post(
+                "/v3/watch", "{\"create_request\":{\"key\":\"dy8=\",\"range_end\":\"dzA=\"}}"))
+        .isEqualTo("200 ");
+    assertThat(http.chunk()).contains("\"created\":true");
+    String value = "v".repeat(valueBytes);
+    TxnRequest both =
+        TxnRequest.newBuilder()
+            .addSuccess(Etcd.op(Etcd.putOf("w/1", value)))
+            .addSuccess(Etcd.op(Etcd.putOf("w/2", value)))
+            .build();
+
+    var _ = Etcd.kv(cluster.etcdChannel(1)).txn(both);
+
+    String line = http.chunk();
+    WatchResponse.Builder message = WatchResponse.newBuilder();
+    JsonFormat.parser().merge(line.substring("{\"result\":".length(), line.length() - 2), message);
+    assertThat(message.getEventsList())
+        .extracting(event -> event.getKv().getValue().size())
+        .containsExactly(valueBytes, valueBytes);
+    Etcd.put(cluster.etcdChannel(1), "w/3", "");
+    assertThat(http.chunk()).contains("dy8z").endsWith("}\n");
+  }
+
   @Test
   void aClosedConnectionCancelsItsCall() throws IOException {
     RangeRequest contenders = Etcd.under("l").build();
@@ -136,7 +169,7 @@ class JsonGatewayTest {
 
     assertThat(http.response()).isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
     assertThat(http.response())
-        .isEqualTo("200 {\"etcdserver\":\"3.5.16\",\"etcdcluster\":\"3.5.0\"}");
+        .isEqualTo("200 {\"etcdserver\":\"3.5.26\",\"etcdcluster\":\"3.5.0\"}");
     assertThat(http.response()).isEqualTo("200 ok\n");
     assertThat(http.response()).startsWith("405");
   }

@@ -51,7 +51,7 @@ class KeepAliveCostTest {
 
       assertThat(Etcd.leases(etcd).leaseTimeToLive(ask.setKeys(true).build()).getKeysCount())
           .isEqualTo(KEYS);
-      assertThat(leaseRowsRead).hasValueGreaterThan(KEYS);
+      assertThat(leaseRowsRead).hasValue(KEYS);
     }
   }
 

@@ -28,7 +28,7 @@ class ReplySchedulerTest {
   }
 
   private CallFlow callOn(ClientConnection connection) {
-    return new CallFlow(outbound, connection, Context.ROOT.withCancellation(), true);
+    return new CallFlow(outbound, connection, Context.ROOT.withCancellation(), true, null);
   }
 
   private CallFlow callOfAnother() {

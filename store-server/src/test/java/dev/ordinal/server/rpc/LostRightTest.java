@@ -33,6 +33,7 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
 import dev.ordinal.server.net.EventLoops;
@@ -242,7 +243,7 @@ class LostRightTest {
       RpcCall.Backend backend =
           new RpcCall.Backend(
               server.api(),
-              new Authorizer(unruled, _ -> List.of()),
+              new Authorizer(unruled, _ -> List.of(), ShareSettings.NONE),
               leaders,
               new ReadPool(0, 1, outbound),
               new Replies(_ -> {}));

@@ -23,6 +23,7 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
+import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.testing.TestCluster;
@@ -73,7 +74,8 @@ class OverloadTest {
             usual.rates(),
             usual.threading());
     ServerConfig.ClientLimits door =
-        new ServerConfig.ClientLimits(config.clientLimits().streamCredit(), 1, 1, 1);
+        new ServerConfig.ClientLimits(
+            config.clientLimits().streamCredit(), 1, 1, 1, ShareSettings.NONE);
     return new ServerConfig(
         config.node(),
         config.addressing(),

@@ -48,7 +48,8 @@ class ReadsUnderWayIT {
   private static ServerConfig narrow(ServerConfig config) {
     ServerConfig.ClientLimits usual = config.clientLimits();
     ServerConfig.ClientLimits narrow =
-        new ServerConfig.ClientLimits(usual.streamCredit(), 1, READS_MAX, usual.subscribersMax());
+        new ServerConfig.ClientLimits(
+            usual.streamCredit(), 1, READS_MAX, usual.subscribersMax(), usual.shares());
     return new ServerConfig(
         config.node(),
         config.addressing(),

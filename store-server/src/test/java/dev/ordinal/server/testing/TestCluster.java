@@ -126,7 +126,7 @@ public final class TestCluster implements AutoCloseable {
       HostPort address =
           addresses.computeIfAbsent(
               config.node().number(), _ -> new HostPort("127.0.0.1", Ports.free(1).getFirst()));
-      return config.withEtcd(new EtcdSettings(address, null, EtcdSettings.TXN_OPS_DEFAULT));
+      return config.withEtcd(EtcdSettings.at(address));
     };
   }
 

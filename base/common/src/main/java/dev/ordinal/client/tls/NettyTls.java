@@ -6,46 +6,70 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Adapts {@link TlsCredentials} to Netty. */
 public final class NettyTls {
-  private static final String[] PROTOCOLS = {"TLSv1.3"};
+  /** The versions of TLS, and their cipher suites with the cheapest first. */
+  private record Versions(List<String> names, List<String> ciphers) {}
 
-  /** The cheapest first. */
-  private static final List<String> CIPHERS =
-      List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+  private static final Versions ONLY_1_3 =
+      new Versions(
+          List.of("TLSv1.3"),
+          List.of(
+              "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"));
+
+  /** Of TLS 1.2 only the suites that HTTP/2 allows: ephemeral keys and authenticated encryption. */
+  private static final Versions FROM_1_2 =
+      new Versions(
+          List.of("TLSv1.3", "TLSv1.2"),
+          Stream.concat(
+                  ONLY_1_3.ciphers().stream(),
+                  Stream.of(
+                      "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+                      "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+                      "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+                      "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+                      "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+                      "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"))
+              .toList());
 
   private NettyTls() {}
 
   /** For gRPC channels. */
   public static SslContext grpcClient(TlsCredentials credentials) {
-    return context(credentials, true, ClientAuth.NONE, "h2");
+    return context(credentials, ONLY_1_3, true, ClientAuth.NONE, "h2");
   }
 
   /** For gRPC ports; {@code callers}: whether they need a certificate. */
   public static SslContext grpcServer(TlsCredentials credentials, ClientAuth callers) {
-    return context(credentials, false, callers, "h2");
+    return context(credentials, ONLY_1_3, false, callers, "h2");
   }
 
   /**
    * For a port that serves gRPC and HTTP/1.1, where certificates are optional. A caller that offers
-   * both protocols gets HTTP/1.1: gRPC clients offer only HTTP/2.
+   * both protocols gets HTTP/1.1: gRPC clients offer only HTTP/2. It also takes TLS 1.2, the newest
+   * that older clients of etcd offer.
    */
   public static SslContext grpcAndHttpServer(TlsCredentials credentials) {
-    return context(credentials, false, ClientAuth.OPTIONAL, "http/1.1", "h2");
+    return context(credentials, FROM_1_2, false, ClientAuth.OPTIONAL, "http/1.1", "h2");
   }
 
   /** For HTTP ports. */
   static SslContext httpServer(TlsCredentials credentials) {
-    return context(credentials, false, ClientAuth.NONE, "http/1.1");
+    return context(credentials, ONLY_1_3, false, ClientAuth.NONE, "http/1.1");
   }
 
   private static SslContext context(
-      TlsCredentials credentials, boolean client, ClientAuth callers, String... protocols) {
+      TlsCredentials credentials,
+      Versions versions,
+      boolean client,
+      ClientAuth callers,
+      String... protocols) {
     return new JdkSslContext(
         credentials.context(),
         client,
-        CIPHERS,
+        versions.ciphers(),
         SupportedCipherSuiteFilter.INSTANCE,
         new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
@@ -53,7 +77,7 @@ public final class NettyTls {
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
             protocols),
         callers,
-        PROTOCOLS,
+        versions.names().toArray(String[]::new),
         false);
   }
 }

@@ -75,7 +75,7 @@ public final class TlsCredentials {
     this.following = FollowingContext.of(loaded.context(), () -> present().context());
   }
 
-  /** Makes TLS 1.3 connections with what the files have when each of them begins. */
+  /** Makes TLS connections with what the files have when each of them begins. */
   public SSLContext context() {
     return following;
   }

@@ -43,7 +43,7 @@ final class StoreWithRules implements AutoCloseable {
     store.awaitLeader();
     // Records have a time only from this level on.
     try (OrdinalClient early = OrdinalClient.builder(store.addresses()).build()) {
-      await().until(() -> "0.3".equals(early.health(address()).orElseThrow().featureLevel()));
+      await().until(() -> "0.4".equals(early.health(address()).orElseThrow().featureLevel()));
     }
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -193,7 +194,13 @@ class VerbsIT {
 
   @Test
   void aPrefixOfMoreKeysThanATransactionCanDeleteGoesInSteps() {
-    fill();
+    String tail = "x".repeat(3_000);
+    for (int from = 0; from < 5_000; from += 1_000) {
+      put(
+          IntStream.range(from, from + 1_000)
+              .mapToObj(i -> "p/" + i + tail)
+              .toArray(String[]::new));
+    }
     put("a", "p0");
     assertThat(run("delete", "--prefix", "p/")).isZero();
     assertThat(said.toString()).contains("in steps of 2,048");

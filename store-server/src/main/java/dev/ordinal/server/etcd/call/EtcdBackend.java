@@ -4,6 +4,7 @@ import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.proto.etcd.ResponseHeader;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.rpc.call.ReadPool;
@@ -16,9 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /** What all of etcd's services on one replica share. Safe for use by several threads. */
 public final class EtcdBackend {
-  /** The version of etcd whose behaviour is served. Clients choose features by it. */
-  public static final String VERSION = "3.5.16";
-
+  private final EtcdSettings settings;
   private final StoreApi store;
   private final Authorizer access;
   private final ReadPool pool;
@@ -36,7 +35,9 @@ public final class EtcdBackend {
       Authorizer access,
       ReadPool pool,
       ScheduledExecutorService timer,
-      Replies replies) {
+      Replies replies,
+      EtcdSettings settings) {
+    this.settings = settings;
     this.store = store;
     this.access = access;
     this.pool = pool;
@@ -48,6 +49,10 @@ public final class EtcdBackend {
             .setMemberId(store.node())
             .build();
     refreshTerm();
+  }
+
+  public EtcdSettings settings() {
+    return settings;
   }
 
   public StoreApi store() {

@@ -10,9 +10,13 @@ import dev.ordinal.server.access.Right;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.etcd.kv.EtcdError;
+import dev.ordinal.server.etcd.kv.EtcdFailure;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.outbound.CallFlow;
+import dev.ordinal.server.outbound.LargeMessage;
+import dev.ordinal.server.outbound.PieceSender;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.rpc.call.CurrentCall;
@@ -53,6 +57,7 @@ public final class EtcdCall<R> {
   private boolean headersSent;
   private boolean closed;
   private boolean ended;
+  private volatile boolean committed;
 
   /** Must be created on the thread that starts the call. */
   public EtcdCall(EtcdBackend backend, ServerCall<?, R> call) {
@@ -167,14 +172,44 @@ public final class EtcdCall<R> {
 
   /** Sends a message that is not the last one. */
   public synchronized void send(R message) {
-    if (closed) {
-      return;
+    if (!closed) {
+      sendHeaders();
+      call.sendMessage(message);
     }
-    if (!headersSent) {
+  }
+
+  private synchronized void sendHeaders() {
+    if (!closed && !headersSent) {
       headersSent = true;
       call.sendHeaders(new Metadata());
     }
-    call.sendMessage(message);
+  }
+
+  /** Sends the only message from the read pool, as fast as the client takes it. */
+  public void answerInPieces(LargeMessage message) {
+    sendHeaders();
+    sendNext(new PieceSender(flow, message));
+  }
+
+  private void sendNext(PieceSender sender) {
+    if (sender.step()) {
+      inPool(TrafficClass.PAGE, () -> sendNext(sender));
+    } else {
+      complete();
+    }
+  }
+
+  /** Counts heap until the call ends. Throws {@link EtcdFailure} if the port has no room for it. */
+  public void hold(long bytes) {
+    if (bytes > 0 && !flow.connection().account().hasRoom(bytes)) {
+      throw EtcdError.TOO_MANY_REQUESTS.failure();
+    }
+    flow.hold(bytes);
+  }
+
+  /** From now on, a failure says that the call's writes have taken effect. */
+  public void markCommitted() {
+    committed = true;
   }
 
   public synchronized void answer(R message) {
@@ -188,6 +223,12 @@ public final class EtcdCall<R> {
   }
 
   public void fail(RuntimeException failure) {
+    EtcdFailure known = backend.statuses().known(failure);
+    close(committed ? known.afterCommit() : known);
+  }
+
+  /** Ends the call with exactly this error. */
+  public void close(EtcdFailure failure) {
     close(backend.toGrpc(failure).getStatus());
   }
 

@@ -1,5 +1,7 @@
 package dev.ordinal.server.etcd.call;
 
+import com.google.rpc.Code;
+import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.auth.AuditLog;
@@ -9,6 +11,7 @@ import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.etcd.kv.EtcdFailure;
+import dev.ordinal.server.net.CallerCertificate;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.rpc.auth.Authenticator;
@@ -19,6 +22,7 @@ import dev.ordinal.server.rpc.limit.RequestLimiter;
 import dev.ordinal.server.wire.BytesMarshaller;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -30,8 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +60,7 @@ public final class EtcdGate {
   private final Authenticator credentials;
   private final FirstRevision firstRevision;
   private final LeaderRequirement leader;
+  private final WatchableRevision watchable;
   private final Map<String, LongSupplier> calls = new TreeMap<>();
 
   public EtcdGate(EtcdBackend backend) {
@@ -60,6 +68,7 @@ public final class EtcdGate {
     this.access = backend.access();
     this.credentials = new Authenticator(access);
     this.firstRevision = new FirstRevision(backend);
+    this.watchable = new WatchableRevision(backend);
     this.leader = new LeaderRequirement(backend.store());
   }
 
@@ -89,7 +98,8 @@ public final class EtcdGate {
       case "AuthStatus", "Authenticate" -> Demand.NOTHING;
       case "Status", "MemberList", "Alarm", "Compact" -> Demand.SOME_RIGHT;
       case "Range", "Leader", "Observe" -> Demand.READ;
-      case "Watch" -> Demand.SUBSCRIBE;
+      // A stream is no subscription. Each of its watches has its own right and share.
+      case "Watch" -> Demand.SOME_RIGHT;
       case "Put", "DeleteRange", "Txn", "Lock", "Unlock", "Campaign", "Proclaim", "Resign" ->
           Demand.TRANSACTION;
       case "LeaseGrant", "LeaseRevoke", "LeaseKeepAlive", "LeaseTimeToLive" -> Demand.OWN_LEASES;
@@ -156,22 +166,66 @@ public final class EtcdGate {
           throw noMemory();
         }
         flow.hold(RequestLimiter.heapBytes(headers));
-        leader.enter(call, headers);
-        service = authenticated();
-        early.forEach(Runnable::run);
-        early.clear();
-      } catch (RequestFailure e) {
-        call.refuse(e);
+        leader.enter(call, handler.method, headers);
+        authenticate();
+      } catch (RequestFailure | EtcdFailure e) {
+        call.fail(backend.toGrpc(e));
+        return;
+      }
+      if (watchable.needsCommit() && handler.demand != Demand.NOTHING && !call.isRefused()) {
+        Executor loop = Context.current().fixedContextExecutor(EventLoops.current());
+        watchable.commit(caller, () -> serveOn(loop));
+      } else {
+        serve();
       }
     }
 
-    private ServerCall.Listener<Q> authenticated() {
+    private void serveOn(Executor loop) {
+      try {
+        loop.execute(this::serve);
+      } catch (RejectedExecutionException stopping) {
+        // The connection has closed with its event loop.
+      }
+    }
+
+    private void serve() {
+      if (ended) {
+        return;
+      }
+      service =
+          caller == null
+              ? handler.service.startCall(call, headers)
+              : Contexts.interceptCall(
+                  CurrentCall.contextWith(caller), call, headers, handler.service);
+      early.forEach(Runnable::run);
+      early.clear();
+    }
+
+    private void requireCertificate() {
+      SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+      CallerCertificate shown = session == null ? null : CallerCertificate.of(session);
+      if (shown == null) {
+        throw EtcdFailure.own(
+            Code.UNAUTHENTICATED,
+            "the call has no client certificate, which --etcd-client-cert-auth requires");
+      }
+      try {
+        var _ = shown.verified();
+      } catch (CertificateRefused refused) {
+        throw Errors.badCertificate(refused);
+      }
+    }
+
+    private void authenticate() {
+      if (backend.settings().requiresCertificate()) {
+        requireCertificate();
+      }
       if (access.awaitsRules()) {
         throw Errors.rulesAwaited();
       }
       // A stream must survive the first rule. A unary call is then refused.
       if (!access.hasRules() && handler.method.getType() == MethodDescriptor.MethodType.UNARY) {
-        return handler.service.startCall(call, headers);
+        return;
       }
       String name = handler.method.getFullMethodName();
       Principal who = Principal.NOBODY;
@@ -190,8 +244,6 @@ public final class EtcdGate {
         authorized.asks(List.of(RequiredRight.ADMINISTRATOR));
       }
       var _ = access.authorize(authorized);
-      return Contexts.interceptCall(
-          CurrentCall.contextWith(authorized), call, headers, handler.service);
     }
 
     private RequestFailure noMemory() {

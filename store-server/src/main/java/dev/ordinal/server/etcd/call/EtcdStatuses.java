@@ -24,12 +24,15 @@ public final class EtcdStatuses {
   }
 
   public StatusRuntimeException toGrpc(RuntimeException failure) {
-    EtcdFailure known =
-        failure instanceof EtcdFailure own ? own : translate(replies.classify(failure));
+    EtcdFailure known = known(failure);
     counts.incrementAndGet(known.code().getNumber());
     return Status.fromCodeValue(known.code().getNumber())
         .withDescription(known.getMessage())
         .asRuntimeException();
+  }
+
+  EtcdFailure known(RuntimeException failure) {
+    return failure instanceof EtcdFailure own ? own : translate(replies.classify(failure));
   }
 
   /** The number of failed calls so far, by the name of their code. */

@@ -1,20 +1,13 @@
 package dev.ordinal.server.etcd.call;
 
 import dev.ordinal.journal.settings.FeatureLevel;
-import dev.ordinal.journal.transaction.Command;
-import dev.ordinal.journal.transaction.Group;
-import dev.ordinal.journal.transaction.Mode;
-import dev.ordinal.journal.transaction.Origin;
-import dev.ordinal.journal.transaction.Policy;
 import dev.ordinal.journal.transaction.Snapshot;
-import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.rpc.call.RefusableCall;
-import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -71,16 +64,12 @@ final class FirstRevision {
             "etcd's API needs feature level 0.3; upgrade and start all nodes, or remove them");
   }
 
-  /** Mode JOURNAL refuses it if anything has committed, so all replicas may try. */
   private void commitIfEmpty() {
     if (!hasLevel() || !writing.compareAndSet(false, true)) {
       return;
     }
     Snapshot empty = new Snapshot(backend.store().head().history(), 0);
-    Transaction nothing =
-        new Transaction(
-            Origin.NONE, empty, Mode.JOURNAL, Policy.ALL, List.of(Group.of()), List.of());
     WriteCallback ended = new WriteCallback(_ -> writing.set(false), _ -> writing.set(false));
-    backend.store().write(null, new Command.Submit(nothing), EtcdCall.TIMEOUT, ended);
+    backend.store().write(null, WatchableRevision.emptyAfter(empty), EtcdCall.TIMEOUT, ended);
   }
 }

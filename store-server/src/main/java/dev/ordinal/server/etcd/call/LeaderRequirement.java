@@ -6,6 +6,7 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.rpc.call.RefusableCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -30,14 +31,14 @@ final class LeaderRequirement {
   }
 
   /** Throws {@link RequestFailure} if the call requires a leader, and none is known. */
-  void enter(RefusableCall<?, ?> call, Metadata headers) {
+  void enter(RefusableCall<?, ?> call, MethodDescriptor<?, ?> method, Metadata headers) {
     if (!"true".equals(headers.get(HAS_LEADER))) {
       return;
     }
     if (!store.hasLeader()) {
       throw noLeader();
     }
-    if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+    if (!method.getType().serverSendsOneMessage()) {
       streams.add(call);
     }
   }

@@ -1,7 +1,10 @@
 package dev.ordinal.server.etcd.gateway;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.ordinal.server.outbound.LargeMessage;
 import dev.ordinal.server.outbound.Outbound;
+import dev.ordinal.server.outbound.PieceWriter;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -9,8 +12,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +24,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * One HTTP request as a gRPC call. Its listener is called on the event loop only. A stream's
  * messages are lines of the form <code>{"result":...}</code>.
  */
-final class GatewayCall<R> extends ServerCall<byte[], R> {
+final class GatewayCall<R> extends ServerCall<byte[], R> implements PieceWriter {
+  private static final String LINE_START = "{\"result\":";
+  private static final String LINE_END = "}\n";
+
   private final MethodDescriptor<byte[], R> method;
   private final Attributes connection;
   private final HttpReply reply;
@@ -34,6 +42,9 @@ final class GatewayCall<R> extends ServerCall<byte[], R> {
 
   /** Belongs to the sender. */
   private boolean begun;
+
+  /** Whether a message is partly sent. Belongs to the sender. */
+  private boolean midMessage;
 
   GatewayCall(
       MethodDescriptor<byte[], R> method,
@@ -91,12 +102,36 @@ final class GatewayCall<R> extends ServerCall<byte[], R> {
       return;
     }
     beginStream();
-    reply.part(JsonMessages.print("{\"result\":", (Message) message, "}\n"), this::written);
+    reply.part(JsonMessages.print(LINE_START, (Message) message, LINE_END), this::written);
+  }
+
+  @Override
+  public Iterator<ByteString> encode(LargeMessage message) {
+    return isStream()
+        ? JsonPieces.asChunk(() -> JsonPieces.of(LINE_START, message, LINE_END), reply)
+        : JsonPieces.of("", message, "");
+  }
+
+  @Override
+  public void write(ByteBuf piece, boolean last, Runnable written) {
+    beginStream();
+    midMessage = !last;
+    if (isStream()) {
+      reply.raw(piece, written);
+      return;
+    }
+    reply.part(piece, written);
+    if (last) {
+      reply.end(this::done);
+    }
   }
 
   @Override
   public void close(Status status, Metadata trailers) {
-    if (!begun && !status.isOk()) {
+    if (midMessage) {
+      // HTTP has no other way to say that a body is incomplete.
+      reply.inOrder(reply::abort);
+    } else if (!begun && !status.isOk()) {
       String error = isStream() ? JsonMessages.streamError(status) : JsonMessages.error(status);
       reply.json(JsonMessages.httpStatus(status), HttpReply.bytes(error), this::done);
     } else if (isStream()) {

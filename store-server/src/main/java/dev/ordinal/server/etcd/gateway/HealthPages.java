@@ -14,8 +14,6 @@ import java.util.function.Consumer;
 
 /** The pages that probes and clients read with GET. They need no right, and reveal no key. */
 final class HealthPages {
-  private static final String VERSION =
-      "{\"etcdserver\":\"%s\",\"etcdcluster\":\"3.5.0\"}".formatted(EtcdBackend.VERSION);
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
   private final EtcdBackend backend;
@@ -27,7 +25,7 @@ final class HealthPages {
   /** Returns false if there is no such page. Otherwise it answers, now or later. */
   boolean serve(QueryStringDecoder uri, HttpReply reply) {
     switch (uri.path()) {
-      case "/version" -> reply.json(HttpResponseStatus.OK, VERSION);
+      case "/version" -> reply.json(HttpResponseStatus.OK, versions(backend.settings().version()));
       case "/livez" -> reply.text(HttpResponseStatus.OK, "ok");
       case "/readyz" -> checkRead(reason -> ready(reason, reply));
       case "/health" -> checkHealth(uri.parameters(), reason -> health(reason, reply));
@@ -36,6 +34,11 @@ final class HealthPages {
       }
     }
     return true;
+  }
+
+  private static String versions(String server) {
+    String cluster = server.substring(0, server.lastIndexOf('.')) + ".0";
+    return "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\"}".formatted(server, cluster);
   }
 
   private void checkHealth(Map<String, List<String>> query, Consumer<String> reason) {

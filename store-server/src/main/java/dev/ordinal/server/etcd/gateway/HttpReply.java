@@ -61,7 +61,9 @@ final class HttpReply {
     HttpUtil.setContentLength(head, body.readableBytes());
     inOrder(() -> {
       var _ = connection.write(head);
-      var _ = connection.write(pieces(headOnly ? Unpooled.EMPTY_BUFFER : body));
+      if (!headOnly) {
+        var _ = connection.write(body.readableBytes() <= PIECE_BYTES ? body : pieces(body));
+      }
       writeEnd(written);
     });
   }
@@ -75,8 +77,24 @@ final class HttpReply {
     });
   }
 
+  /** Sends {@code body} as one HTTP chunk. Some clients parse each chunk by itself. */
   void part(ByteBuf body, Runnable written) {
-    inOrder(() -> connection.writeAndFlush(pieces(body)).addListener(_ -> written.run()));
+    raw(
+        Unpooled.wrappedBuffer(bytes(chunkStart(body.readableBytes())), body, bytes(chunkEnd())),
+        written);
+  }
+
+  String chunkStart(long bytes) {
+    return chunked ? Long.toHexString(bytes) + "\r\n" : "";
+  }
+
+  String chunkEnd() {
+    return chunked ? "\r\n" : "";
+  }
+
+  /** Sends bytes of the body that the caller has framed as chunks. */
+  void raw(ByteBuf framed, Runnable written) {
+    inOrder(() -> connection.writeAndFlush(pieces(framed)).addListener(_ -> written.run()));
   }
 
   void end(Runnable written) {
@@ -116,9 +134,8 @@ final class HttpReply {
     return head;
   }
 
-  private static Object pieces(ByteBuf body) {
-    return body.readableBytes() <= PIECE_BYTES
-        ? body
-        : new ChunkedStream(new ByteBufInputStream(body), PIECE_BYTES);
+  /** The HTTP codec passes these on unchanged. */
+  private static ChunkedStream pieces(ByteBuf body) {
+    return new ChunkedStream(new ByteBufInputStream(body), PIECE_BYTES);
   }
 }

@@ -76,9 +76,10 @@ public final class JsonGateway implements SharedPort.Http {
   @Override
   public List<ChannelHandler> handlers(Attributes connection) {
     return List.of(
+        // Below the codec, which would make an HTTP chunk of each piece.
+        new ChunkedWriteHandler(),
         new HttpServerCodec(),
         new HttpObjectAggregator(BODY_BYTES_MAX),
-        new ChunkedWriteHandler(),
         new Connection(quota.transportReady(outbound.connected(connection))));
   }
 

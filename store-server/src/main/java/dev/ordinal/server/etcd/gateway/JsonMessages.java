@@ -2,6 +2,7 @@ package dev.ordinal.server.etcd.gateway;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -102,6 +103,14 @@ final class JsonMessages {
       throw new UncheckedIOException("memory does not fail", e);
     }
     return json;
+  }
+
+  static ByteString print(Message message) {
+    try {
+      return ByteString.copyFromUtf8(PRINTER.print(message));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("etcd's messages have no field of an unknown type", e);
+    }
   }
 
   /** The body of a failed call. Some clients read {@code error}, others {@code message}. */

@@ -1,8 +1,8 @@
 package dev.ordinal.server.etcd.kv;
 
-import dev.ordinal.journal.record.Row;
-import dev.ordinal.journal.record.Version;
+import com.google.common.collect.Iterators;
 import dev.ordinal.journal.transaction.Condition;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.validation.ConditionCheck;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -86,53 +86,40 @@ public final class KvAnswers {
     if (objection != null) {
       throw objection.failure();
     }
-    KvView latest = overlay.hasChanges() ? overlay : start;
-    KvView view = range.revision() > 0 ? history.apply(range.revision()) : latest;
-    return RangeRead.of(view, range, revision(), size);
+    KvView view = range.revision() > 0 ? history.apply(range.revision()) : overlay.view();
+    return RangeRead.of(view, range.keys(), range.options(), revision(), size);
   }
 
   private KvResult put(KvOp.Put put) {
-    Version prior = put.returnsPrevious() ? start.get(put.key()) : null;
-    Row previous = prior == null ? null : new Row(put.key(), prior);
-    if (previous != null) {
-      size.add(previous, true);
-    }
+    RowSource previous =
+        put.returnsPrevious()
+            ? RangeRead.of(start, KeyRange.of(put.key()), RangeOptions.ALL, before, size).rows()
+            : RowSource.NONE;
     overlay.put(put);
     return new KvResult.Written(revision(), previous);
   }
 
   private KvResult delete(KvOp.Delete delete) {
     if (deletedKeyExisted != null) {
-      if (deletedKeyExisted) {
-        overlay.delete(delete.keys().start());
-      }
-      return new KvResult.Deleted(revision(), deletedKeyExisted ? 1 : 0, List.of());
+      return deleted(delete.keys(), deletedKeyExisted ? 1 : 0, RowSource.NONE);
     }
-    List<Row> rows = new ArrayList<>();
-    RowCursor cursor = new RowCursor(overlay, delete.keys(), delete.returnsPrevious());
-    long count = 0;
-    for (Row row = cursor.next(); row != null; row = cursor.next()) {
-      overlay.delete(row.key());
-      count++;
-      if (delete.returnsPrevious()) {
-        size.add(row, true);
-        rows.add(row);
-      }
+    RangeOptions options = delete.returnsPrevious() ? RangeOptions.ALL : RangeOptions.COUNT;
+    KvResult.Rows found = RangeRead.of(overlay.view(), delete.keys(), options, before, size);
+    return deleted(delete.keys(), found.count(), found.rows());
+  }
+
+  private KvResult deleted(KeyRange keys, long count, RowSource previous) {
+    if (count > 0) {
+      overlay.delete(keys);
     }
-    return new KvResult.Deleted(revision(), count, rows);
+    return new KvResult.Deleted(revision(), count, previous);
   }
 
   private boolean holds(Condition condition) {
-    RowCursor cursor =
-        new RowCursor(
-            start, KvNeeds.keysOf(condition), condition.operand() instanceof Condition.Content);
-    Row row = cursor.next();
-    if (row == null) {
-      return ConditionCheck.holds(condition, null);
-    }
-    while (row != null && ConditionCheck.holds(condition, row.version())) {
-      row = cursor.next();
-    }
-    return row == null;
+    boolean values = condition.operand() instanceof Condition.Content;
+    var rows = new RowPages(start, KvNeeds.keysOf(condition), values).rows();
+    return rows.hasNext()
+        ? Iterators.all(rows, each -> ConditionCheck.holds(condition, each.row().version()))
+        : ConditionCheck.holds(condition, null);
   }
 }

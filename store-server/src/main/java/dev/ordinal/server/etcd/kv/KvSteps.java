@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Limits;
@@ -114,7 +115,7 @@ public final class KvSteps {
   }
 
   /** The error for a refused transaction; null if it has no special one. */
-  public @Nullable EtcdFailure failure(Outcome.Refused refused) {
+  public @Nullable EtcdFailure failure(Outcome.Refused refused, FeatureLevel level) {
     if (!(refused.groups().getFirst() instanceof GroupOutcome.Rejected(Refusal refusal))) {
       return null;
     }
@@ -128,16 +129,28 @@ public final class KvSteps {
           Code.FAILED_PRECONDITION, key + " is a counter; delete it before you put a value");
     }
     if (refusal instanceof Refusal.LeaseFull(long lease)) {
-      String full = lease == 0 ? "the store has as many leased keys" : "the lease has as many keys";
-      return EtcdFailure.own(Code.RESOURCE_EXHAUSTED, full + " as it allows");
+      return EtcdFailure.own(
+          Code.RESOURCE_EXHAUSTED,
+          lease == 0
+              ? "the store has as many leased keys as its --profile allows; let some expire"
+              : "a lease may have %s; use another lease".formatted(keysAllowed(level)));
     }
     if (refusal instanceof Refusal.RangeTooLarge _) {
       return EtcdFailure.own(
           Code.INVALID_ARGUMENT,
-          "a request with writes may delete or compare at most "
-              + Limits.STANDARD.operationsMax()
-              + " keys; split it into smaller ranges");
+          "a request with writes may delete or compare %s; split it into smaller ranges"
+              .formatted(keysAllowed(level)));
     }
     return refusal instanceof Refusal.GuardFailed ? EtcdError.KEY_NOT_FOUND.failure() : null;
+  }
+
+  private static String keysAllowed(FeatureLevel level) {
+    return level.isAtLeast(FeatureLevel.V0_4)
+        ? "at most "
+            + Limits.BULK_KEYS_MAX
+            + " keys with "
+            + (Limits.BULK_KEY_BYTES_MAX >> 20)
+            + " MiB, and no setting raises that"
+        : "at most " + Limits.STANDARD.operationsMax() + " keys until all nodes run version 0.4";
   }
 }

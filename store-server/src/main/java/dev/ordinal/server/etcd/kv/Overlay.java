@@ -1,9 +1,12 @@
 package dev.ordinal.server.etcd.kv;
 
+import com.google.common.collect.Iterators;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -14,18 +17,23 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The state before a transaction, with the transaction's writes so far laid over it. */
-final class Overlay implements KvView {
+/**
+ * The writes of a transaction, laid over the state before it. A transaction puts a key at most
+ * once, and then does not delete it.
+ */
+final class Overlay {
   private final KvView before;
   private final long revision;
+  private final NavigableMap<Key, NumberedPut> puts = new TreeMap<>();
+  private final List<KeyRange> deletions = new ArrayList<>();
 
-  /** Deleted keys have a tombstone. */
-  private final NavigableMap<Key, Version> written = new TreeMap<>();
-
-  /** A put's version depends on the one before. That is read only if a later read needs it. */
-  private final List<KvOp.Put> deferred = new ArrayList<>();
+  /** {@code number} is how many puts came before it. */
+  private record NumberedPut(int number, KvOp.Put put) {}
 
   /** {@code revision} is the one that the transaction makes. */
   Overlay(KvView before, long revision) {
@@ -34,75 +42,99 @@ final class Overlay implements KvView {
   }
 
   boolean hasChanges() {
-    return !written.isEmpty() || !deferred.isEmpty();
+    return !puts.isEmpty() || !deletions.isEmpty();
   }
 
   void put(KvOp.Put put) {
-    deferred.add(put);
+    puts.put(put.key(), new NumberedPut(puts.size(), put));
   }
 
-  void delete(Key key) {
-    written.put(key, new Version(revision, KeyState.DELETED));
+  /** {@code keys} must have an existing key. */
+  void delete(KeyRange keys) {
+    deletions.add(keys);
   }
 
-  /** A transaction puts a key at most once, and then does not delete it. */
-  private void settle() {
-    for (KvOp.Put put : deferred) {
-      Version prior = before.get(put.key());
-      Value value = put.value();
-      Long lease = put.lease();
-      written.put(
-          put.key(),
-          new Version(
-              revision,
-              value == null ? Objects.requireNonNull(prior).state() : new KeyState.Stored(value),
-              KeyAge.after(prior, revision),
-              lease == null ? Objects.requireNonNull(prior).lease() : lease));
+  /** The state after the writes so far. Later writes do not change it. */
+  KvView view() {
+    return hasChanges() ? new View() : before;
+  }
+
+  private Version versionOf(KvOp.Put put) {
+    Version prior = before.get(put.key());
+    Value value = put.value();
+    Long lease = put.lease();
+    return new Version(
+        revision,
+        value == null ? Objects.requireNonNull(prior).state() : new KeyState.Stored(value),
+        KeyAge.after(prior, revision),
+        lease == null ? Objects.requireNonNull(prior).lease() : lease);
+  }
+
+  private final class View implements KvView {
+    private final int putCount = puts.size();
+    private final int deletionCount = deletions.size();
+
+    @Override
+    public @Nullable Version get(Key key) {
+      NumberedPut own = puts.get(key);
+      if (own != null && own.number() < putCount) {
+        return versionOf(own.put());
+      }
+      return deleted().anyMatch(range -> range.contains(key)) ? null : before.get(key);
     }
-    deferred.clear();
-  }
 
-  @Override
-  public @Nullable Version get(Key key) {
-    settle();
-    Version own = written.get(key);
-    if (own == null) {
-      return before.get(key);
+    @Override
+    public ScanPage scan(KeyRange range, int rowsMax) {
+      ScanPage page = before.scan(range, rowsMax);
+      KeyRange covered = until(page.resumeAt(), range);
+      return new ScanPage(merged(page.rows(), covered, Row::key, Row::new), page.resumeAt());
     }
-    return own.state().exists() ? own : null;
-  }
 
-  @Override
-  public ScanPage scan(KeyRange range, int rowsMax, boolean values) {
-    ScanPage page = before.scan(range, rowsMax, values);
-    Key end = page.resumeAt() == null ? range.end() : page.resumeAt();
-    Map<Key, Version> own = writtenIn(new KeyRange(range.start(), end));
-    if (own.isEmpty()) {
-      return page;
+    @Override
+    public KeyPage scanKeys(KeyRange range, int rowsMax) {
+      KeyPage page = before.scanKeys(range, rowsMax);
+      List<KeyPage.Entry> entries =
+          merged(
+              page.entries(),
+              until(page.resumeAt(), range),
+              KeyPage.Entry::key,
+              (key, version) -> new KeyPage.Entry(key, VersionHeader.of(version)));
+      return new KeyPage(entries, page.resumeAt());
     }
-    NavigableMap<Key, Version> merged = new TreeMap<>(own);
-    page.rows().forEach(row -> merged.putIfAbsent(row.key(), row.version()));
-    List<Row> rows =
-        merged.entrySet().stream()
-            .filter(each -> each.getValue().state().exists())
-            .map(each -> new Row(each.getKey(), each.getValue()))
-            .toList();
-    return new ScanPage(rows, page.resumeAt());
-  }
 
-  @Override
-  public long count(KeyRange range) {
-    long count = before.count(range);
-    for (Map.Entry<Key, Version> own : writtenIn(range).entrySet()) {
-      count += own.getValue().state().exists() ? 1 : 0;
-      count -= before.get(own.getKey()) == null ? 0 : 1;
+    @Override
+    public long count(KeyRange range) {
+      return Iterators.size(new RowPages(this, range, false).rows());
     }
-    return count;
+
+    private Stream<KeyRange> deleted() {
+      return deletions.subList(0, deletionCount).stream();
+    }
+
+    private <T> List<T> merged(
+        List<T> stored,
+        KeyRange covered,
+        Function<T, Key> keyOf,
+        BiFunction<Key, Version, T> written) {
+      NavigableMap<Key, T> merged = new TreeMap<>();
+      stored.forEach(each -> merged.put(keyOf.apply(each), each));
+      deleted().forEach(range -> within(merged, range).clear());
+      within(puts, covered)
+          .forEach((key, own) -> {
+            if (own.number() < putCount) {
+              merged.put(key, written.apply(key, versionOf(own.put())));
+            }
+          });
+      return List.copyOf(merged.values());
+    }
   }
 
-  private Map<Key, Version> writtenIn(KeyRange range) {
-    settle();
+  private static KeyRange until(@Nullable Key resumeAt, KeyRange range) {
+    return resumeAt == null ? range : new KeyRange(range.start(), resumeAt);
+  }
+
+  private static <T> Map<Key, T> within(NavigableMap<Key, T> all, KeyRange range) {
     Key end = range.end();
-    return end == null ? written.tailMap(range.start()) : written.subMap(range.start(), end);
+    return end == null ? all.tailMap(range.start()) : all.subMap(range.start(), end);
   }
 }

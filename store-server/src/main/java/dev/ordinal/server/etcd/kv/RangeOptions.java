@@ -18,6 +18,10 @@ public record RangeOptions(
   public static final RangeOptions ALL =
       new RangeOptions(0, Detail.VALUES, SortBy.KEY, false, Span.ANY, Span.ANY);
 
+  /** Only the number of keys. */
+  static final RangeOptions COUNT =
+      new RangeOptions(0, Detail.COUNT, SortBy.KEY, false, Span.ANY, Span.ANY);
+
   /** How much is returned. */
   public enum Detail {
     COUNT,
@@ -43,16 +47,12 @@ public record RangeOptions(
     }
   }
 
-  /** Whether the answer is the start of the range, so that a scan can stop at the limit. */
-  boolean isPlain() {
-    return sortBy == SortBy.KEY
-        && !descending
-        && modified.equals(Span.ANY)
-        && created.equals(Span.ANY);
+  boolean isInKeyOrder() {
+    return sortBy == SortBy.KEY && !descending;
   }
 
-  boolean needsValues() {
-    return detail == Detail.VALUES || sortBy == SortBy.VALUE;
+  boolean hasFilter() {
+    return !modified.equals(Span.ANY) || !created.equals(Span.ANY);
   }
 
   boolean admits(Version version) {

@@ -1,10 +1,16 @@
 package dev.ordinal.server.etcd.kv;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
 import dev.ordinal.journal.record.Row;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.server.etcd.kv.RowPages.SizedRow;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 
 /** Answers one range read from a view. */
@@ -14,30 +20,30 @@ final class RangeRead {
   private final RangeOptions options;
   private final AnswerSize size;
   private final long limit;
-  private final List<Row> rows = new ArrayList<>();
+  private final boolean values;
   private long count;
   private boolean more;
 
-  private RangeRead(KvView view, KvOp.Range range, AnswerSize size) {
+  private RangeRead(KvView view, KeyRange keys, RangeOptions options, AnswerSize size) {
     this.view = view;
-    this.keys = range.keys();
-    this.options = range.options();
+    this.keys = keys;
+    this.options = options;
     this.size = size;
     this.limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
+    this.values = options.detail() == RangeOptions.Detail.VALUES;
   }
 
   /** {@code revision} is that of the response header, also for a read of the past. */
-  static KvResult.Rows of(KvView view, KvOp.Range range, long revision, AnswerSize size) {
-    RangeRead read = new RangeRead(view, range, size);
-    if (range.options().detail() == RangeOptions.Detail.COUNT) {
+  static KvResult.Rows of(
+      KvView view, KeyRange keys, RangeOptions options, long revision, AnswerSize size) {
+    RangeRead read = new RangeRead(view, keys, options, size);
+    RowSource rows = RowSource.NONE;
+    if (options.detail() == RangeOptions.Detail.COUNT) {
       read.countOnly();
-    } else if (range.options().isPlain()) {
-      read.first();
     } else {
-      read.best();
+      rows = options.isInKeyOrder() ? read.first() : read.best();
     }
-    boolean keysOnly = range.options().detail() != RangeOptions.Detail.VALUES;
-    return new KvResult.Rows(revision, read.rows, read.more, read.count, keysOnly);
+    return new KvResult.Rows(revision, rows, read.more, read.count, !read.values);
   }
 
   private void countOnly() {
@@ -49,36 +55,106 @@ final class RangeRead {
   }
 
   /** Reads up to the limit, and only counts the rest. */
-  private void first() {
-    RowCursor cursor = new RowCursor(view, keys, limit, options.needsValues());
-    for (Row row = cursor.next(); row != null; row = count < limit ? cursor.next() : null) {
-      size.add(row, options.needsValues());
-      rows.add(row);
+  private RowSource first() {
+    long expected = options.hasFilter() ? Long.MAX_VALUE : limit;
+    Iterator<SizedRow> found = new RowPages(view, keys, expected, values && !size.defers()).rows();
+    List<Row> held = new ArrayList<>();
+    long taken = 0;
+    long deferredBytes = 0;
+    Key last = keys.start();
+    while (taken < limit && found.hasNext()) {
+      SizedRow next = found.next();
       count++;
+      if (!admits(next)) {
+        continue;
+      }
+      taken++;
+      last = next.row().key();
+      if (size.defers()) {
+        deferredBytes += measure(next);
+      } else {
+        size.hold(next.row());
+        held.add(next.row());
+      }
     }
-    if (count == limit && !EtcdKeys.isOneKey(keys)) {
-      count += view.countAfter(keys, rows.getLast().key(), count);
+    if (taken == limit && !EtcdKeys.isOneKey(keys)) {
+      countRest(found, last);
+    }
+    return deferredBytes == 0
+        ? new RowSource.Held(held)
+        : new RowSource.Deferred(deferredBytes, pagesThrough(last));
+  }
+
+  private void countRest(Iterator<SizedRow> rest, Key last) {
+    if (options.hasFilter()) {
+      rest.forEachRemaining(each -> {
+        count++;
+        more |= admits(each);
+      });
+    } else {
+      count += view.countAfter(keys, last, count);
       more = count > limit;
     }
   }
 
+  private Iterable<List<Row>> pagesThrough(Key last) {
+    KeyRange range = new KeyRange(keys.start(), last.successor());
+    return () ->
+        Iterators.transform(
+            new RowPages(view, range, values),
+            page -> page.stream().filter(this::admits).map(SizedRow::row).toList());
+  }
+
   /** Reads the whole range, and keeps the best rows so far in a heap. */
-  private void best() {
-    Comparator<Row> order = options.order();
-    PriorityQueue<Row> worstFirst = new PriorityQueue<>(order.reversed());
-    RowCursor cursor = new RowCursor(view, keys, options.needsValues());
-    for (Row row = cursor.next(); row != null; row = cursor.next()) {
-      count++;
-      if (options.admits(row.version())) {
-        worstFirst.add(row);
-        size.add(row, options.needsValues());
+  private RowSource best() {
+    Comparator<SizedRow> order = Comparator.comparing(SizedRow::row, options.order());
+    PriorityQueue<SizedRow> worstFirst = new PriorityQueue<>(order.reversed());
+    boolean readsValues =
+        options.sortBy() == RangeOptions.SortBy.VALUE || (values && !size.defers());
+    for (var found = new RowPages(view, keys, readsValues).rows(); found.hasNext(); count++) {
+      SizedRow next = found.next();
+      if (admits(next)) {
+        worstFirst.add(next);
+        size.hold(next.row());
       }
       if (worstFirst.size() > limit) {
-        size.remove(worstFirst.remove(), options.needsValues());
+        size.release(worstFirst.remove().row());
         more = true;
       }
     }
-    rows.addAll(worstFirst);
-    rows.sort(order);
+    List<SizedRow> sorted = worstFirst.stream().sorted(order).toList();
+    return size.defers() && !sorted.isEmpty()
+        ? deferred(sorted, values && !readsValues)
+        : new RowSource.Held(Lists.transform(sorted, SizedRow::row));
+  }
+
+  private RowSource deferred(List<SizedRow> sorted, boolean lacksValues) {
+    List<List<Row>> pages = new ArrayList<>();
+    long bytes = 0;
+    long pageEnd = 0;
+    for (SizedRow each : sorted) {
+      if (bytes >= pageEnd) {
+        pages.add(new ArrayList<>());
+        pageEnd = bytes + KvView.PAGE_BYTES;
+      }
+      pages.getLast().add(each.row());
+      bytes += measure(each);
+    }
+    return new RowSource.Deferred(
+        bytes, lacksValues ? Lists.transform(pages, this::withValues) : pages);
+  }
+
+  private List<Row> withValues(List<Row> page) {
+    return page.stream()
+        .map(row -> new Row(row.key(), Objects.requireNonNull(view.get(row.key()))))
+        .toList();
+  }
+
+  private boolean admits(SizedRow found) {
+    return options.admits(found.row().version());
+  }
+
+  private long measure(SizedRow found) {
+    return size.measure(found.row(), values ? found.valueBytes() : 0);
   }
 }

@@ -12,7 +12,6 @@ import dev.ordinal.proto.etcd.PutRequest;
 import dev.ordinal.proto.etcd.PutResponse;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
-import dev.ordinal.proto.etcd.ResponseHeader;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.proto.etcd.TxnResponse;
 import dev.ordinal.server.access.Right;
@@ -20,7 +19,6 @@ import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.call.EtcdCall;
 import dev.ordinal.server.etcd.kv.EtcdError;
 import dev.ordinal.server.etcd.kv.EtcdKeys;
-import dev.ordinal.server.etcd.kv.KvResult;
 import io.grpc.ServerMethodDefinition;
 import java.util.List;
 
@@ -28,12 +26,10 @@ import java.util.List;
 public final class EtcdKv {
   private final EtcdBackend backend;
   private final KvEngine engine;
-  private final int txnOpsMax;
 
-  public EtcdKv(EtcdBackend backend, KvEngine engine, int txnOpsMax) {
+  public EtcdKv(EtcdBackend backend, KvEngine engine) {
     this.backend = backend;
     this.engine = engine;
-    this.txnOpsMax = txnOpsMax;
   }
 
   public List<ServerMethodDefinition<?, ?>> methods() {
@@ -46,35 +42,19 @@ public final class EtcdKv {
   }
 
   private void range(RangeRequest request, EtcdCall<RangeResponse> call) {
-    engine.execute(
-        call,
-        KvRequests.range(request),
-        result -> call.answer(KvResponses.range((KvResult.Rows) result, header(result))));
+    engine.answer(call, KvRequests.range(request), RangeResponse.class);
   }
 
   private void put(PutRequest request, EtcdCall<PutResponse> call) {
-    engine.execute(
-        call,
-        KvRequests.put(request),
-        result -> call.answer(KvResponses.put((KvResult.Written) result, header(result))));
+    engine.answer(call, KvRequests.put(request), PutResponse.class);
   }
 
   private void delete(DeleteRangeRequest request, EtcdCall<DeleteRangeResponse> call) {
-    engine.execute(
-        call,
-        KvRequests.delete(request),
-        result -> call.answer(KvResponses.delete((KvResult.Deleted) result, header(result))));
+    engine.answer(call, KvRequests.delete(request), DeleteRangeResponse.class);
   }
 
   private void txn(TxnRequest request, EtcdCall<TxnResponse> call) {
-    engine.execute(
-        call,
-        KvRequests.txn(request, txnOpsMax),
-        result -> call.answer(KvResponses.txn((KvResult.Branched) result, header(result))));
-  }
-
-  private ResponseHeader header(KvResult result) {
-    return backend.header(result.revision());
+    engine.answer(call, KvRequests.txn(request, backend.settings().txnOpsMax()), TxnResponse.class);
   }
 
   /** Raises a mark that only this API obeys. The store's retention frees the disk. */

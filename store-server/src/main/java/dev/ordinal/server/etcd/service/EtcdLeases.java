@@ -38,7 +38,8 @@ public final class EtcdLeases {
   /** etcd raises a shorter time to live to this, so that a lease outlasts an election. */
   private static final long SECONDS_MIN = 2;
 
-  private static final long SECONDS_MAX = TimeUnit.MILLISECONDS.toSeconds(Limits.TTL_MILLIS_MAX);
+  private static final long SECONDS_MAX =
+      TimeUnit.MILLISECONDS.toSeconds(Limits.LONG_TTL_MILLIS_MAX);
 
   private final EtcdBackend backend;
   private final StoreApi store;

@@ -39,6 +39,7 @@ import dev.ordinal.server.etcd.kv.KvOp;
 import dev.ordinal.server.etcd.kv.KvResult;
 import dev.ordinal.server.etcd.kv.RangeOptions;
 import dev.ordinal.server.etcd.kv.Revisions;
+import dev.ordinal.server.etcd.kv.RowSource;
 import dev.ordinal.server.forward.WriteCallback;
 import io.grpc.ServerMethodDefinition;
 import java.util.List;
@@ -215,7 +216,7 @@ public final class EtcdLocks {
   }
 
   private static @Nullable Row first(KvResult result) {
-    List<Row> rows = ((KvResult.Rows) result).rows();
+    List<Row> rows = ((RowSource.Held) ((KvResult.Rows) result).rows()).rows();
     return rows.isEmpty() ? null : rows.getFirst();
   }
 

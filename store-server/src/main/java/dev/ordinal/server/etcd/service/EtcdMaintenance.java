@@ -109,7 +109,7 @@ public final class EtcdMaintenance {
     StatusResponse.Builder response =
         StatusResponse.newBuilder()
             .setHeader(header)
-            .setVersion(EtcdBackend.VERSION)
+            .setVersion(backend.settings().version())
             .setDbSize(status.space().usedBytes())
             .setDbSizeInUse(status.space().usedBytes())
             .setLeader(consensus.leader())

@@ -3,16 +3,12 @@ package dev.ordinal.server.etcd.service;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.journal.read.SnapshotReader;
-import dev.ordinal.journal.record.KeyState;
-import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
-import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.server.etcd.kv.KvView;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredView(SnapshotReader reader, long revision, Cache<Rest, Long> remaining)
     implements KvView {
-  private static final long PAGE_BYTES = 1 << 20;
   private static final int LISTS_MAX = 256;
-  private static final KeyState NO_VALUE = new KeyState.Stored(Value.of(""));
 
   /** The part of a list that follows a page. */
   record Rest(KeyRange keys, long revision) {}
@@ -41,18 +35,22 @@ record StoredView(SnapshotReader reader, long revision, Cache<Rest, Long> remain
   }
 
   @Override
-  public ScanPage scan(KeyRange range, int rowsMax, boolean values) {
-    if (values) {
-      return reader.scan(range, revision, new PageLimit(rowsMax, PAGE_BYTES));
-    }
-    KeyPage page = reader.scanKeys(range, revision, rowsMax);
-    return new ScanPage(page.entries().stream().map(StoredView::row).toList(), page.resumeAt());
+  public ScanPage scan(KeyRange range, int rowsMax) {
+    return reader.scan(range, revision, new PageLimit(rowsMax, PAGE_BYTES));
   }
 
-  private static Row row(KeyPage.Entry entry) {
-    VersionHeader header = entry.header();
-    return new Row(
-        entry.key(), new Version(header.order(), NO_VALUE, header.age(), header.lease()));
+  @Override
+  public KeyPage scanKeys(KeyRange range, int rowsMax) {
+    KeyPage page = reader.scanKeys(range, revision, rowsMax);
+    long bytes = 0;
+    for (int i = 0; i < page.entries().size(); i++) {
+      Key key = page.entries().get(i).key();
+      bytes += key.length();
+      if (bytes > PAGE_BYTES) {
+        return new KeyPage(page.entries().subList(0, i), key);
+      }
+    }
+    return page;
   }
 
   @Override

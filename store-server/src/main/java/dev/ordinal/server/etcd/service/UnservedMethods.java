@@ -2,7 +2,6 @@ package dev.ordinal.server.etcd.service;
 
 import com.google.common.base.Ascii;
 import dev.ordinal.common.Printable;
-import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.wire.BytesMarshaller;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
@@ -35,7 +34,7 @@ public final class UnservedMethods extends HandlerRegistry {
     }
     return method.startsWith("ordinal.")
         ? "this port serves etcd's API, so connect to the client port"
-        : "this port serves the API of etcd " + EtcdBackend.VERSION;
+        : "this port serves the API of etcd 3.5";
   }
 
   @Override

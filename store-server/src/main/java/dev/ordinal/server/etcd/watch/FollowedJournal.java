@@ -25,10 +25,10 @@ final class FollowedJournal implements AutoCloseable {
   private Subscription subscription;
 
   /** {@code wake} runs when there are new records after {@link #poll} has returned false. */
-  FollowedJournal(StoreApi store, Runnable wake) {
+  FollowedJournal(StoreApi store, long messageBytesMax, Runnable wake) {
     this.store = store;
     this.wake = wake;
-    this.events = new JournalEvents(store);
+    this.events = new JournalEvents(store, messageBytesMax);
     this.watches = new WatchSet<>(events, 0);
     this.subscription = subscribe();
   }

@@ -11,9 +11,11 @@ import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.etcd.call.EtcdMessages;
 import dev.ordinal.server.etcd.kv.Revisions;
 import dev.ordinal.server.etcd.watch.plan.WatchHistory;
+import dev.ordinal.server.outbound.LargeMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds events from the journal. It caches the latest ones, so that an event is built once, and
@@ -25,14 +27,20 @@ final class JournalEvents implements WatchHistory<Event>, AutoCloseable {
   /** The heap of a cached event beside its keys and values. */
   private static final int ENTRY_BYTES = 400;
 
+  /** A record with more effects is worth keeping, because watches return to it for each page. */
+  private static final int LONG_RECORD_EFFECTS = 512;
+
   private final StoreApi store;
   private final SnapshotPin pin;
+  private final long messageBytesMax;
   private final SequencedMap<Name, Event> cache = new LinkedHashMap<>();
   private long cacheBytes;
+  private @Nullable JournalRecord longRecord;
 
   private record Name(long revision, Key key, boolean withPrevious) {}
 
-  JournalEvents(StoreApi store) {
+  JournalEvents(StoreApi store, long messageBytesMax) {
+    this.messageBytesMax = messageBytesMax;
     this.store = store;
     this.pin = store.pin();
   }
@@ -40,6 +48,9 @@ final class JournalEvents implements WatchHistory<Event>, AutoCloseable {
   /** Delays the garbage collection of the records after {@code revision}, and of its state. */
   void keepAfter(long revision) {
     pin.moveTo(revision);
+    if (longRecord != null && longRecord.order() <= revision) {
+      longRecord = null;
+    }
   }
 
   @Override
@@ -48,11 +59,28 @@ final class JournalEvents implements WatchHistory<Event>, AutoCloseable {
   }
 
   @Override
+  public long compactedRevision() {
+    return Revisions.compactedThrough(store.head());
+  }
+
+  @Override
+  public long messageBytesMax() {
+    return messageBytesMax;
+  }
+
+  @Override
   public List<JournalRecord> recordsFrom(long revision, int countMax) {
     if (revision <= pin.order()) {
       keepAfter(revision - 1);
     }
-    return pin.recordsAfter(revision - 1, countMax);
+    if (longRecord != null && longRecord.order() == revision) {
+      return List.of(longRecord);
+    }
+    List<JournalRecord> records = pin.recordsAfter(revision - 1, countMax);
+    if (!records.isEmpty() && records.getFirst().effects().size() > LONG_RECORD_EFFECTS) {
+      longRecord = records.getFirst();
+    }
+    return records;
   }
 
   @Override
@@ -95,7 +123,7 @@ final class JournalEvents implements WatchHistory<Event>, AutoCloseable {
 
   @Override
   public int bytes(Event event) {
-    return event.getSerializedSize();
+    return (int) LargeMessage.elementBytes(event.getSerializedSize());
   }
 
   @Override

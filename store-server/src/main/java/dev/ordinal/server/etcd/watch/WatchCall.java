@@ -1,15 +1,19 @@
 package dev.ordinal.server.etcd.watch;
 
+import com.google.rpc.Code;
+import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.proto.etcd.Event;
 import dev.ordinal.proto.etcd.WatchRequest;
 import dev.ordinal.proto.etcd.WatchResponse;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.etcd.call.EtcdBackend;
+import dev.ordinal.server.etcd.kv.EtcdFailure;
 import dev.ordinal.server.etcd.watch.plan.WatchAdmission;
 import dev.ordinal.server.etcd.watch.plan.WatchCommand;
 import dev.ordinal.server.etcd.watch.plan.WatchReply;
 import dev.ordinal.server.etcd.watch.plan.WatchStream;
 import dev.ordinal.server.outbound.CallFlow;
+import dev.ordinal.server.outbound.PieceSender;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.rpc.call.CurrentCall;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -47,6 +51,9 @@ final class WatchCall implements StreamObserver<WatchRequest> {
   private volatile boolean gone;
 
   private int turnBytes;
+
+  /** The message that is being sent in pieces. */
+  private @Nullable PieceSender sender;
 
   /** {@code seen} is the last revision when it arrived. Its answer must cover that one. */
   private record Request(@Nullable WatchCommand command, long seen) {}
@@ -116,6 +123,10 @@ final class WatchCall implements StreamObserver<WatchRequest> {
     if (!flow.isOpen(TrafficClass.INTERACTIVE)) {
       return Next.BLOCKED;
     }
+    if (sender != null && sendPiece(sender)) {
+      return Next.MORE;
+    }
+    sender = null;
     turnBytes = 0;
     if (stream.takesCommands()) {
       execute(stream, revision);
@@ -124,7 +135,7 @@ final class WatchCall implements StreamObserver<WatchRequest> {
     if (caller.isRefused()) {
       return Next.GONE;
     }
-    while (stream.isDue() && turnBytes < TURN_BYTES) {
+    while (sender == null && stream.isDue() && turnBytes < TURN_BYTES) {
       WatchReply<Event> reply = stream.next();
       if (reply == null) {
         turnBytes += EMPTY_STEP_BYTES;
@@ -133,6 +144,16 @@ final class WatchCall implements StreamObserver<WatchRequest> {
       send(reply);
     }
     return stream.isDue() || !requests.isEmpty() ? Next.MORE : Next.IDLE;
+  }
+
+  /** The client resumes after this error, and then learns that its revision is compacted. */
+  private static boolean sendPiece(PieceSender sender) {
+    try {
+      return sender.step();
+    } catch (NotRetained _) {
+      throw EtcdFailure.own(
+          Code.UNAVAILABLE, "retention removed a revision while its events were being sent");
+    }
   }
 
   private void execute(WatchStream<Event> stream, long revision) {
@@ -149,6 +170,11 @@ final class WatchCall implements StreamObserver<WatchRequest> {
   }
 
   private void send(WatchReply<Event> reply) {
+    if (reply instanceof WatchReply.WatchPages<Event> pages) {
+      figures.sent(pages.count(), false);
+      sender = new PieceSender(flow, WatchMessages.paged(pages, backend::header));
+      return;
+    }
     WatchResponse response = WatchMessages.response(reply, backend::header);
     turnBytes += MESSAGE_BYTES + response.getSerializedSize();
     figures.sent(response.getEventsCount(), response.getCompactRevision() != 0);

@@ -36,6 +36,7 @@ final class WatchLoop implements AutoCloseable {
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final StoreApi store;
+  private final long messageBytesMax;
   private final WatchFigures figures;
   private final Queue<WatchCall> signalled = new ConcurrentLinkedQueue<>();
   private final Map<WatchCall, WatchStream<Event>> streams = new HashMap<>();
@@ -56,7 +57,8 @@ final class WatchLoop implements AutoCloseable {
   private long periodNanos = System.nanoTime();
   private long releasedNanos = System.nanoTime();
 
-  WatchLoop(StoreApi store, WatchFigures figures) {
+  WatchLoop(StoreApi store, long messageBytesMax, WatchFigures figures) {
+    this.messageBytesMax = messageBytesMax;
     this.store = store;
     this.figures = figures;
     this.thread = Thread.ofPlatform().name("etcd-watch").daemon().start(this::run);
@@ -146,7 +148,7 @@ final class WatchLoop implements AutoCloseable {
 
   private void activate(WatchCall call) {
     if (journal == null) {
-      journal = new FollowedJournal(store, this::wake);
+      journal = new FollowedJournal(store, messageBytesMax, this::wake);
     }
     if (!streams.containsKey(call)) {
       streams.put(call, journal.watches().open(call.admission(), () -> active.add(call)));

@@ -10,6 +10,7 @@ import dev.ordinal.server.etcd.call.EtcdMessages;
 import dev.ordinal.server.etcd.watch.plan.WatchCommand;
 import dev.ordinal.server.etcd.watch.plan.WatchFilter;
 import dev.ordinal.server.etcd.watch.plan.WatchReply;
+import dev.ordinal.server.outbound.LargeMessage;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,15 @@ final class WatchMessages {
               .setWatchId(id)
               .addAllEvents(events)
               .setFragment(fragment);
+      case WatchReply.WatchPages<Event> pages ->
+          response.setHeader(header.apply(pages.revision())).setWatchId(pages.id());
     }
     return response.build();
+  }
+
+  static LargeMessage paged(
+      WatchReply.WatchPages<Event> reply, LongFunction<ResponseHeader> header) {
+    var events = WatchResponse.getDescriptor().findFieldByNumber(WatchResponse.EVENTS_FIELD_NUMBER);
+    return new LargeMessage.Paged(response(reply, header), events, reply.bytes(), reply.pages());
   }
 }

@@ -16,7 +16,7 @@ public final class WatchService implements AutoCloseable {
   /** Starts its thread. {@code outbound} is the flow control of the port. */
   public WatchService(EtcdBackend backend, Outbound outbound) {
     this.backend = backend;
-    this.loop = new WatchLoop(backend.store(), figures);
+    this.loop = new WatchLoop(backend.store(), backend.settings().answerBytesMax(), figures);
     outbound.whenRoom(loop::wake);
   }
 

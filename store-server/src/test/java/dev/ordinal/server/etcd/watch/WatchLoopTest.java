@@ -12,6 +12,8 @@ import dev.ordinal.proto.etcd.WatchResponse;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
 import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.auth.ShareSettings;
+import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.call.EtcdGate;
 import dev.ordinal.server.net.EventLoops;
@@ -49,12 +51,19 @@ class WatchLoopTest {
     try (TestCluster cluster = TestCluster.start(dir, 1, TestCluster.withEtcd());
         EventLoops loops = new EventLoops("test", 1);
         Outbound outbound = new Outbound(loops.timer(), Outbound.PATIENCE);
-        WatchLoop loop = new WatchLoop(cluster.server(1).api(), figures)) {
+        WatchLoop loop = new WatchLoop(cluster.server(1).api(), Long.MAX_VALUE, figures)) {
       StoreServer server = cluster.server(1);
-      Authorizer access = new Authorizer(server.replica().journal(), _ -> List.of());
+      Authorizer access =
+          new Authorizer(server.replica().journal(), _ -> List.of(), ShareSettings.NONE);
       ReadPool pool = new ReadPool(0, 1, outbound);
       EtcdBackend backend =
-          new EtcdBackend(server.api(), access, pool, loops.timer(), new Replies(_ -> {}));
+          new EtcdBackend(
+              server.api(),
+              access,
+              pool,
+              loops.timer(),
+              new Replies(_ -> {}),
+              EtcdSettings.at(server.etcdAddress()));
       outbound.whenRoom(loop::wake);
       try (Listener listener = Listener.open(offer(backend, loop, outbound), loops)) {
         ManagedChannel channel = loops.dial(listener.address(), 1_024);

@@ -33,6 +33,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
 import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.testing.AccessChanges;
@@ -402,7 +403,8 @@ class QuotasIT {
   /** Rules do not change any more, so that it does not matter who hears of them. */
   @Test
   void connections() {
-    Authorizer access = new Authorizer(cluster.server(1).replica().journal(), _ -> List.of());
+    Authorizer access =
+        new Authorizer(cluster.server(1).replica().journal(), _ -> List.of(), ShareSettings.NONE);
     ServerTransportFilter arrivals = new ConnectionQuota(access);
     Principal greedy = new Principal("greedy", Long.MAX_VALUE, null);
     List<Attributes> connections = new ArrayList<>();

@@ -50,10 +50,10 @@ final class ImportedLeases {
           "lease %d has a negative ID, which Ordinal does not allow: revoke it in etcd", id);
     }
     long millis = TimeUnit.SECONDS.toMillis(seconds);
-    if (millis > Limits.TTL_MILLIS_MAX) {
+    if (millis > Limits.LONG_TTL_MILLIS_MAX) {
       throw Kind.REFUSED.of(
           "lease %x was granted for %d s, and Ordinal allows %d s: give its keys a shorter lease",
-          id, seconds, TimeUnit.MILLISECONDS.toSeconds(Limits.TTL_MILLIS_MAX));
+          id, seconds, TimeUnit.MILLISECONDS.toSeconds(Limits.LONG_TTL_MILLIS_MAX));
     }
     byId.put(id, new Attached());
     if (byId.size() > LeaseBounds.LEASES_MAX) {
@@ -72,12 +72,11 @@ final class ImportedLeases {
     Attached lease = Objects.requireNonNull(byId.get(id));
     lease.keys++;
     lease.keyBytes += key.length();
-    if (lease.keys > LeaseBounds.LEASE_KEYS_MAX
-        || lease.keyBytes > LeaseBounds.LEASE_KEY_BYTES_MAX) {
+    if (lease.keys > Limits.BULK_KEYS_MAX || lease.keyBytes > Limits.BULK_KEY_BYTES_MAX) {
       throw Kind.REFUSED.of(
           "lease %x has more than %d keys or %d bytes of keys, which Ordinal does not allow: spread"
               + " them over several leases",
-          id, LeaseBounds.LEASE_KEYS_MAX, LeaseBounds.LEASE_KEY_BYTES_MAX);
+          id, Limits.BULK_KEYS_MAX, Limits.BULK_KEY_BYTES_MAX);
     }
     keyCount++;
     heapBytes += LeaseView.bytesOf(key);

@@ -1,6 +1,5 @@
 package dev.ordinal.server.etcd.watch.plan;
 
-import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +15,6 @@ final class Watch<E> {
   /** A reply takes no further revision once it has this size. */
   static final int REPLY_BYTES = 256 << 10;
 
-  /** A watch that allows fragments gets none above this size, except for a single event. */
-  static final int FRAGMENT_BYTES_MAX = 1 << 20;
-
-  /** The most that one revision may have for a watch that does not allow fragments. */
-  static final int REVISION_BYTES_MAX = 16 << 20;
-
   /** The most records that one {@link #next} reads, so that a long history delays nobody. */
   private static final int RECORDS_MAX = 1_024;
 
@@ -31,16 +24,20 @@ final class Watch<E> {
   private final WatchCommand.CreateWatch asked;
   private final WatchStream<E> stream;
 
+  /** The versions before this revision were compacted when the watch began. */
+  private final long compacted;
+
   private long dueFrom = 1;
   private long dueThrough;
 
-  /** The index of the next effect in the record {@code dueFrom}; not 0 only after a fragment. */
-  private int nextEffect;
+  /** The revision {@code dueFrom} if it has several pages, and the first has been read. */
+  private @Nullable EventPages<E> begun;
 
   /** Whether it has been sent events since the last period of progress. */
   private boolean active;
 
-  Watch(long id, WatchCommand.CreateWatch asked, WatchStream<E> stream) {
+  Watch(long id, WatchCommand.CreateWatch asked, WatchStream<E> stream, long compacted) {
+    this.compacted = compacted;
     this.id = id;
     this.asked = asked;
     this.stream = stream;
@@ -86,69 +83,77 @@ final class Watch<E> {
     return asked.periodicProgress() && !wasActive;
   }
 
-  /** The events of one reply, while they are collected. */
-  private final class Batch {
-    private final List<E> events = new ArrayList<>();
-    private int bytes;
-  }
-
   /**
-   * Takes the next events that are due. Returns null if the records that it read had none.
+   * Takes the next events that are due. Returns null if this step has found none to send.
    *
    * @param revision of the {@link WatchSet}
    */
   @Nullable WatchReply<E> next(WatchHistory<E> history, long revision) {
-    Batch batch = new Batch();
+    if (begun != null) {
+      return asked.fragments() ? fragment(begun, begun.next()) : measure(begun, history);
+    }
+    List<E> events = new ArrayList<>();
+    long bytes = 0;
     long through = Math.min(dueThrough, dueFrom + RECORDS_MAX - 1);
-    while (dueFrom <= through && batch.bytes < REPLY_BYTES) {
+    while (dueFrom <= through && bytes < REPLY_BYTES) {
       int count = (int) Math.min(PAGE_RECORDS_MAX, through - dueFrom + 1);
       for (JournalRecord record : history.recordsFrom(dueFrom, count)) {
-        int before = batch.events.size();
-        if (!add(record, history, batch)) {
-          return unfinished(batch, before);
+        boolean withPrevious = asked.withPrevious() && dueFrom > compacted;
+        EventPages<E> pages = new EventPages<>(history, filter(), dueFrom, withPrevious);
+        List<E> first = pages.next(record);
+        bytes += pages.bytes();
+        if (!events.isEmpty() && (pages.hasNext() || bytes > EventPages.PAGE_BYTES_MAX)) {
+          return send(events, dueFrom - 1);
         }
+        if (pages.hasNext()) {
+          begun = pages;
+          return asked.fragments() ? fragment(pages, first) : null;
+        }
+        events.addAll(first);
         dueFrom++;
-        if (batch.bytes >= REPLY_BYTES) {
+        if (bytes >= REPLY_BYTES) {
           break;
         }
       }
     }
-    return batch.events.isEmpty() ? null : send(batch.events, isDue() ? dueFrom - 1 : revision);
+    return events.isEmpty() ? null : send(events, isDue() ? dueFrom - 1 : revision);
   }
 
-  /** Returns false if the reply has no room for all events of {@code record}. */
-  private boolean add(JournalRecord record, WatchHistory<E> history, Batch batch) {
-    int bytesMax = asked.fragments() ? FRAGMENT_BYTES_MAX : batch.bytes + REVISION_BYTES_MAX;
-    List<Effect> effects = record.effects();
-    for (; nextEffect < effects.size(); nextEffect++) {
-      Effect effect = effects.get(nextEffect);
-      if (filter().admits(effect)) {
-        E event = history.event(record.order(), effect, asked.withPrevious());
-        batch.bytes += history.bytes(event);
-        if (batch.bytes > bytesMax && !batch.events.isEmpty()) {
-          return false;
-        }
-        batch.events.add(event);
-      }
+  private WatchReply<E> fragment(EventPages<E> pages, List<E> page) {
+    WatchReply<E> reply = new WatchReply.WatchEvents<>(id, dueFrom, page, pages.hasNext());
+    active = true;
+    if (!pages.hasNext()) {
+      finishRevision();
     }
-    nextEffect = 0;
-    return true;
+    return reply;
   }
 
-  /** The first {@code whole} events of {@code batch} precede the revision that did not fit. */
-  private WatchReply<E> unfinished(Batch batch, int whole) {
-    if (whole > 0) {
-      nextEffect = 0;
-      return send(batch.events.subList(0, whole), dueFrom - 1);
+  /**
+   * A message starts with its length, so its pages are first read to count them. The revision stays
+   * due while they are sent, which keeps it from garbage collection.
+   */
+  private @Nullable WatchReply<E> measure(EventPages<E> pages, WatchHistory<E> history) {
+    if (!pages.hasNext()) {
+      finishRevision();
+      return null;
     }
-    if (asked.fragments()) {
-      active = true;
-      return new WatchReply.WatchEvents<>(id, dueFrom, batch.events, true);
+    var _ = pages.next();
+    active = true;
+    if (pages.bytes() > history.messageBytesMax()) {
+      String reason =
+          ("the events of revision %d exceed the %d MiB of --etcd-max-answer-mib:"
+                  + " watch with the option fragment")
+              .formatted(dueFrom, history.messageBytesMax() >> 20);
+      return new WatchReply.WatchCompacted<>(id, dueFrom + 1, reason);
     }
-    String reason =
-        "the events of revision %d have more than %d MiB: watch with the option fragment"
-            .formatted(dueFrom, REVISION_BYTES_MAX >> 20);
-    return new WatchReply.WatchCompacted<>(id, dueFrom + 1, reason);
+    return pages.hasNext()
+        ? null
+        : new WatchReply.WatchPages<E>(id, dueFrom, pages.count(), pages.bytes(), pages::again);
+  }
+
+  private void finishRevision() {
+    begun = null;
+    dueFrom++;
   }
 
   private WatchReply<E> send(List<E> events, long revision) {
@@ -158,6 +163,6 @@ final class Watch<E> {
 
   /** Whether the last reply was a fragment. Clients expect its rest next. */
   boolean isSplit() {
-    return nextEffect > 0;
+    return begun != null && asked.fragments();
   }
 }

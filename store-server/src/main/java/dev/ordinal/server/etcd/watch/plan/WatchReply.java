@@ -33,4 +33,13 @@ public sealed interface WatchReply<E> {
    */
   record WatchEvents<E>(long id, long revision, List<E> events, boolean fragment)
       implements WatchReply<E> {}
+
+  /**
+   * All events of one revision, which are too many to hold. They stay readable until the stream's
+   * next step.
+   *
+   * @param bytes of all events
+   */
+  record WatchPages<E>(long id, long revision, int count, long bytes, Iterable<List<E>> pages)
+      implements WatchReply<E> {}
 }

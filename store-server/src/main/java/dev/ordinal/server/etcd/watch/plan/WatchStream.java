@@ -86,7 +86,7 @@ public final class WatchStream<E> {
       admission.release(id);
       return List.of(created, new WatchReply.WatchCompacted<>(id, oldest, ""));
     }
-    Watch<E> watch = new Watch<>(id, asked, this);
+    Watch<E> watch = new Watch<>(id, asked, this, set.history().compactedRevision());
     watches.put(id, watch);
     set.register(watch);
     if (start != 0) {

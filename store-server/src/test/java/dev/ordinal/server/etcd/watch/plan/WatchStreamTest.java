@@ -39,6 +39,7 @@ class WatchStreamTest {
   private final Set<Long> admitted = new HashSet<>();
   private long floor;
   private long oldest = 1;
+  private long compacted;
   private int eventBytes = 10;
   private int recordsRead;
 
@@ -69,6 +70,16 @@ class WatchStreamTest {
     }
 
     @Override
+    public long compactedRevision() {
+      return compacted;
+    }
+
+    @Override
+    public long messageBytesMax() {
+      return 16 << 20;
+    }
+
+    @Override
     public List<JournalRecord> recordsFrom(long revision, int countMax) {
       if (revision <= floor) {
         throw new NotRetained(revision, floor, journal.size());
@@ -79,7 +90,7 @@ class WatchStreamTest {
 
     @Override
     public String event(long revision, Effect effect, boolean withPrevious) {
-      return text(revision, effect);
+      return text(revision, effect) + (withPrevious ? " and previous" : "");
     }
 
     @Override
@@ -115,9 +126,24 @@ class WatchStreamTest {
   private List<WatchReply<String>> drain() {
     List<WatchReply<String>> replies = new ArrayList<>();
     while (stream.isDue()) {
-      Stream.ofNullable(stream.next()).forEach(replies::add);
+      next().forEach(replies::add);
     }
     return replies;
+  }
+
+  /** The reply of one step as its client sees it. */
+  private Stream<WatchReply<String>> next() {
+    WatchReply<String> reply = stream.next();
+    if (!(reply instanceof WatchReply.WatchPages<String> paged)) {
+      return Stream.ofNullable(reply);
+    }
+    List<String> events = new ArrayList<>();
+    paged.pages().forEach(events::addAll);
+    assertThat(paged.bytes()).isEqualTo((long) eventBytes * events.size());
+    assertThat(stream.oldestDue())
+        .as("kept while it is sent")
+        .isLessThanOrEqualTo(paged.revision());
+    return Stream.of(new WatchEvents<>(paged.id(), paged.revision(), events, false));
   }
 
   private static WatchReply<String> events(long id, long revision, String... events) {
@@ -269,6 +295,20 @@ class WatchStreamTest {
   }
 
   @Test
+  void onlyAWatchThatBeganBeforeACompactionSeesTheVersionsBeforeIt() {
+    stream.execute(new CreateWatch(1, under("a"), 0, true, false, false));
+    commit("a");
+    commit("a");
+    compacted = 1;
+    stream.execute(new CreateWatch(2, under("a"), 1, true, false, false));
+
+    assertThat(drain())
+        .containsExactly(
+            events(1, 2, "a@1 and previous", "a@2 and previous"),
+            events(2, 2, "a@1", "a@2 and previous"));
+  }
+
+  @Test
   void recordsThatTheSetSkippedAreReadByEachWatch() {
     watch(0, under("a"), 0);
     Effect put = new Effect(Key.of("a"), new KeyState.Stored(Value.of("v")), 0);
@@ -280,7 +320,7 @@ class WatchStreamTest {
 
   @Test
   void aRevisionIsSplitOnlyForAWatchThatAllowsItAndNothingInterruptsItsFragments() {
-    eventBytes = Watch.FRAGMENT_BYTES_MAX / 2;
+    eventBytes = EventPages.PAGE_BYTES_MAX / 2;
     stream.execute(new CreateWatch(1, under("a"), 0, false, true, false));
     watch(2, under("a"), 0);
     commit("a1", "a2", "a3");
@@ -347,7 +387,7 @@ class WatchStreamTest {
         replies.addAll(stream.execute(new RequestProgress()));
         stream.endPeriod();
       } else {
-        Stream.ofNullable(stream.next()).forEach(replies::add);
+        next().forEach(replies::add);
       }
       for (WatchReply<String> reply : replies) {
         WatchEvents<String> sent = (WatchEvents<String>) reply;
