@@ -3,6 +3,7 @@ package dev.ordinal.journal.store;
 import com.carrotsearch.hppc.IntArrayList;
 import dev.ordinal.journal.keys.KeyIndex;
 import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ final class DirtyKeys {
   private long removable;
 
   private long tombstones;
+  private long deletedBytes;
 
   /**
    * Adds what a transaction did to a key.
@@ -78,6 +80,10 @@ final class DirtyKeys {
     }
     int deleted = effect.state().exists() ? 0 : 1;
     tombstones += deleted;
+    if (deleted > 0 && !StateBytes.isUnread(before)) {
+      VersionHeader header = StateBytes.header(before);
+      deletedBytes += header == null ? 0 : key.length() + header.valueBytes();
+    }
     removable += (priorOrder == 0 ? 0 : 1) + deleted;
   }
 
@@ -89,6 +95,11 @@ final class DirtyKeys {
   /** The number of deletions. Not safe while another thread adds. */
   long tombstones() {
     return tombstones;
+  }
+
+  /** The size of the deleted keys and values. Not safe while another thread adds. */
+  long deletedBytes() {
+    return deletedBytes;
   }
 
   long removable() {

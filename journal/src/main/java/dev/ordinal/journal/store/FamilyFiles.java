@@ -3,9 +3,9 @@ package dev.ordinal.journal.store;
 import dev.ordinal.journal.merging.Footprint;
 import dev.ordinal.journal.merging.MergePolicy;
 import dev.ordinal.journal.merging.StoredTable;
-import java.io.File;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -15,8 +15,10 @@ import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.Status;
 
@@ -33,15 +35,24 @@ final class FamilyFiles {
   /** A rewrite leaves this much of the disk free: a full disk would end the replica. */
   private static final long FREE_BYTES_MIN = 16L << 20;
 
+  /** What a row takes in a table beside its key and value, at most. */
+  private static final int ROW_OVERHEAD_BYTES = 24;
+
   private final RocksDB database;
   private final ColumnFamilyHandle family;
+  private final LongSupplier freeBytes;
 
   /** The first and last row of the last dropped range; null before the first drop. */
   private volatile @Nullable List<byte[]> dropped;
 
   private double copiedBlobs = NO_BLOBS;
 
-  FamilyFiles(RocksDB database, ColumnFamilyHandle family) {
+  /** The room for which the last purge waits; 0 if it was complete. */
+  private long awaitedBytes;
+
+  /** {@code freeBytes} measures the database's disk. */
+  FamilyFiles(RocksDB database, ColumnFamilyHandle family, LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.database = database;
     this.family = family;
   }
@@ -60,10 +71,19 @@ final class FamilyFiles {
       return;
     }
     database.deleteFilesInRanges(family, range, true);
-    if (hasTableIn(range) && hasRoomFor(TABLE_BYTES_MAX)) {
+    if (hasTableIn(range)
+        && hasRoomFor(Math.min(TABLE_BYTES_MAX, tableBytesThrough(range.getLast())))) {
       compact(range.getFirst(), range.getLast(), BottommostLevelCompaction.kSkip);
       database.deleteFilesInRanges(family, range, true);
     }
+  }
+
+  /** The size of the tables that begin at {@code row} or before it. */
+  private long tableBytesThrough(byte[] row) {
+    return tables().stream()
+        .filter(table -> Arrays.compareUnsigned(table.smallestKey(), row) <= 0)
+        .mapToLong(SstFileMetaData::size)
+        .sum();
   }
 
   private boolean hasTableIn(List<byte[]> range) {
@@ -156,21 +176,49 @@ final class FamilyFiles {
         MergePolicy.collectsBlobs(blobs.all(), blobs.garbageBytes()) ? OLDEST_BLOBS : NO_BLOBS);
   }
 
-  /** Frees the space of all deleted rows and overwritten values, however few they are. */
+  /**
+   * Frees the space of all deleted rows and overwritten values, however few they are. It stops
+   * where the disk has no room, see {@link #canResumePurge}.
+   */
   void purge() throws RocksDBException {
     long tableBytes = tables().stream().mapToLong(SstFileMetaData::size).sum();
-    if (tableBytes == 0 || !hasRoomFor(tableBytes)) {
+    awaitedBytes = 0;
+    if (tableBytes == 0 || (!hasRoomFor(tableBytes) && awaitsRoomFor(liveBytes(tableBytes)))) {
       return;
     }
     double usual = copiedBlobs;
     copyBlobs(NO_BLOBS);
     compact(null, null, BottommostLevelCompaction.kForceOptimized);
     BlobListing blobs = blobs();
-    if (blobs.garbageBytes() > 0 && hasRoomFor(blobs.all().bytes() - blobs.garbageBytes())) {
+    if (blobs.garbageBytes() > 0 && !awaitsRoomFor(blobs.all().bytes() - blobs.garbageBytes())) {
       copyBlobs(ALL_BLOBS);
       compact(null, null, BottommostLevelCompaction.kForceOptimized);
     }
     copyBlobs(usual);
+  }
+
+  /** Whether the last purge lacked room that the disk has now. */
+  boolean canResumePurge() {
+    return awaitedBytes > 0 && hasRoomFor(awaitedBytes);
+  }
+
+  /** Whether the disk lacks room for {@code bytes}. If so, the purge waits for them. */
+  private boolean awaitsRoomFor(long bytes) {
+    awaitedBytes = hasRoomFor(bytes) ? 0 : Math.max(1, bytes);
+    return awaitedBytes > 0;
+  }
+
+  /** Reads the rows that a compaction would write, and returns their size or {@code bytesMax}. */
+  private long liveBytes(long bytesMax) throws RocksDBException {
+    long bytes = 0;
+    try (ReadOptions uncached = new ReadOptions().setFillCache(false);
+        RocksIterator rows = database.newIterator(family, uncached)) {
+      for (rows.seekToFirst(); rows.isValid() && bytes < bytesMax; rows.next()) {
+        bytes += ROW_OVERHEAD_BYTES + rows.key().length + rows.value().length;
+      }
+      rows.status();
+    }
+    return Math.min(bytes, bytesMax);
   }
 
   private void compact(
@@ -198,7 +246,7 @@ final class FamilyFiles {
   }
 
   private boolean hasRoomFor(long bytes) {
-    return new File(database.getName()).getUsableSpace() >= bytes + FREE_BYTES_MIN;
+    return freeBytes.getAsLong() >= bytes + FREE_BYTES_MIN;
   }
 
   private List<SstFileMetaData> tables() {

@@ -52,12 +52,16 @@ record Generations(long format4Through, long writtenThrough, List<Generation> al
    * Whether a new generation should begin after {@code now}, see {@link Generation#isFull}. If
    * there are many, the last one must first reach a share of the retained history. That limits
    * their number under a long hold, because a historical read searches every later generation.
+   *
+   * @param deletedBytes of the keys and values that it has deleted, which stay as long as it does
    */
-  boolean isLastFull(Head start, Head now, long bytesMax) {
+  boolean isLastFull(Head start, Head now, long deletedBytes, long bytesMax) {
     long orders = now.order().order() - last().first() + 1;
     long kept = now.order().order() - collectedThrough();
     boolean isFair = all.size() < COUNT_FAIR || orders >= kept / COUNT_FAIR;
-    return orders > 0 && isFair && last().isFull(start, now, bytesMax);
+    return orders > 0
+        && isFair
+        && (deletedBytes >= bytesMax || last().isFull(start, now, bytesMax));
   }
 
   Generation last() {

@@ -56,6 +56,12 @@ final class StateWriter {
   /** The head when the last generation began. Changed under {@link #writeLock}. */
   private volatile Head generationStart;
 
+  /** What the last generation deleted before the last checkpoint. Guarded by {@link #writeLock}. */
+  private long deletedBytes;
+
+  /** Set by {@link #needsOwnFiles}, until the next flush. */
+  private volatile boolean flushWanted;
+
   private volatile long quotaBytes = Long.MAX_VALUE;
 
   /** Guarded by {@link #writeLock}. */
@@ -246,7 +252,11 @@ final class StateWriter {
             head.order().order() - generations.writtenThrough(),
             unsaved.keys().bytes(),
             unsaved.keys().tombstones(),
-            generations.isLastFull(generationStart, head, generationBytesMax()),
+            generations.isLastFull(
+                generationStart,
+                head,
+                deletedBytes + unsaved.keys().deletedBytes(),
+                generationBytesMax()),
             flushedSinceCheckpoint);
     return new SavePolicy.Unsaved(
         head.slot().slot() - saved.slot().slot(), unsaved.delta().bytes(), dirty);
@@ -316,9 +326,15 @@ final class StateWriter {
     Checkpoint checkpoint = new Checkpoint(database, generations, layout);
     checkpoint.writeSuperseded(keys, policy.checkpointBytes() / PIECES, this::saveDuringCheckpoint);
     Generations after = generations.writing(order, keys.removable());
-    if (through != null && after.isLastFull(generationStart, through, generationBytesMax())) {
+    deletedBytes += keys.deletedBytes();
+    if (through != null
+        && after.isLastFull(generationStart, through, deletedBytes, generationBytesMax())) {
       after = after.beginning(order + 1);
+      if (needsOwnFiles(through)) {
+        flushWanted = true;
+      }
       generationStart = through;
+      deletedBytes = 0;
     }
     generations = after;
     ValueLayout counted = layout.plusLive(checkpoint.referencedBytes());
@@ -328,11 +344,23 @@ final class StateWriter {
     flushedSinceCheckpoint = false;
   }
 
+  /**
+   * Whether a flush must follow the generation that ends at {@code end}. A file that it shares with
+   * the next one stays as long as that does, which matters for deleted values and under a small
+   * quota.
+   */
+  private boolean needsOwnFiles(Head end) {
+    long bytesMax = generationBytesMax();
+    long written = end.order().bytes() - generationStart.order().bytes();
+    return deletedBytes >= bytesMax || (written >= bytesMax && bytesMax < Generation.BYTES_MAX);
+  }
+
   /** See {@link StateStore#flush}. */
   long flush() {
     exclusively(() -> {
       sealAndWrite(Trigger.FLUSH);
       flushedSinceCheckpoint = true;
+      flushWanted = false;
     });
     long slot;
     Generations written;
@@ -378,6 +406,9 @@ final class StateWriter {
   boolean collect(long through) {
     requireCollectable(through);
     boolean dropped = dropGenerations(through);
+    if (flushWanted) {
+      long _ = flush();
+    }
     synchronized (mover) {
       long bytes = head.order().bytes();
       long waitingBytes =

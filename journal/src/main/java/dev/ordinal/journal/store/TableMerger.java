@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +54,8 @@ final class TableMerger implements AutoCloseable {
 
   /** Also merges the files of this family from now on. */
   void add(StateFamily family, ColumnFamilyHandle handle) {
-    families.put(family, new FamilyFiles(database, handle));
+    families.put(
+        family, new FamilyFiles(database, handle, new File(database.getName())::getUsableSpace));
   }
 
   /** See {@link StateDatabase#dropFiles}. */
@@ -99,14 +101,18 @@ final class TableMerger implements AutoCloseable {
     if (failure != null) {
       return;
     }
+    // Read first, so that a purge includes the drops that came before its request.
+    int wanted = purges.get();
     try {
       for (Map.Entry<StateFamily, FamilyFiles> family : families.entrySet()) {
         FamilyFiles files = family.getValue();
         files.dropLeftovers();
         files.merge(generationOf(family.getKey()));
         files.reclaim();
+        if (wanted == 0 && files.canResumePurge()) {
+          requestPurge();
+        }
       }
-      int wanted = purges.get();
       if (wanted > 0) {
         for (StateFamily family : OVERWRITTEN) {
           purge(family);

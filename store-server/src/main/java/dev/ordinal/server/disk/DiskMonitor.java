@@ -63,9 +63,9 @@ public final class DiskMonitor {
   /** For one thread; it may block. */
   public void poll() {
     MemberDisk own = measure();
-    peers.accept(DiskReports.toReport(own));
     gate.follow(disks(own));
     DiskSpace space = gate.space();
+    peers.accept(DiskReports.toReport(own, space.level() == DiskSpace.Level.FULL));
     folder.state().limitGenerations(space.quotaBytes());
     announce(space, own);
     relieve(space, own);
@@ -122,8 +122,10 @@ public final class DiskMonitor {
     if (own.unflushed() > Math.max(0, room)) {
       journal.flushSoon();
     }
+    CompactionPlan.Contents contents =
+        new CompactionPlan.Contents(journal.head().order().order(), journal.collection().through());
     switch (compactions.next(
-        isFull, journal.head().order().order(), journal.collection().through())) {
+        isFull || reports.isFullElsewhere(), contents, journal.isCompacting())) {
       case NOTHING -> {}
       case FLUSH -> journal.flushSoon();
       case COMPACT -> journal.compactSoon();

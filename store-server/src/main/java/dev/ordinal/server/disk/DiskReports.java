@@ -17,7 +17,11 @@ public final class DiskReports {
 
   private final Map<Integer, Heard> byNode = new ConcurrentHashMap<>();
 
-  private record Heard(MemberDisk disk, long nanos) {}
+  private record Heard(MemberDisk disk, boolean isFull, long nanos) {
+    boolean isFresh(long nowNanos) {
+      return nowNanos - nanos < FRESH.toNanos();
+    }
+  }
 
   /** Never blocks. */
   public void heard(int node, DiskReport report) {
@@ -30,10 +34,19 @@ public final class DiskReports {
             report.getLive(),
             report.getUnflushed(),
             report.getCompacting());
-    byNode.put(node, new Heard(disk, System.nanoTime()));
+    byNode.put(node, new Heard(disk, report.getFull(), System.nanoTime()));
   }
 
-  static DiskReport toReport(MemberDisk disk) {
+  /**
+   * Whether another member counts the store as full. Just below the quota, only those do that saw
+   * it reach the quota.
+   */
+  boolean isFullElsewhere() {
+    long now = System.nanoTime();
+    return byNode.values().stream().anyMatch(heard -> heard.isFull() && heard.isFresh(now));
+  }
+
+  static DiskReport toReport(MemberDisk disk, boolean isFull) {
     return DiskReport.newBuilder()
         .setSize(disk.size())
         .setFree(disk.free())
@@ -42,6 +55,7 @@ public final class DiskReports {
         .setLive(disk.live())
         .setUnflushed(disk.unflushed())
         .setCompacting(disk.compacting())
+        .setFull(isFull)
         .build();
   }
 
@@ -51,8 +65,8 @@ public final class DiskReports {
     Map<Integer, MemberDisk> reporting = new HashMap<>();
     Map<Integer, MemberDisk> silent = new HashMap<>();
     long now = System.nanoTime();
-    byNode.forEach((node, heard) ->
-        (now - heard.nanos() < FRESH.toNanos() ? reporting : silent).put(node, heard.disk()));
+    byNode.forEach(
+        (node, heard) -> (heard.isFresh(now) ? reporting : silent).put(node, heard.disk()));
     reporting.put(self, own);
     return new StoreDisks(reporting, silent, Set.copyOf(members.voters()));
   }

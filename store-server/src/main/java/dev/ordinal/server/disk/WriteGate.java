@@ -70,7 +70,8 @@ public final class WriteGate {
   /** How full the store is, and the commands that make room. */
   public String advice() {
     Head now = head.get();
-    return space().advice(!now.retention().at(now.clock().millis()).holds().isEmpty());
+    long last = now.order().order();
+    return space().advice(now.retention().at(now.clock().millis()).floorMax(last) < last);
   }
 
   /** How many transactions were refused because the store was full. */

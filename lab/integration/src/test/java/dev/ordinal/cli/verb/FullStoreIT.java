@@ -85,7 +85,7 @@ class FullStoreIT {
     assertThat(printed).containsPattern("the store is (nearly )?full");
     client.lease(Duration.ofSeconds(10)).close();
 
-    assertThat(run("delete", "--prefix", "data/")).as(printed).isZero();
+    assertThat(run("delete", "--prefix", "data/", "--timeout=60")).as(printed).isZero();
     assertThat(run("journal", "floor", "--set", "last")).as(printed).isZero();
     await().until(() -> spaceAtLeader().usedBytes() < 4L << 20);
     assertThat(run("put", "k", "v")).as(printed).isZero();
@@ -111,6 +111,33 @@ class FullStoreIT {
     assertThat(run("put", "k", "v")).as(printed).isZero();
     assertThat(run("journal", "quota", "--mib", "0")).isZero();
     assertThat(printed).contains("given by the disk of node");
+  }
+
+  @Test
+  void neitherALaggingHoldNorARestartKeepsAStoreFull() {
+    Transaction.Builder settings = Transaction.blind();
+    IntStream.range(0, 2_000).forEach(i -> settings.put(Key.of("settings/" + i), Value.of("1")));
+    client.commit(settings.build()).orThrow();
+    IntStream.range(0, 160).forEach(i -> client.commit(put("reports/" + i)).orThrow());
+    assertThat(run("journal", "floor", "--set", "last")).isZero();
+    await().until(() -> run("journal", "quota", "--mib", "16") == 0);
+    await().until(() -> isStoreFull(client.commit(put("k"))));
+
+    assertThat(run("journal", "hold", "backup")).isZero();
+    assertThat(run("delete", "--prefix", "reports/", "--timeout=60")).as(printed).isZero();
+    assertThat(run("journal", "floor", "--set", "last")).isZero();
+    assertThat(run("put", "k", "v")).isEqualTo(ExitCode.STORE_FULL.code());
+    assertThat(printed).contains("A hold retains");
+    assertThat(run("journal", "hold", "backup")).isZero();
+    assertThat(run("put", "k", "v")).isEqualTo(ExitCode.STORE_FULL.code());
+    assertThat(printed).doesNotContain("A hold retains");
+
+    int follower = store.aFollower();
+    assertThat(run("journal", "floor", "--set", "last")).isZero();
+    store.stop(follower);
+    store.start(follower);
+    await().until(() -> spaceAtLeader().usedBytes() < 8L << 20);
+    await().until(() -> run("put", "k", "v") == 0);
   }
 
   /** Writes, eight at a time, until the store is full. Returns how many writes committed. */
