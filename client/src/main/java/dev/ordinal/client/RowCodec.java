@@ -23,6 +23,10 @@ final class RowCodec {
     return new Row(Key.of(message.getKey()), content, OrderId.of(message.getModifiedAt()));
   }
 
+  static LeasedRow leased(dev.ordinal.proto.store.v1.Row message) {
+    return new LeasedRow(row(message), message.getLease());
+  }
+
   static KeyInfo info(dev.ordinal.proto.store.v1.Row message) {
     Row row = row(message);
     return message.getWrites() == 0

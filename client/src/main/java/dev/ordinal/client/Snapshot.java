@@ -61,6 +61,16 @@ public interface Snapshot extends ReadView {
     throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
   }
 
+  /** As {@link #scan(KeyRange)}, with the lease of each row. */
+  default Stream<LeasedRow> scanWithLeases(KeyRange range) {
+    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
+  }
+
+  /** As {@link #getAll}, with the lease of each row. */
+  default Map<Key, LeasedRow> getAllWithLeases(Collection<Key> keys) {
+    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
+  }
+
   /** {@link #getAll} without waiting; completes on the client's own thread. */
   CompletableFuture<Map<Key, Row>> getAllAsync(Collection<Key> keys);
 }

@@ -21,6 +21,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -221,10 +222,10 @@ final class StoreSnapshot implements Snapshot {
     return request.toBuilder().setContinuation(continuation).build();
   }
 
-  private static Map<Key, Row> inOrder(Collection<Key> keys, Map<Key, Row> found) {
-    Map<Key, Row> rows = new LinkedHashMap<>();
+  private static <R> Map<Key, R> inOrder(Collection<Key> keys, Map<Key, R> found) {
+    Map<Key, R> rows = new LinkedHashMap<>();
     for (Key key : keys) {
-      Row row = found.get(key);
+      R row = found.get(key);
       if (row != null) {
         rows.put(key, row);
       }
@@ -234,7 +235,7 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public Stream<Row> scan(KeyRange range) {
-    return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build());
+    return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build(), RowCodec::row);
   }
 
   @Override
@@ -243,13 +244,30 @@ final class StoreSnapshot implements Snapshot {
       throw new IllegalArgumentException("pageRows must be at least 1, was " + pageRows);
     }
     return scan(
-        ReadRequest.newBuilder().setRange(RowCodec.range(range)).setLimit(pageRows).build());
+        ReadRequest.newBuilder().setRange(RowCodec.range(range)).setLimit(pageRows).build(),
+        RowCodec::row);
   }
 
-  private Stream<Row> scan(ReadRequest request) {
-    Spliterator<Row> rows =
+  @Override
+  public Stream<LeasedRow> scanWithLeases(KeyRange range) {
+    return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build(), RowCodec::leased);
+  }
+
+  @Override
+  public Map<Key, LeasedRow> getAllWithLeases(Collection<Key> keys) {
+    Map<Key, LeasedRow> found = new HashMap<>();
+    if (!keys.isEmpty()) {
+      scan(request(keys), RowCodec::leased).forEach(each -> found.put(each.row().key(), each));
+    }
+    return inOrder(keys, found);
+  }
+
+  private <R> Stream<R> scan(
+      ReadRequest request, Function<dev.ordinal.proto.store.v1.Row, R> decoder) {
+    Spliterator<R> rows =
         Spliterators.spliteratorUnknownSize(
-            new Pages(request), Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL);
+            new Pages<>(request, decoder),
+            Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL);
     return StreamSupport.stream(rows, false);
   }
 
@@ -316,14 +334,16 @@ final class StoreSnapshot implements Snapshot {
         StoreGrpc.getReadMethod(), request, request.hasTurn() ? Calls.Route.LEADER : route);
   }
 
-  /** The rows of a range; fetches a page when the one before is used up. */
-  private final class Pages implements Iterator<Row> {
+  /** The rows of a request; fetches a page when the one before is used up. */
+  private final class Pages<R> implements Iterator<R> {
+    private final Function<dev.ordinal.proto.store.v1.Row, R> decoder;
     private ReadRequest request;
     private Iterator<dev.ordinal.proto.store.v1.Row> page =
         List.<dev.ordinal.proto.store.v1.Row>of().iterator();
     private boolean last;
 
-    Pages(ReadRequest request) {
+    Pages(ReadRequest request, Function<dev.ordinal.proto.store.v1.Row, R> decoder) {
+      this.decoder = decoder;
       this.request = request;
     }
 
@@ -339,11 +359,11 @@ final class StoreSnapshot implements Snapshot {
     }
 
     @Override
-    public Row next() {
+    public R next() {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      return RowCodec.row(page.next());
+      return decoder.apply(page.next());
     }
   }
 }

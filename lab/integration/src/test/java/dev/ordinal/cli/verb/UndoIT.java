@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.client.AccessRule;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Moments, diff, revert, export and import, against a store with access rules. */
 class UndoIT {
+  private static final Tenure AN_HOUR = Tenure.limited(Duration.ofHours(1));
+
   @TempDir private static Path folder;
   private static StoreWithRules store;
   private static OrdinalClient client;
@@ -179,6 +183,59 @@ class UndoIT {
   }
 
   @Test
+  void aMistakenLeaseOrTimeToLiveIsShownRevertedAndImportedOver() throws IOException {
+    Key key = Key.of("t/key");
+    OrderId good = put(key, Tenure.forever());
+    String diff = "diff %s latest t/".formatted(good);
+    Path file =
+        Files.writeString(folder.resolve("t.jsonl"), "{\"key\":\"t/key\",\"value\":\"same\"}");
+    for (String remedy : List.of("revert t/ --to " + good, "import " + file)) {
+      put(key, AN_HOUR);
+      assertThat(run(diff)).contains("- t/key = same\n+ t/key = same  (time to live)\n");
+      assertThat(run(diff + " --json")).containsOnlyOnce("\"timeToLive\":true");
+      assertThat(run(remedy)).contains("1 changed");
+      assertThat(client.snapshot().leaseOf(key)).isEmpty();
+    }
+    for (String remedy : List.of("revert t/ --expiring --to " + good, "import " + file)) {
+      try (Lease lease = client.lease(Duration.ofHours(1))) {
+        put(key, Tenure.leased(lease));
+        assertThat(run(diff)).contains("(lease " + lease.id() + ")");
+        assertThat(run("export t/")).contains("permanent: t/key");
+        assertThat(run("revert t/ --to " + good)).contains("a lease: t/key; --expiring");
+        assertThat(run(remedy)).contains("1 changed");
+      }
+      assertThat(rows("t/")).containsKey(key);
+    }
+  }
+
+  @Test
+  void aKeyThatHadATimeToLiveBecomesPermanentOnlyOnRequest() {
+    Key key = Key.of("u/key");
+    OrderId then = put(key, AN_HOUR);
+    Path backup = folder.resolve("expiring");
+    assertThat(store.backUp("boss", backup).code()).isZero();
+    for (String revert :
+        List.of("revert u/ --to " + then, "revert u/ --to latest --from " + backup)) {
+      put(key, AN_HOUR);
+      assertThat(run(revert + " --expiring")).contains("nothing to change").doesNotContain("u/key");
+      commit(Transaction.blind().delete(key));
+      assertThat(run(revert)).contains("a lease: u/key;", "nothing to change");
+      assertThat(run(revert + " --expiring")).contains("1 added");
+      assertThat(run(revert + " --expiring")).contains("cannot return: u/key", "nothing to change");
+    }
+  }
+
+  @Test
+  void anotherClientsTimeToLiveIsKept() {
+    Key key = Key.of("tenure");
+    put(key, AN_HOUR);
+    GuardedWriter writer = new GuardedWriter(client, Map.of());
+    writer.add(difference(key, Value.of("same"), Value.of("mine")));
+
+    assertThatThrownBy(writer::flush).hasMessageContaining("another client changed tenure");
+  }
+
+  @Test
   void theBackupOfAnotherStoreNeedsAnOption() {
     Path backup = folder.resolve("foreign");
     try (TestCluster other = TestCluster.start(folder.resolve("other"), 1)) {
@@ -199,7 +256,7 @@ class UndoIT {
     Key key = Key.of("bounds");
     commit(Transaction.blind().createCounter(key, new Counter(1, 0, 9)));
     GuardedWriter writer = new GuardedWriter(client, Map.of());
-    writer.add(new KeyDifference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
+    writer.add(difference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed bounds");
     assertThat(rows("bounds")).containsValue(new Counter(1, 0, 9));
@@ -210,8 +267,8 @@ class UndoIT {
     commit(Transaction.blind().put(Key.of("g/b"), Value.of("theirs")));
     for (Content seen : Arrays.asList(null, Value.of("old"), new Counter(0, 0, 1))) {
       GuardedWriter writer = new GuardedWriter(client, Map.of());
-      writer.add(new KeyDifference(Key.of("g/a"), null, Value.of("mine")));
-      writer.add(new KeyDifference(Key.of("g/b"), seen, Value.of("mine")));
+      writer.add(difference(Key.of("g/a"), null, Value.of("mine")));
+      writer.add(difference(Key.of("g/b"), seen, Value.of("mine")));
 
       assertThatThrownBy(writer::flush).isInstanceOf(GuardedWriter.Stopped.class);
       assertThat(rows("g/")).isEqualTo(Map.of(Key.of("g/b"), Value.of("theirs")));
@@ -276,6 +333,15 @@ class UndoIT {
     assertThat(result.code()).isEqualTo(code);
   }
 
+  private static KeyDifference difference(Key key, @Nullable Content before, Content after) {
+    return new KeyDifference(
+        key, before == null ? null : KeyContent.permanent(before), KeyContent.permanent(after));
+  }
+
+  private static OrderId put(Key key, Tenure tenure) {
+    return commit(Transaction.blind().put(key, Value.of("same"), tenure));
+  }
+
   private static OrderId commit(Transaction.Builder transaction) {
     return client.commit(transaction.build()).orThrow().order();
   }
@@ -283,7 +349,7 @@ class UndoIT {
   private static Map<Key, Content> rows(String prefix) {
     Map<Key, Content> rows = new TreeMap<>();
     PastRows.retained(client, client.timeline().retained().latest())
-        .scan(prefix, row -> rows.put(row.key(), row.content()));
+        .scan(prefix, each -> rows.put(each.row().key(), each.row().content()));
     return rows;
   }
 

@@ -5,7 +5,7 @@ import dev.ordinal.cli.undo.BackupReader;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Row;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.function.Consumer;
@@ -37,14 +37,14 @@ public final class ArchiveReader implements BackupReader {
     }
 
     @Override
-    public void scan(String prefix, Consumer<Row> each) {
+    public void scan(String prefix, Consumer<LeasedRow> each) {
       if (!prefix.isEmpty()) {
-        snapshot.scan(Key.of(prefix), info -> each.accept(info.row()));
+        snapshot.scan(Key.of(prefix), each);
         return;
       }
       // No key is empty, so all keys are those with any first byte.
       for (int first = 0; first <= 0xff; first++) {
-        snapshot.scan(Key.of(new byte[] {(byte) first}), info -> each.accept(info.row()));
+        snapshot.scan(Key.of(new byte[] {(byte) first}), each);
       }
     }
 

@@ -9,7 +9,7 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyInfo;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
@@ -83,11 +83,11 @@ public final class BackupSnapshot implements AutoCloseable {
   }
 
   /** Passes the rows with this prefix to {@code each}, ascending by key. */
-  public void scan(Key prefix, Consumer<KeyInfo> each) {
-    scratch.state().scan(prefix.toBytes(), row -> each.accept(info(row)));
+  public void scan(Key prefix, Consumer<LeasedRow> each) {
+    scratch.state().scan(prefix.toBytes(), row -> each.accept(decode(row)));
   }
 
-  private static KeyInfo info(dev.ordinal.proto.store.v1.Row message) {
+  private static LeasedRow decode(dev.ordinal.proto.store.v1.Row message) {
     var counter = message.getCounter();
     Content content =
         message.hasCounter()
@@ -96,9 +96,7 @@ public final class BackupSnapshot implements AutoCloseable {
     Row row =
         new Row(
             Key.of(message.getKey().toByteArray()), content, OrderId.of(message.getModifiedAt()));
-    return message.getWrites() == 0
-        ? new KeyInfo(row, row.modifiedAt(), 1)
-        : new KeyInfo(row, OrderId.of(message.getCreatedAt()), message.getWrites());
+    return new LeasedRow(row, message.getLease());
   }
 
   @Override

@@ -11,11 +11,11 @@ import dev.ordinal.client.LeaseInfo;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -23,12 +23,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that must not be copied, because they depend on a lease and the copy would be permanent:
- * locks, elections, leased and expired keys, and counters with claims. A row does not name its
- * lease, so they are found by their traces, and some are missed.
+ * locks, elections, leased and expired keys, and counters with claims. A row names its lease from
+ * feature level 0.3 on. Older rows and claims are found by their traces.
  */
 public final class ExpiringKeys {
   /** The client keeps a row for each won election: this prefix, 16 digits, a slash and the key. */
@@ -44,12 +43,9 @@ public final class ExpiringKeys {
   private static final int ORDERS_A_READ = 50_000;
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
   private static final int LOOKUPS_MAX = 256;
-  private static final int NAMED_MAX = 10;
 
   private final Consumer<String> say;
   private final Set<Key> keys = new HashSet<>();
-  private final List<Key> named = new ArrayList<>();
-  private long skipped;
 
   public ExpiringKeys(Consumer<String> say) {
     this.say = say;
@@ -60,7 +56,7 @@ public final class ExpiringKeys {
     rows.scan(
         ELECTIONS,
         row -> {
-          byte[] key = row.key().toBytes();
+          byte[] key = row.row().key().toBytes();
           if (key.length > ELECTION_HEADER_BYTES) {
             keys.add(Key.of(Arrays.copyOfRange(key, ELECTION_HEADER_BYTES, key.length)));
           }
@@ -128,30 +124,26 @@ public final class ExpiringKeys {
     }
   }
 
-  /** Whether the key is one of them. If so, it counts for {@link #report}. */
-  public boolean skips(KeyDifference difference) {
-    Key key = difference.key();
-    if (!keys.contains(key) && !isLock(difference.before()) && !isLock(difference.after())) {
-      return false;
-    }
-    if (skipped++ < NAMED_MAX) {
-      named.add(key);
-    }
-    return true;
+  /** Whether the row is a lock, or has one of the keys that were added. */
+  public boolean contains(Row row) {
+    return keys.contains(row.key()) || isLock(row.content());
   }
 
-  static boolean isLock(@Nullable Content content) {
+  /**
+   * Whether undoing {@code change} would make an expiring key permanent, or take one from its
+   * lease.
+   */
+  public boolean affects(KeyDifference change) {
+    KeyContent then = change.before();
+    KeyContent now = change.after();
+    return keys.contains(change.key())
+        || (then != null && (!then.isPermanent() || isLock(then.content())))
+        || (now != null && (now.hasLease() || isLock(now.content())));
+  }
+
+  static boolean isLock(Content content) {
     return content instanceof Value value
         && value.size() <= LOCK_BYTES_MAX
         && LOCK.matcher(new String(value.toBytes(), StandardCharsets.ISO_8859_1)).matches();
-  }
-
-  /** Names the keys that were skipped, if any, between two texts. */
-  public void report(String before, String after) {
-    if (skipped > 0) {
-      String names = String.join(", ", named.stream().map(Key::toString).toList());
-      String more = skipped > NAMED_MAX ? " and %,d more".formatted(skipped - NAMED_MAX) : "";
-      say.accept(before + names + more + after);
-    }
   }
 }

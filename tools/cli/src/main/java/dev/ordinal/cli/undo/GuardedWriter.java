@@ -4,11 +4,11 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -82,8 +82,8 @@ public final class GuardedWriter {
     long size =
         OVERHEAD_BYTES
             + 2L * parts * difference.key().toBytes().length
-            + size(difference.before())
-            + size(difference.after());
+            + size(content(difference.before()))
+            + size(content(difference.after()));
     if (operations + parts > Transaction.OPERATIONS_MAX || bytes + size > BYTES_MAX) {
       flush();
     }
@@ -124,29 +124,35 @@ public final class GuardedWriter {
   }
 
   /**
-   * No guard covers a counter's bounds. So counters are compared at a new snapshot, and the
-   * transaction conflicts with any later write to them.
+   * No guard covers a lease or a counter's bounds. So the keys are compared at a new snapshot, and
+   * a transaction with counters conflicts with any later write to its keys.
    */
   private Transaction.Builder begin() {
-    List<KeyDifference> counters =
-        pending.values().stream().filter(each -> each.before() instanceof Counter).toList();
-    if (counters.isEmpty()) {
-      return Transaction.blind();
-    }
+    List<Key> existing =
+        pending.values().stream()
+            .filter(each -> each.before() != null)
+            .map(KeyDifference::key)
+            .toList();
     Snapshot now = client.snapshot();
-    Map<Key, Row> rows = now.getAll(counters.stream().map(KeyDifference::key).toList());
-    for (KeyDifference counter : counters) {
-      Row row = rows.get(counter.key());
-      if (row == null || !row.content().equals(counter.before())) {
-        throw new Stopped(counter.key());
+    Map<Key, LeasedRow> rows = now.getAllWithLeases(existing);
+    boolean hasCounters = false;
+    for (KeyDifference difference : pending.values()) {
+      KeyContent seen = difference.before();
+      if (seen != null && !seen.isSameAs(KeyContent.of(rows.get(difference.key())))) {
+        throw new Stopped(difference.key());
       }
+      hasCounters |= content(seen) instanceof Counter;
     }
-    return Transaction.reading(now);
+    return hasCounters ? Transaction.reading(now) : Transaction.blind();
+  }
+
+  private static @Nullable Content content(@Nullable KeyContent side) {
+    return side == null ? null : side.content();
   }
 
   private static List<Guard> guards(KeyDifference difference) {
     Key key = difference.key();
-    return switch (difference.before()) {
+    return switch (content(difference.before())) {
       case null -> List.of(Guard.absent(key));
       case Value value -> List.of(Guard.valueEquals(key, value));
       case Counter _ -> List.of();
@@ -157,10 +163,10 @@ public final class GuardedWriter {
   private static List<Operation> operations(KeyDifference difference) {
     Key key = difference.key();
     Operation delete = Operation.delete(key);
-    return switch (difference.after()) {
+    return switch (content(difference.after())) {
       case null -> List.of(delete);
       case Value value ->
-          difference.before() instanceof Counter
+          content(difference.before()) instanceof Counter
               ? List.of(delete, Operation.put(key, value))
               : List.of(Operation.put(key, value));
       case Counter counter ->

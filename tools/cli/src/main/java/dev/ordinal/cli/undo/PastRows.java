@@ -2,8 +2,8 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.StoreMoment;
 import java.util.function.Consumer;
@@ -16,7 +16,7 @@ public interface PastRows extends AutoCloseable {
   HistoryId history();
 
   /** Passes the rows under {@code prefix} to {@code each}, ascending. The prefix may be empty. */
-  void scan(String prefix, Consumer<Row> each);
+  void scan(String prefix, Consumer<LeasedRow> each);
 
   @Override
   default void close() {}
@@ -36,8 +36,8 @@ public interface PastRows extends AutoCloseable {
       }
 
       @Override
-      public void scan(String prefix, Consumer<Row> each) {
-        try (Stream<Row> rows = snapshot.scan(RowComparison.under(prefix))) {
+      public void scan(String prefix, Consumer<LeasedRow> each) {
+        try (Stream<LeasedRow> rows = snapshot.scanWithLeases(RowComparison.under(prefix))) {
           rows.forEach(each);
         }
       }

@@ -1,9 +1,8 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.Row;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Snapshot;
 import java.util.Iterator;
 import java.util.function.Consumer;
@@ -12,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two states by merging their rows in key order, in constant memory. */
 public final class RowComparison {
-  private final Iterator<Row> rows;
+  private final Iterator<LeasedRow> rows;
   private final Runnable onKey;
   private final Consumer<KeyDifference> each;
-  private @Nullable Row next;
+  private @Nullable LeasedRow next;
 
-  private RowComparison(Iterator<Row> rows, Runnable onKey, Consumer<KeyDifference> each) {
+  private RowComparison(Iterator<LeasedRow> rows, Runnable onKey, Consumer<KeyDifference> each) {
     this.rows = rows;
     this.onKey = onKey;
     this.each = each;
@@ -25,7 +24,7 @@ public final class RowComparison {
 
   /**
    * Passes the differences under {@code prefix} to {@code each}, ascending. A key that was written
-   * again with the same content does not differ.
+   * again with the same content and lease does not differ.
    *
    * @param onKey runs for each key of either state
    */
@@ -35,7 +34,7 @@ public final class RowComparison {
       String prefix,
       Runnable onKey,
       Consumer<KeyDifference> each) {
-    try (Stream<Row> rows = after.scan(under(prefix))) {
+    try (Stream<LeasedRow> rows = after.scanWithLeases(under(prefix))) {
       RowComparison comparison = new RowComparison(rows.iterator(), onKey, each);
       comparison.advance();
       before.scan(prefix, comparison::meet);
@@ -48,25 +47,27 @@ public final class RowComparison {
     return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
   }
 
-  private void meet(Row before) {
-    addUntil(before.key());
-    Content after = null;
-    if (next != null && next.key().equals(before.key())) {
-      after = next.content();
+  private void meet(LeasedRow earlier) {
+    Key key = earlier.row().key();
+    addUntil(key);
+    KeyContent before = new KeyContent(earlier.row().content(), earlier.lease());
+    KeyContent after = null;
+    if (next != null && next.row().key().equals(key)) {
+      after = KeyContent.of(next);
       advance();
     }
     onKey.run();
-    if (!before.content().equals(after)) {
-      each.accept(new KeyDifference(before.key(), before.content(), after));
+    if (!before.isSameAs(after)) {
+      each.accept(new KeyDifference(key, before, after));
     }
   }
 
   /** Reports the later state's rows before {@code end} as added; null: all that are left. */
   private void addUntil(@Nullable Key end) {
-    while (next != null && (end == null || next.key().compareTo(end) < 0)) {
-      Row added = next;
+    while (next != null && (end == null || next.row().key().compareTo(end) < 0)) {
+      LeasedRow added = next;
       onKey.run();
-      each.accept(new KeyDifference(added.key(), null, added.content()));
+      each.accept(new KeyDifference(added.row().key(), null, KeyContent.of(added)));
       advance();
     }
   }

@@ -2,8 +2,8 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Row;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -45,12 +45,12 @@ public final class RowImport {
     if (wanted.keySet().stream().anyMatch(writer::isPending)) {
       writer.flush();
     }
-    Map<Key, Row> present = client.snapshot().getAll(wanted.keySet());
+    Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(wanted.keySet());
     wanted.forEach((key, content) -> {
-      Row row = present.get(key);
-      Content before = row == null ? null : row.content();
-      if (!content.equals(before)) {
-        each.accept(new KeyDifference(key, before, content));
+      KeyContent before = KeyContent.of(present.get(key));
+      KeyContent after = KeyContent.permanent(content);
+      if (!after.isSameAs(before)) {
+        each.accept(new KeyDifference(key, before, after));
       }
     });
     wanted.clear();

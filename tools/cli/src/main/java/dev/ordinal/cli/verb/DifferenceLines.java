@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.DifferenceCounts;
+import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
@@ -26,12 +26,23 @@ final class DifferenceLines implements Consumer<KeyDifference> {
   private record Json(Shown.Bytes key, @Nullable Side before, @Nullable Side after) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record Side(Shown.@Nullable Bytes value, @Nullable Counter counter) {
-    static @Nullable Side of(@Nullable Content content) {
-      return switch (content) {
-        case null -> null;
-        case Value value -> new Side(Shown.Bytes.of(value.toBytes()), null);
-        case Counter counter -> new Side(null, counter);
+  private record Side(
+      Shown.@Nullable Bytes value,
+      @Nullable Counter counter,
+      @Nullable Long lease,
+      @Nullable Boolean timeToLive) {
+    static @Nullable Side of(@Nullable KeyContent side) {
+      if (side == null) {
+        return null;
+      }
+      return switch (side.content()) {
+        case Value value ->
+            new Side(
+                Shown.Bytes.of(value.toBytes()),
+                null,
+                side.hasLease() ? side.lease() : null,
+                side.hasTimeToLive() ? true : null);
+        case Counter counter -> new Side(null, counter, null, null);
       };
     }
   }
@@ -48,11 +59,19 @@ final class DifferenceLines implements Consumer<KeyDifference> {
       return;
     }
     if (difference.before() != null) {
-      out.writeLine("- " + Shown.text(key) + " = " + Shown.text(difference.before()));
+      out.writeLine("- " + Shown.text(key) + " = " + text(difference.before()));
     }
     if (difference.after() != null) {
-      out.writeLine("+ " + Shown.text(key) + " = " + Shown.text(difference.after()));
+      out.writeLine("+ " + Shown.text(key) + " = " + text(difference.after()));
     }
+  }
+
+  private static String text(KeyContent side) {
+    String content = Shown.text(side.content());
+    if (side.isPermanent()) {
+      return content;
+    }
+    return content + (side.hasLease() ? "  (lease " + side.lease() + ")" : "  (time to live)");
   }
 
   /** Flushes the output, and returns what was printed. */

@@ -6,10 +6,12 @@ import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
-import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.terminal.MomentArgument;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,17 +50,28 @@ public final class ExportVerb extends StoreVerb {
       locks.ifAllowed(
           "elections are exported like other keys: finding them needs 'read' on ordinal/campaign/",
           () -> locks.addElections(rows));
+      NamedKeys leftOut = new NamedKeys();
+      NamedKeys expiring = new NamedKeys();
       rows.scan(
           prefix,
-          row -> {
-            if (!GuardedWriter.isInternal(row.key())
-                && !locks.skips(new KeyDifference(row.key(), null, row.content()))) {
-              out.writeLine(Printer.json(Shown.Entry.of(row)));
-              exported.run();
+          leased -> {
+            Row row = leased.row();
+            if (GuardedWriter.isInternal(row.key())) {
+              return;
             }
+            if (locks.contains(row)) {
+              leftOut.add(row.key());
+              return;
+            }
+            if (leased.lease() != LeasedRow.NO_LEASE) {
+              expiring.add(row.key());
+            }
+            out.writeLine(Printer.json(Shown.Entry.of(row)));
+            exported.run();
           });
       out.flush();
-      locks.report("left out, because they are locks or elections: ", "");
+      leftOut.report(store::say, "left out, because they are locks or elections: ", "");
+      expiring.report(store::say, "an import makes these expiring keys permanent: ", "");
       store.say(
           "exported %,d %s at %s, without leases, times to live and claims"
               .formatted(

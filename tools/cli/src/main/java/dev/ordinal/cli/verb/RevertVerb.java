@@ -5,6 +5,8 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,11 +108,11 @@ public final class RevertVerb extends StoreVerb {
           keys.addElections(PastRows.retained(client, new StoreMoment(now, Optional.empty())));
         });
     keys.ifAllowed(
-        "keys and claims of live leases are reverted too: finding them needs 'admin' on all keys",
+        "claims of live leases are reverted too: finding them needs 'admin' on all keys",
         () -> keys.addLeased(client, prefix));
     if (!past.isBackup()) {
       keys.ifAllowed(
-          "expired keys and claims return: finding them needs 'subscribe' on the prefix",
+          "expired claims return: finding them needs 'subscribe' on the prefix",
           () -> keys.addExpired(client, prefix, target.moment().order(), now));
     }
   }
@@ -138,7 +141,6 @@ public final class RevertVerb extends StoreVerb {
   private ExitCode revert(OrdinalClient client, Printer out, PastRows target, Snapshot present)
       throws IOException {
     OrderId to = target.moment().order();
-    List<Key> left = excluded.stream().map(Key::of).toList();
     ExpiringKeys expiring = new ExpiringKeys(store::say);
     if (!withExpiring) {
       findExpiring(expiring, client, target, present.order());
@@ -146,24 +148,7 @@ public final class RevertVerb extends StoreVerb {
     store.say(
         "keys are written back without a lease or a time to live, and counters without claims;"
             + " --exclude leaves out prefixes that use them");
-    Applying.Differences differences =
-        each -> {
-          RowComparison.compare(
-              target,
-              present,
-              prefix,
-              new RowProgress("keys compared", store::say),
-              change -> {
-                Key key = change.key();
-                if (!GuardedWriter.isInternal(key)
-                    && left.stream().noneMatch(key::startsWith)
-                    && (withExpiring || !expiring.skips(change))) {
-                  each.accept(change.reversed());
-                }
-              });
-          expiring.report(
-              "left alone, because they depend on a lease: ", "; --expiring reverts them too");
-        };
+    Applying.Differences differences = each -> findWrites(target, present, expiring, each);
     GuardedWriter writer =
         new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
     Applying applying = new Applying(store, out, writer);
@@ -173,5 +158,40 @@ public final class RevertVerb extends StoreVerb {
             differences,
             "run it again with --to %s to revert the rest; --exclude leaves keys out"
                 .formatted(to));
+  }
+
+  private void findWrites(
+      PastRows target, Snapshot present, ExpiringKeys expiring, Consumer<KeyDifference> each) {
+    List<Key> left = excluded.stream().map(Key::of).toList();
+    NamedKeys leased = new NamedKeys();
+    NamedKeys irreversible = new NamedKeys();
+    RowProgress compared = new RowProgress("keys compared", store::say);
+    RowComparison.compare(
+        target,
+        present,
+        prefix,
+        compared,
+        change -> {
+          Key key = change.key();
+          if (GuardedWriter.isInternal(key) || left.stream().anyMatch(key::startsWith)) {
+            return;
+          }
+          if (change.needsOldLease()) {
+            irreversible.add(key);
+          } else if (!withExpiring && expiring.affects(change)) {
+            leased.add(key);
+          } else {
+            each.accept(change.undone());
+          }
+        });
+    leased.report(
+        store::say,
+        "left alone, because they depend on a lease: ",
+        "; --expiring reverts them too");
+    irreversible.report(
+        store::say, "left alone, because their old lease or time to live cannot return: ", "");
+    if (compared.count() == 0 && !all) {
+      store.say("no key starts with '%s' at either moment".formatted(Printable.of(prefix)));
+    }
   }
 }
