@@ -27,4 +27,15 @@ public interface AccessControl {
   default AccessChange force(List<AccessRule> add, List<AccessRule> remove) {
     return apply(add, remove);
   }
+
+  /**
+   * Removes rules atomically, and detects typing mistakes. It fails with {@link
+   * OrdinalException.Kind#REFUSED} if a rule neither exists nor is among the last 4,096 removed
+   * ones. So it is safe to repeat. A store of 0.3.0 or older only reports such a rule.
+   *
+   * @param force removes rules even if others still grant their rights
+   */
+  default AccessChange revoke(List<AccessRule> rules, boolean force) {
+    return force ? force(List.of(), rules) : apply(List.of(), rules);
+  }
 }

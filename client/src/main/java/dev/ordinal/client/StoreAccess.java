@@ -49,6 +49,11 @@ final class StoreAccess implements AccessControl {
     return send(request(add, remove).setForce(true));
   }
 
+  @Override
+  public AccessChange revoke(List<AccessRule> rules, boolean force) {
+    return send(request(List.of(), rules).setForce(force).setStrict(true));
+  }
+
   private static ChangeAccessRequest.Builder request(
       List<AccessRule> add, List<AccessRule> remove) {
     return ChangeAccessRequest.newBuilder()

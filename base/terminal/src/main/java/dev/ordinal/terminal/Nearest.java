@@ -8,11 +8,11 @@ import java.util.Optional;
  * Suggests a correction for a typo. Picocli's own suggestions miss transposed letters, as in {@code
  * gte}.
  */
-final class Nearest {
+public final class Nearest {
   private Nearest() {}
 
   /** The one of {@code words} with the fewest typing mistakes to {@code typed}, if they are few. */
-  static Optional<String> to(String typed, Collection<String> words) {
+  public static Optional<String> to(String typed, Collection<String> words) {
     return words.stream()
         .filter(word -> mistakes(typed, word) <= Math.max(1, word.length() / 3))
         .min(Comparator.comparingInt(word -> mistakes(typed, word)));

@@ -22,7 +22,8 @@ final class StoreRows {
         || (!entry.effects().isEmpty()
             && entry.effects().stream()
                 .map(Effect::key)
-                .allMatch(key -> key.startsWith(Reserved.RULE_PREFIX)));
+                .allMatch(
+                    key -> key.startsWith(Reserved.RULE_PREFIX) || key.equals(Reserved.REVOKED)));
   }
 
   /** The lease whose owner {@code key} names, and with which it ends; 0: it names none. */

@@ -8,6 +8,9 @@ public final class Reserved {
   /** Who may do what. */
   public static final String RULE_PREFIX = PREFIX + "rule/";
 
+  /** The row that tells which rules were removed lately. */
+  public static final String REVOKED = PREFIX + "revoked";
+
   public static final KeyRange ALL = KeyRange.under(Key.of(PREFIX));
   public static final KeyRange RULES = KeyRange.under(Key.of(RULE_PREFIX));
 

@@ -65,6 +65,33 @@ public sealed interface Rule {
     return Key.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
+  /** The rule as a message names it. */
+  default String words() {
+    return switch (this) {
+      case Enforced() -> "access control is on";
+      case Grant(String role, Right right, Key prefix) ->
+          "role %s has %s on '%s'".formatted(role, right.word(), prefix);
+      case Member(String role, String identity) -> identity + " has role " + role;
+      case Signer(String name, String issuer) ->
+          (name.isEmpty() ? "a token key" : "token key " + name)
+              + (issuer.isEmpty() ? "" : " of " + issuer);
+    };
+  }
+
+  /** Whether one wrong name could turn {@code other} into this rule. */
+  default boolean resembles(Rule other) {
+    return switch (this) {
+      case Enforced() -> false;
+      case Grant(String role, _, Key prefix) ->
+          other instanceof Grant grant
+              && (grant.role().equals(role) || grant.prefix().equals(prefix));
+      case Member(String role, String identity) ->
+          other instanceof Member member
+              && (member.role().equals(role) || member.identity().equals(identity));
+      case Signer _ -> other instanceof Signer;
+    };
+  }
+
   /** The key of this rule's row. */
   default Key key() {
     return bytes(

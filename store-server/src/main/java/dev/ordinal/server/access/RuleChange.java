@@ -45,6 +45,15 @@ public record RuleChange(Map<Rule, String> before, Map<Rule, String> add, Set<Ru
     return remove.stream().filter(rule -> !before.containsKey(rule)).toList();
   }
 
+  /** The rules that exist before the change, and not after it. */
+  List<Rule> removed() {
+    return remove.stream().filter(this::isRemoved).toList();
+  }
+
+  private boolean isRemoved(Rule named) {
+    return before.containsKey(named) && !add.containsKey(named);
+  }
+
   /** A write for each rule that is named: its author needs the right to all of them. */
   public List<Operation> requestedWrites() {
     return writes(_ -> true, _ -> true);
@@ -52,8 +61,7 @@ public record RuleChange(Map<Rule, String> before, Map<Rule, String> add, Set<Ru
 
   /** The writes that change something; none if the rules are as requested already. */
   public List<Operation> effectiveWrites() {
-    return writes(
-        rule -> before.containsKey(rule) && !add.containsKey(rule), rule -> !isPresent(rule));
+    return writes(this::isRemoved, rule -> !isPresent(rule));
   }
 
   private List<Operation> writes(Predicate<Rule> isRemoved, Predicate<Rule> isAdded) {

@@ -3,12 +3,14 @@ package dev.ordinal.server.auth;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.Revocations;
 import dev.ordinal.server.access.Rule;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -28,6 +30,7 @@ public record AccessPolicy(
     IdentityRights rights,
     Map<Rule, String> rows,
     Map<Rule.Signer, TrustedKey> keys,
+    Revocations revoked,
     boolean isEmpty) {
   private static final PageLimit PAGE = new PageLimit(4_096, 1 << 20);
 
@@ -53,7 +56,15 @@ public record AccessPolicy(
       }
       from = page.resumeAt();
     }
-    return new AccessPolicy(new IdentityRights(rows.keySet()), rows, keysIn(rows), isEmpty);
+    return new AccessPolicy(
+        new IdentityRights(rows.keySet()), rows, keysIn(rows), revokedAt(journal, order), isEmpty);
+  }
+
+  private static Revocations revokedAt(Journal journal, long order) {
+    Version row = journal.reader().get(Revocations.ROW, order);
+    return row != null && row.state() instanceof KeyState.Stored(var value)
+        ? Revocations.parse(new String(value.bytes(), StandardCharsets.UTF_8))
+        : Revocations.NONE;
   }
 
   private static Map<Rule.Signer, TrustedKey> keysIn(Map<Rule, String> rows) {

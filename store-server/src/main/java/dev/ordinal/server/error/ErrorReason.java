@@ -205,6 +205,7 @@ public enum ErrorReason {
       "Other rules still grant a right that the change revokes.",
       "Revoke those too, or use force.",
       ""),
+NO_SUCH_RULE(Code.FAILED_PRECONDITION, "A strict change removes a rule that neither exists nor was removed lately.", "Check its spelling with 'ordinal access list'.", ""),
   TOO_MANY_RULES(
       Code.FAILED_PRECONDITION,
       "The administrator of a prefix would exceed the limit of rules.",

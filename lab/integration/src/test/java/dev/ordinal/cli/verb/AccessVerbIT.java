@@ -45,13 +45,46 @@ class AccessVerbIT {
     assertThat(output("access grant same --write a/")).startsWith("in force from order ID");
     assertThat(output("access grant same --write a/").lines())
         .containsExactly("nothing changed", "already a rule: role same has write on a/*");
-    assertThat(output("access revoke same --from nobody --json"))
+    assertThat(output("access revoke same --from nobody --json --ignore-missing"))
         .containsPattern("\"value\":[1-9]")
         .contains("\"unchanged\":true", "\"notFound\":[\"nobody has role same\"]");
-    assertThat(output("access revoke same --write a/ --write typo/"))
+    assertThat(output("access revoke same --write a/ --write typo/ --ignore-missing"))
         .startsWith("in force")
         .contains("no such rule: role same has write on typo/*");
     assertThat(output("access off")).startsWith("nothing changed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "builders --write task",
+        "builders --write task --force",
+        "builders --subscribe task/",
+        "builder --write task/",
+        "builder --from builder-1",
+        "builders --from builder1",
+        "builders --write task/ --from builder1"
+      })
+  void aMistypedRevocationFailsAndChangesNothing(String arguments) {
+    output("access grant builders --write task/ --to builder-1");
+    String before = output("access list");
+
+    assertThat(run("access revoke " + arguments)).isEqualTo(ExitCode.REFUSED.code());
+    assertThat(said.toString()).containsPattern("no such rule: .*similar: .*role builders");
+    assertThat(output("access list")).isEqualTo(before);
+  }
+
+  @Test
+  void aRevocationCanBeRepeatedAfterThePastIsGone() {
+    output("access grant runners --write run/ --write run --to runner-1,runner-2");
+    String revoke = "access revoke runners --write run --from runner-1";
+    assertThat(output(revoke)).startsWith("in force");
+    output("journal floor --set last");
+    store.stop(1);
+    store.start(1);
+    store.awaitLeader();
+
+    assertThat(output(revoke)).startsWith("nothing changed");
   }
 
   @Test
@@ -67,7 +100,7 @@ class AccessVerbIT {
 
   @Test
   void aPrefixThatWasCopiedFromTheListWithItsStarIsExplained() {
-    assertThat(run("access revoke starred --write app/*")).isZero();
+    assertThat(run("access revoke starred --write app/*")).isOne();
     assertThat(said.toString()).contains("'*' is no wildcard", "type 'app/'");
   }
 
@@ -83,6 +116,8 @@ class AccessVerbIT {
     assertThat(replaceKeys(jwk("old"), kept)).startsWith("in force").doesNotContain("no such rule");
     assertThat(replaceKeys(kept, jwk("new"))).startsWith("in force");
     assertThat(output("access list")).contains("kept", "new", ISSUER).doesNotContain("old");
+    assertThat(run("access key kep --remove --issuer " + ISSUER)).isOne();
+    assertThat(run("access key --remove --issuer " + ISSUER + "/")).isOne();
     assertThat(output("access key --remove --issuer " + ISSUER)).startsWith("in force");
     assertThat(output("access key --remove --issuer " + ISSUER)).startsWith("nothing changed");
   }

@@ -86,6 +86,7 @@ class OnePrefixIT {
           "AccessControl.change(",
           "AccessControl.apply(",
           "AccessControl.force(",
+          "AccessControl.revoke(",
           "Retention.setPolicy(",
           "Retention.setQuota(",
           "Retention.moveFloor(",
@@ -223,8 +224,8 @@ class OnePrefixIT {
     assertThat(snapshot.getAsync(KEY).join()).isPresent();
     assertThat(snapshot.getAllAsync(List.of(KEY)).join()).containsKey(KEY);
     assertThat(snapshot.info(KEY)).isPresent();
-assertThat(snapshot.getAllWithLeases(List.of(KEY))).containsKey(KEY);
-assertThat(snapshot.scanWithLeases(KeyRange.prefix("app/"))).isNotEmpty();
+    assertThat(snapshot.getAllWithLeases(List.of(KEY))).containsKey(KEY);
+    assertThat(snapshot.scanWithLeases(KeyRange.prefix("app/"))).isNotEmpty();
     assertThat(snapshot.leaseOf(KEY)).isEmpty();
     assertThat(snapshot.leaseOfAsync(KEY).join()).isEmpty();
     assertThat(snapshot.scan(KeyRange.prefix("app/"), 1)).isNotEmpty();

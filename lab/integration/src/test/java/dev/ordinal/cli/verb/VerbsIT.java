@@ -135,6 +135,25 @@ class VerbsIT {
   }
 
   @Test
+  void aMistypedHoldOrPrefixIsRefused() {
+    List<String> holds = List.of("report-1", "report-2", "nightly/af31");
+    holds.forEach(name -> assertThat(run("journal", "hold", name)).isZero());
+    for (String typed : List.of("reprot-1", "REPORT-1", "nightly", "nightly/a", "af31")) {
+      assertThat(run("journal", "release", typed)).as(typed).isOne();
+    }
+    assertThat(said.toString()).contains("did you mean 'nightly/af31'?");
+    assertThat(run("journal", "release", "nightly", "--ignore-missing")).isZero();
+    for (String name : holds) {
+      assertThat(run("journal", "release", name)).isZero();
+      assertThat(run("journal", "release", name)).as("repeated").isZero();
+    }
+
+    assertThat(run("put", "drafts/1", "v")).isZero();
+    assertThat(run("delete", "--if-exists", "--prefix", "draft/")).isOne();
+    assertThat(run("delete", "--if-exists", "--prefix", "drafts/")).isZero();
+  }
+
+  @Test
   void rulesAreShownAsTheyWereGiven() {
     assertThat(run("access", "grant", "ops", "--write", "node/", "--to", "ann,bob")).isZero();
     assertThat(run("access", "revoke", "ops", "--from", "bob")).isZero();

@@ -13,6 +13,7 @@ import dev.ordinal.server.access.IdentityRights;
 import dev.ordinal.server.access.Names;
 import dev.ordinal.server.access.RemainingRights;
 import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.access.Revocations;
 import dev.ordinal.server.access.Rule;
 import dev.ordinal.server.access.RuleChange;
 import dev.ordinal.server.auth.AccessPolicy;
@@ -22,11 +23,14 @@ import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.auth.TrustedKey;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.rpc.call.RpcCall;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The service {@code ordinal.admin.v1.Access}. Rules are rows, and transactions change them. */
@@ -36,10 +40,10 @@ public final class AccessService {
 
   private static final long DELEGATED_RULE_BYTES_MAX = 2 << 20;
 
-  /** The most remaining rights that an error names. More would not fit into its trailers. */
-  private static final int REMAINING_MAX = 3;
+  /** The most rules that an error names. More would not fit into its trailers. */
+  private static final int NAMED_MAX = 3;
 
-  private static final int REMAINING_BYTES_MAX = 1_000;
+  private static final int NAMED_BYTES_MAX = 1_000;
 
   private final Authorizer access;
 
@@ -68,13 +72,27 @@ public final class AccessService {
     if (!request.getForce()) {
       requireNoRemainingRight(change);
     }
-    List<Operation> writes = change.effectiveWrites();
+    List<Rule> unknown = request.getStrict() ? policy.revoked().unknownIn(change) : List.of();
+    if (!unknown.isEmpty()) {
+      call.answerLinearizably(
+          TrafficClass.PAGE,
+          _ -> {
+            requireCurrent(policy);
+            throw noSuchRule(unknown.getFirst(), subject(call));
+          });
+      return;
+    }
+    List<Operation> writes = new ArrayList<>(change.effectiveWrites());
     if (writes.isEmpty()) {
       call.answerLinearizably(TrafficClass.PAGE, order -> unchanged(policy, reply.setOrder(order)));
       return;
     }
     requireRoom(change, subject(call));
     requireLevel(resolved.level());
+    Revocations revoked = policy.revoked().after(change);
+    if (!revoked.equals(policy.revoked())) {
+      writes.add(revoked.write());
+    }
     call.propose(
         List.of(
             Command.newBuilder().setTransaction(CommandEncoder.encode(Transaction.blind(writes)))),
@@ -95,12 +113,35 @@ public final class AccessService {
     return reply;
   }
 
-  /** Holds only if this replica was not behind when it compared the request with {@code used}. */
   private ChangeAccessReply unchanged(AccessPolicy used, ChangeAccessReply.Builder reply) {
+    requireCurrent(used);
+    return reply.setUnchanged(true).build();
+  }
+
+  /** Throws if this replica was behind when it compared a request with {@code used}. */
+  private void requireCurrent(AccessPolicy used) {
     if (!access.policy().equals(used)) {
       throw Errors.rulesChanged();
     }
-    return reply.setUnchanged(true).build();
+  }
+
+  /** It names only rules that {@code caller} may see. */
+  private RequestFailure noSuchRule(Rule unknown, Principal caller) {
+    String similar =
+        access.rulesFor(caller).keySet().stream()
+            .filter(unknown::resembles)
+            .limit(NAMED_MAX)
+            .map(Rule::words)
+            .collect(Collectors.joining(", "));
+    String both = "%s (similar: %s)".formatted(unknown.words(), similar);
+    return Errors.of(
+        ErrorReason.NO_SUCH_RULE,
+        "nothing was revoked: no such rule: %s; check 'access list', or use --ignore-missing"
+            .formatted(!similar.isEmpty() && fits(both) ? both : unknown.words()));
+  }
+
+  private static boolean fits(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length <= NAMED_BYTES_MAX;
   }
 
   private static void requireAdministrator(RuleChange change, Principal caller) {
@@ -135,16 +176,15 @@ public final class AccessService {
   }
 
   private static void requireNoRemainingRight(RuleChange change) {
-    List<String> remaining = RemainingRights.after(change, REMAINING_MAX);
+    List<String> remaining = RemainingRights.after(change, NAMED_MAX);
     if (remaining.isEmpty()) {
       return;
     }
     String all = String.join("; ", remaining);
-    boolean fits = all.getBytes(StandardCharsets.UTF_8).length <= REMAINING_BYTES_MAX;
     throw Errors.of(
         ErrorReason.RIGHT_REMAINS,
         "nothing was revoked: %s; remove that too, or use 'access revoke --force'"
-            .formatted(fits ? all : remaining.getFirst()));
+            .formatted(fits(all) ? all : remaining.getFirst()));
   }
 
   private void requireRoom(RuleChange change, Principal caller) {

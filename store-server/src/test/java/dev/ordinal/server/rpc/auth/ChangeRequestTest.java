@@ -10,6 +10,7 @@ import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
 import dev.ordinal.proto.admin.v1.TokenKey;
 import dev.ordinal.server.access.IdentityRights;
+import dev.ordinal.server.access.Revocations;
 import dev.ordinal.server.auth.AccessPolicy;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TokenMint;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class ChangeRequestTest {
   private static final AccessPolicy NO_RULES =
-      new AccessPolicy(new IdentityRights(Set.of()), Map.of(), Map.of(), true);
+      new AccessPolicy(new IdentityRights(Set.of()), Map.of(), Map.of(), Revocations.NONE, true);
 
   @Test
   void aKeyThatTheVersionBeforeCannotUseNeedsTheNewLevel() throws NoSuchAlgorithmException {

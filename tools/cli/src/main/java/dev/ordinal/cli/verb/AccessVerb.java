@@ -70,6 +70,23 @@ public final class AccessVerb {
     });
   }
 
+  /** Removes rules: a picocli mixin. */
+  static final class Removal {
+    @Option(
+        names = "--ignore-missing",
+        description = "Succeed even if a rule to remove never existed.")
+    private boolean ignoresMissing;
+
+    private int remove(Store store, List<AccessRule> rules, boolean force) {
+      if (!ignoresMissing) {
+        return change(store, access -> access.revoke(rules, force));
+      }
+      return force
+          ? change(store, access -> access.force(List.of(), rules))
+          : change(store, List.of(), rules);
+    }
+  }
+
   /** The rights of a role. */
   static final class Role extends Store {
     @Parameters(
@@ -154,10 +171,12 @@ public final class AccessVerb {
       name = "revoke",
       description = {
         "Takes rights from a role, or the role from identities.",
-        "Fails if another rule still grants one of these rights."
+        "Fails if another rule still grants one of these rights, or if a rule never existed.",
+        "It is safe to repeat."
       })
   int revoke(
       @Mixin Role role,
+      @Mixin Removal removal,
       @Option(
               names = "--from",
               split = ",",
@@ -166,10 +185,7 @@ public final class AccessVerb {
           @Nullable List<String> from,
       @Option(names = "--force", description = "Remove the rules even if others grant the same.")
           boolean force) {
-    List<AccessRule> rules = role.rules(from);
-    return force
-        ? change(role, access -> access.force(List.of(), rules))
-        : change(role, List.of(), rules);
+    return removal.remove(role, role.rules(from), force);
   }
 
   @Command(
@@ -192,8 +208,14 @@ public final class AccessVerb {
         "Adds public keys: the store accepts tokens that are signed with them.",
         "To rotate keys, add the next one before you remove the last."
       })
-  int key(@Mixin TokenKeyOptions keys) throws IOException {
+  int key(@Mixin TokenKeyOptions keys, @Mixin Removal removal) throws IOException {
     keys.check();
+    if (keys.isRemoval()) {
+      return removal.remove(keys, keys.toRemove(), false);
+    }
+    if (removal.ignoresMissing) {
+      throw keys.usage("--ignore-missing needs --remove");
+    }
     return change(keys, keys.toAdd(), keys.toRemove());
   }
 }

@@ -31,7 +31,9 @@ public final class DeleteVerb extends StoreVerb {
       description = "Delete every key, as with --prefix. Access rules are kept.")
   private boolean all;
 
-  @Option(names = "--if-exists", description = "Refuse if one of the keys does not exist.")
+  @Option(
+      names = "--if-exists",
+      description = "Refuse if one of the keys does not exist, or no key has the prefix.")
   private boolean ifExists;
 
   @Parameters(paramLabel = "KEY", arity = "0..*", description = "The keys to delete.")
@@ -45,12 +47,17 @@ public final class DeleteVerb extends StoreVerb {
     if (prefix != null && prefix.isEmpty()) {
       throw usage("every key starts with an empty prefix; --all deletes them all");
     }
-    return Committing.print(keys.isEmpty() ? deleteRange(client) : deleteKeys(client), out);
+    return keys.isEmpty() ? deleteRange(client, out) : Committing.print(deleteKeys(client), out);
   }
 
-  private Outcome deleteRange(OrdinalClient client) {
+  private ExitCode deleteRange(OrdinalClient client, Printer out) {
     KeyRange range = prefix == null ? KeyRange.all() : KeyRange.prefix(prefix);
-    return new PrefixDeletion(client, store::say).delete(range);
+    PrefixDeletion deletion = new PrefixDeletion(client, store::say);
+    if (ifExists && !deletion.hasKeys(range)) {
+      store.say(all ? "there is no key" : "no key starts with '%s'".formatted(prefix));
+      return ExitCode.REFUSED;
+    }
+    return Committing.print(deletion.delete(range), out);
   }
 
   private Outcome deleteKeys(OrdinalClient client) {

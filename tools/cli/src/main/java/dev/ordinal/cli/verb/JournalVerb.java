@@ -7,11 +7,13 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.RetentionPolicy;
+import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -223,12 +225,27 @@ public final class JournalVerb extends StoreVerb {
   @Command(
       name = "release",
       mixinStandardHelpOptions = true,
-      description = "Releases a hold. A missing hold is not an error.")
+      description =
+          "Releases a hold. A missing hold is an error only if another has a similar name.")
   int release(
       @Mixin Store store,
-      @Parameters(paramLabel = "NAME", description = "The hold's name.") String name) {
+      @Parameters(paramLabel = "NAME", description = "The hold's name.") String name,
+      @Option(names = "--ignore-missing", description = "Succeed even if the name looks mistyped.")
+          boolean ignoresMissing) {
     return store.run((client, out) -> {
+      OrderId _ = client.snapshot().order(); // The replica that is asked next has then caught up.
+      List<String> held =
+          client.retention().status().holds().stream().map(RetentionStatus.Hold::name).toList();
       var _ = client.retention().release(name);
+      if (!ignoresMissing && !held.contains(name)) {
+        Optional<String> meant = HoldNames.meant(name, held);
+        store.say(
+            "there is no hold '%s'%s"
+                .formatted(name, meant.map(" (did you mean '%s'?)"::formatted).orElse("")));
+        if (meant.isPresent()) {
+          return ExitCode.REFUSED;
+        }
+      }
       return RetentionView.show(client, out);
     });
   }

@@ -36,6 +36,13 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
     return inSteps(range);
   }
 
+  /** Whether there is anything to delete. */
+  boolean hasKeys(KeyRange range) {
+    try (Stream<Row> rows = client.snapshot().scan(range)) {
+      return rows.anyMatch(row -> !STORE_KEYS.contains(row.key()));
+    }
+  }
+
   private Outcome inSteps(KeyRange range) {
     Key start = range.start();
     long steps = 0;

@@ -78,6 +78,10 @@ final class TokenKeyOptions extends Store {
     }
   }
 
+  boolean isRemoval() {
+    return remove;
+  }
+
   List<AccessRule> toAdd() throws IOException {
     Path source = set == null ? file : set;
     return remove || source == null ? List.of() : List.of(rule(name, TextFile.read(source)));
