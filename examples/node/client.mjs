@@ -6,11 +6,21 @@ import loader from '@grpc/proto-loader';
 const TTL_MILLIS = 10_000;
 const FILES = ['ordinal/store/v1/store.proto', 'ordinal/store/v1/lease.proto'];
 // Order IDs have 64 bits: as text they stay exact. A subscription's messages can be longer than gRPC's default of 4 MiB.
-const LOADING = {longs: String, oneofs: true};
+const LOADING = {longs: String, enums: String, oneofs: true};
 const CHANNEL = {'grpc.max_receive_message_length': 32 << 20};
+const VERDICTS = ['committed', 'evaluated', 'refused', 'tooOld', 'outOfRange'];
 
 const pause = millis => new Promise(done => setTimeout(done, millis));
 const random = () => String(BigInt.asUintN(62, randomBytes(8).readBigUInt64LE()) + 1n);
+
+/** The transaction may have committed. Only the state can tell. */
+export class OutcomeUnknown extends Error {}
+
+/** Whether a call may have taken effect, or may succeed later. The code does not tell: the reason is text in the details. */
+function needsRepeat(error) {
+  const [details] = error.metadata.get('grpc-status-details-bin');
+  return !details || ['UNDETERMINED', 'google.rpc.RetryInfo'].some(word => details.includes(word));
+}
 
 export class Client {
   /** `protos`: the folder with ordinal/store/v1; `addresses`: host:port of some replicas. */
@@ -53,7 +63,7 @@ export class Client {
       try {
         return await this.call((await this.leader())[service], method, request);
       } catch (error) {
-        if (![grpc.status.UNAVAILABLE, grpc.status.DEADLINE_EXCEEDED].includes(error.code)) throw error;
+        if (!needsRepeat(error)) throw error;
         await pause(100);
       }
     }
@@ -78,19 +88,24 @@ export class Client {
     }
   }
 
-  /** What became of a transaction, which takes effect at most once: {kind: 'committed' | 'refused' | …}. */
+  /** What became of a transaction, which takes effect at most once: {kind: 'committed' | 'refused' | …}, or OutcomeUnknown. */
   async commit(transaction) {
     const sequence = ++this.sequence;
     this.open.add(sequence);
     const numbered = {...transaction, session: this.session, sequence};
+    let mayHaveCommitted = false;
     for (;;) {
       // The store forgets the outcomes through this one.
       const result = await this.attempt({...numbered, acknowledgedThrough: Math.min(...this.open) - 1});
-      if (result?.outcome) {
+      const {outcome, notAccepted} = result ?? {};
+      if (outcome || notAccepted?.reason === 'INVALID') {
         this.open.delete(sequence);
-        return result.outcome;
+        if (VERDICTS.includes(outcome?.kind)) return outcome;
+        // Any other answer is about this attempt only.
+        const why = outcome?.kind ?? notAccepted.message;
+        throw mayHaveCommitted ? new OutcomeUnknown(why) : new Error(why);
       }
-      if (result?.notAccepted?.reason === 'INVALID') throw new Error(result.notAccepted.message);
+      mayHaveCommitted ||= !notAccepted;
       await pause(100); // another leader, too much load, or no answer: the same number again
     }
   }
@@ -140,7 +155,10 @@ export class Client {
       if (outcome.committed) {
         const release = async () => {
           this.leases.delete(lease);
-          await this.ask('lease', 'revoke', {lease}); // the key goes with its lease
+          // The key goes with its lease. A repeated call finds none.
+          await this.ask('lease', 'revoke', {lease}).catch(error => {
+            if (error.code !== grpc.status.NOT_FOUND) throw error;
+          });
         };
         return {token: outcome.committed.order, guard: {leaseAlive: lease}, release};
       }

@@ -46,6 +46,10 @@ final class RpcStatus {
   /** Classifies the failure of a call other than a commit. */
   Failure failure(String address) {
     String text = text(address);
+    if (reason().equals("UNDETERMINED")) {
+      // It has the code of a refusal, but the call may have taken effect.
+      return failure(Failure.Remedy.ASK_ANOTHER, OrdinalException.Kind.UNAVAILABLE, text);
+    }
     return switch (status.getCode()) {
       case UNAVAILABLE -> unavailable(text);
       case DEADLINE_EXCEEDED, CANCELLED ->

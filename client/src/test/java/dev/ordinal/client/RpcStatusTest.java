@@ -32,6 +32,15 @@ class RpcStatusTest {
   }
 
   @Test
+  void aCallWhoseLeaderWasLostIsRepeatedAndNotRefused() {
+    ErrorInfo reason = ErrorInfo.newBuilder().setReason("UNDETERMINED").build();
+    Failure failure = status(Status.Code.FAILED_PRECONDITION, reason).failure("a:1");
+
+    assertThat(failure.remedy()).isEqualTo(Failure.Remedy.ASK_ANOTHER);
+    assertThat(failure.cause().kind()).isEqualTo(OrdinalException.Kind.UNAVAILABLE);
+  }
+
+  @Test
   void aConflictNamesTheKeyAndWhoWasFaster() {
     dev.ordinal.proto.store.v1.Refusal refusal =
         dev.ordinal.proto.store.v1.Refusal.newBuilder()

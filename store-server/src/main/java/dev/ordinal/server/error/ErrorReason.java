@@ -1,6 +1,7 @@
 package dev.ordinal.server.error;
 
 import com.google.rpc.Code;
+import java.util.Set;
 
 /**
  * Every reason for which a request can fail. Clients match on the name, so it never changes. The
@@ -46,19 +47,19 @@ public enum ErrorReason {
       "NotConfirmed"),
   OVERLOADED(
       Code.RESOURCE_EXHAUSTED,
-      "A queue is full (backpressure). The request had no effect.",
+      "A queue is full (backpressure). This attempt had no effect.",
       "Retry after a pause.",
       "Overloaded, RetryInfo"),
   STORE_FULL(
       Code.RESOURCE_EXHAUSTED,
-      "The store has reached its disk quota. The request had no effect. On a CommitStream,"
+      "The store has reached its disk quota. This attempt had no effect. On a CommitStream,"
           + " the reply has store_full set.",
       "Retry when an operator has made room.",
       "Overloaded, RetryInfo"),
   UNDETERMINED(
       Code.FAILED_PRECONDITION,
-      "The leader lost its role during the commit, which may or may not take effect.",
-      "Call QueryOutcome, or repeat it with the same sequence number.",
+      "The leader lost its role during the write, which may or may not take effect.",
+      "Send it again with the same session and sequence. It is not refused.",
       "OutcomeUnknown"),
   SESSION_UNKNOWN(
       Code.FAILED_PRECONDITION,
@@ -67,7 +68,7 @@ public enum ErrorReason {
       "OutcomeUnknown"),
   SEQUENCE_FORGOTTEN(
       Code.FAILED_PRECONDITION,
-      "The client has acknowledged this sequence number, so its outcome was discarded.",
+      "The session has discarded the outcome, so an earlier attempt may have taken effect.",
       "Read the state, then decide whether to repeat.",
       "OutcomeUnknown"),
   LEASE_UNKNOWN(
@@ -205,7 +206,11 @@ public enum ErrorReason {
       "Other rules still grant a right that the change revokes.",
       "Revoke those too, or use force.",
       ""),
-NO_SUCH_RULE(Code.FAILED_PRECONDITION, "A strict change removes a rule that neither exists nor was removed lately.", "Check its spelling with 'ordinal access list'.", ""),
+  NO_SUCH_RULE(
+      Code.FAILED_PRECONDITION,
+      "A strict change removes a rule that neither exists nor was removed lately.",
+      "Check its spelling with 'ordinal access list'.",
+      ""),
   TOO_MANY_RULES(
       Code.FAILED_PRECONDITION,
       "The administrator of a prefix would exceed the limit of rules.",
@@ -250,6 +255,15 @@ NO_SUCH_RULE(Code.FAILED_PRECONDITION, "A strict change removes a rule that neit
   UNEXPECTED(
       Code.INTERNAL, "The server has a bug.", "Report it, with the log of that replica.", "");
 
+  private static final Set<ErrorReason> OUTCOME_UNKNOWN =
+      Set.of(
+          UNDETERMINED,
+          SESSION_UNKNOWN,
+          SEQUENCE_FORGOTTEN,
+          CHANGE_UNDETERMINED,
+          NOT_TRANSFERRED,
+          UNEXPECTED);
+
   private final Code code;
   private final String meaning;
   private final String remedy;
@@ -262,9 +276,14 @@ NO_SUCH_RULE(Code.FAILED_PRECONDITION, "A strict change removes a rule that neit
     this.details = details;
   }
 
-  /** The canonical error code, which tells the client how to react. */
+  /** The canonical error code. It does not tell whether a write took effect. */
   public Code code() {
     return code;
+  }
+
+  /** Whether a write that fails for this reason may have taken effect, or may still do so. */
+  public boolean isOutcomeUnknown() {
+    return OUTCOME_UNKNOWN.contains(this);
   }
 
   public String meaning() {

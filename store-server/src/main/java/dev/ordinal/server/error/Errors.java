@@ -32,11 +32,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * Creates all errors that clients get; docs/reference/errors.md lists them. The code tells the
- * client what to do: retry (UNAVAILABLE), read again and retry (ABORTED), or fix the state first
- * (FAILED_PRECONDITION).
- */
+/** Creates all errors that clients get; docs/reference/errors.md lists them. */
 public final class Errors {
   /** The suggested delay before a retry. */
   public static final long RETRY_AFTER_MILLIS = 50;

@@ -19,7 +19,7 @@ public final class RequestFailure extends RuntimeException {
     this.details = details;
   }
 
-  /** The canonical error code, which tells the client how to react. */
+  /** The canonical error code. It does not tell whether a write took effect. */
   public Code code() {
     return reason.code();
   }

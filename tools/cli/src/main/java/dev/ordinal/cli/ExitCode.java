@@ -7,7 +7,7 @@ public enum ExitCode {
   REFUSED(1),
   /** The arguments, or a file that they name, are invalid. Nothing was sent. */
   USAGE(2),
-  /** No replica, or no leader, answered in time. Nothing was changed. */
+  /** No replica, or no leader, answered in time. No key was changed, but a setting may be. */
   UNAVAILABLE(3),
   /** The store is available, but a replica is down and {@code --strict} was given. */
   REPLICA_DOWN(3),

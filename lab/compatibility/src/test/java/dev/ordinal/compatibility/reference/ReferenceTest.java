@@ -1,5 +1,6 @@
 package dev.ordinal.compatibility.reference;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.server.error.ErrorReason;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,10 +44,29 @@ class ReferenceTest {
                     List.of(
                         Markdown.code(each),
                         Markdown.code(each.code()),
-                        Markdown.text(each.meaning()),
+                        (each.isOutcomeUnknown() ? "**Unknown outcome.** " : "")
+                            + Markdown.text(each.meaning()),
                         Markdown.text(each.remedy()),
                         each.details())));
     new ReferencePage("errors.md").expect("reasons", table);
+  }
+
+  @Test
+  void theFirstTableOfErrorsNamesEveryUnknownOutcome() throws IOException {
+    String rows =
+        new ReferencePage("errors.md")
+            .text()
+            .lines()
+            .filter(line -> line.contains("| **unknown** |"))
+            .collect(Collectors.joining());
+    for (ErrorReason reason : ErrorReason.values()) {
+      assertThat(rows.contains(Markdown.code(reason)))
+          .as("%s", reason)
+          .isEqualTo(reason.isOutcomeUnknown());
+      assertThat(reason.isOutcomeUnknown() || !reason.details().contains("OutcomeUnknown"))
+          .as("%s", reason)
+          .isTrue();
+    }
   }
 
   @Test
