@@ -76,7 +76,7 @@ def watched(name, start):
 
 def many(ordinal, backup):
     def subscribed(order):
-        with output(ordinal, "watch", "--after", str(order - 1), "--count", "1", "--json") as record:
+        with output(ordinal, "watch", "--after", str(order - 1), "--count", "1", "--json", "--timeout", "60") as record:
             return len(json.load(record)["changes"])
 
     fill("plain", "v")
@@ -88,8 +88,8 @@ def many(ordinal, backup):
     with output(*ETCDCTL, "lease", "keep-alive", f"{int(lease):x}"):
         fill("leased", "v", lease)
         check("keys of one lease", lambda: len(call("lease/timetolive", ID=lease, keys=True)["keys"]))
-        for verb in "save", "verify":
-            subprocess.run([ordinal, "backup", verb, backup + "-with-lease"], check=True)
+        subprocess.run([ordinal, "backup", "save", backup + "-with-lease", "--timeout", "60"], check=True)
+        subprocess.run([ordinal, "backup", "verify", backup + "-with-lease"], check=True)
         expiry = revision() + 1
     check("events of its expiry in JSON", lambda: watched("leased", expiry))
 

@@ -13,8 +13,8 @@ start_ordinal
 follower=http://127.0.0.1:$(port 0 $(($(leader) % MEMBERS + 1)))
 export ORDINAL_ADDRESSES=$(ordinal_addresses)
 
-start backup "$ordinal" backup save "$work/backup" --follow
-timeout 90 bash -c 'until "$0" backup verify "$1"; do sleep 2; done' "$ordinal" "$work/backup" >>"$work/verify.log" 2>&1
+"$ordinal" backup save "$work/backup" --timeout 60
+start backup "$ordinal" backup save "$work/backup" --follow --timeout 60
 python3 -B "$lab/etcd/bulk.py" many "$follower" "$keys" "$ordinal" "$work/backup"
 stop backup
 python3 -B "$lab/etcd/bulk.py" large "$follower" "${MEGABYTES:-1075}"

@@ -91,7 +91,7 @@ start_secured_ordinal() {
   use_tls
   ETCD_CERT=$work/certs/admin.pem ETCD_KEY=$work/certs/admin.pem start_ordinal --administrator admin
   ORDINAL_ADDRESSES=$(ordinal_addresses) "$ordinal" access grant kubernetes --write etcd/ --subscribe etcd/ --to apiserver \
-    --tls-cert "$work/certs/admin.pem" >"$work/access.log"
+    --tls-cert "$work/certs/admin.pem" --timeout 60 >"$work/access.log"
 }
 
 # Prints the peak of each replica's resident memory, and fails if a replica ran short of memory.
