@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -134,6 +135,25 @@ class VerbsIT {
   }
 
   @Test
+  void aMistypedHoldOrPrefixIsRefused() {
+    List<String> holds = List.of("report-1", "report-2", "nightly/af31");
+    holds.forEach(name -> assertThat(run("journal", "hold", name)).isZero());
+    for (String typed : List.of("reprot-1", "REPORT-1", "nightly", "nightly/a", "af31")) {
+      assertThat(run("journal", "release", typed)).as(typed).isOne();
+    }
+    assertThat(said.toString()).contains("did you mean 'nightly/af31'?");
+    assertThat(run("journal", "release", "nightly", "--ignore-missing")).isZero();
+    for (String name : holds) {
+      assertThat(run("journal", "release", name)).isZero();
+      assertThat(run("journal", "release", name)).as("repeated").isZero();
+    }
+
+    assertThat(run("put", "drafts/1", "v")).isZero();
+    assertThat(run("delete", "--if-exists", "--prefix", "draft/")).isOne();
+    assertThat(run("delete", "--if-exists", "--prefix", "drafts/")).isZero();
+  }
+
+  @Test
   void rulesAreShownAsTheyWereGiven() {
     assertThat(run("access", "grant", "ops", "--write", "node/", "--to", "ann,bob")).isZero();
     assertThat(run("access", "revoke", "ops", "--from", "bob")).isZero();
@@ -193,7 +213,13 @@ class VerbsIT {
 
   @Test
   void aPrefixOfMoreKeysThanATransactionCanDeleteGoesInSteps() {
-    fill();
+    String tail = "x".repeat(3_000);
+    for (int from = 0; from < 5_000; from += 1_000) {
+      put(
+          IntStream.range(from, from + 1_000)
+              .mapToObj(i -> "p/" + i + tail)
+              .toArray(String[]::new));
+    }
     put("a", "p0");
     assertThat(run("delete", "--prefix", "p/")).isZero();
     assertThat(said.toString()).contains("in steps of 2,048");

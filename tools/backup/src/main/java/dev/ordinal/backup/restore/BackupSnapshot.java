@@ -3,12 +3,13 @@ package dev.ordinal.backup.restore;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.archive.ChainReader;
+import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyInfo;
+import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
@@ -47,7 +48,7 @@ public final class BackupSnapshot implements AutoCloseable {
   /** The same for a backup that is open. */
   public static BackupSnapshot open(
       Archive archive, MomentArgument moment, Consumer<String> progress) {
-    MomentFinder finder = new MomentFinder(archive, archive.catalog());
+    MomentFinder finder = new MomentFinder(archive, new Inspector(archive).inspect());
     RestorePoint point = finder.find(moment, Long.MAX_VALUE);
     Optional<Instant> time =
         finder
@@ -82,11 +83,11 @@ public final class BackupSnapshot implements AutoCloseable {
   }
 
   /** Passes the rows with this prefix to {@code each}, ascending by key. */
-  public void scan(Key prefix, Consumer<KeyInfo> each) {
-    scratch.state().scan(prefix.toBytes(), row -> each.accept(info(row)));
+  public void scan(Key prefix, Consumer<LeasedRow> each) {
+    scratch.state().scan(prefix.toBytes(), row -> each.accept(decode(row)));
   }
 
-  private static KeyInfo info(dev.ordinal.proto.store.v1.Row message) {
+  private static LeasedRow decode(dev.ordinal.proto.store.v1.Row message) {
     var counter = message.getCounter();
     Content content =
         message.hasCounter()
@@ -95,9 +96,7 @@ public final class BackupSnapshot implements AutoCloseable {
     Row row =
         new Row(
             Key.of(message.getKey().toByteArray()), content, OrderId.of(message.getModifiedAt()));
-    return message.getWrites() == 0
-        ? new KeyInfo(row, row.modifiedAt(), 1)
-        : new KeyInfo(row, OrderId.of(message.getCreatedAt()), message.getWrites());
+    return new LeasedRow(row, message.getLease());
   }
 
   @Override
