@@ -23,12 +23,14 @@
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
+    <module>cluster/model</module>
     <module>base/terminal</module>
     <module>base/http</module>
     <module>store-server</module>
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
     <module>cluster/core</module>
+    <module>cluster/api</module>
     <module>cluster/manager</module>
     <module>cluster/agent</module>
     <module>cluster/schedulers</module>
@@ -248,7 +250,17 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-cluster-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-cluster-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordinal-cluster</artifactId>
-  <name>Ordinal: cluster</name>
-  <description>Container clusters over the store, without a server: their model, placement, and how tasks are started</description>
+  <name>Ordinal: cluster engine</name>
+  <description>The scheduling engine on the store, and the kit for your own scheduler</description>
 
   <dependencies>
     <dependency>
@@ -23,15 +23,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-terminal</artifactId>
+      <artifactId>ordinal-cluster-model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
+      <artifactId>ordinal-terminal</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -42,20 +38,12 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-auth-aws</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -91,11 +91,13 @@
     </copy>
     <copy file="${root}/packaging/bom/pom.xml" tofile="${coordinates}/ordinal-bom/${project.version}/ordinal-bom-${project.version}.pom"/>
     <copy file="${root}/pom.xml" tofile="${coordinates}/ordinal-parent/${project.version}/ordinal-parent-${project.version}.pom"/>
-    <!-- The BOM's other artifacts, and those that they depend on. -->
+    <!-- The BOM's other artifacts, those of earlier releases, and those that they depend on. -->
     <publish module="client"/>
     <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster" folder="cluster/core"/>
+    <publish module="cluster-model" folder="cluster/model"/>
+    <publish module="cluster-api" folder="cluster/api"/>
     <publish module="http" folder="base/http"/>
     <publish module="terminal" folder="base/terminal"/>
     <publish module="common" folder="base/common"/>

@@ -10,12 +10,12 @@
   </parent>
   <artifactId>ordinal-scheduler-kit</artifactId>
   <name>Ordinal: scheduler kit</name>
-  <description>The name by which other projects depend on the kit, which is part of ordinal-schedulers</description>
+  <description>The name by which other projects depend on the kit, which is part of ordinal-cluster</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-schedulers</artifactId>
+      <artifactId>ordinal-cluster</artifactId>
     </dependency>
   </dependencies>
 

@@ -68,6 +68,13 @@ class ModuleEdgesTest {
   }
 
   @Test
+  void aUsersSchedulerNeedsNoHttpServerAndNoApi() {
+    assertThat(builtWith("packaging/scheduler-kit"))
+        .contains("cluster/core", "cluster/model")
+        .doesNotContain("base/http", "cluster/api", "cluster/schedulers");
+  }
+
+  @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
     String upper = "(tools|lab|packaging)/.*|chaos-tests";
     assertThat(modules)

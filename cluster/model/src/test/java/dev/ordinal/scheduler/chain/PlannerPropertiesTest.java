@@ -65,7 +65,7 @@ class PlannerPropertiesTest {
         new Run(new Random(seed)).run();
       } catch (AssertionError | RuntimeException failure) {
         throw new AssertionError(
-            "mvn test -pl cluster/core -am -Dtest=PlannerPropertiesTest -Dordinal.seed=" + seed,
+            "mvn test -pl cluster/model -am -Dtest=PlannerPropertiesTest -Dordinal.seed=" + seed,
             failure);
       }
     }

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.program;
+package dev.ordinal.manager.channel;
 
 import java.net.URI;
 import java.util.Map;
