@@ -39,10 +39,6 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-schedulers</artifactId>
     </dependency>
     <dependency>

@@ -7,25 +7,26 @@ import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.Announcement;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Conflict;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
-import dev.ordinal.scheduler.submit.SchedulerPublisher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -356,23 +357,29 @@ class ConsolePagesIT {
   }
 
   @Test
-  void theDemoShowsItsNodesAndWhoBeatWhom() {
-    ClusterRegistration.register(
-        client, NodePool.of("n", List.of(new NodeShape(1000, 1000, 0, ""))));
-    Key cpu = client.snapshot().scan(KeyRange.prefix("node/")).toList().get(1).key();
-    commit(Transaction.blind().add(cpu, -600).label("scheduler", "fast"));
-    try (SchedulerPublisher slow = new SchedulerPublisher(client, "slow")) {
-      Outcome.Refused lost =
-          (Outcome.Refused) client.commit(Transaction.blind().add(cpu, -600).build());
-      slow.onAnswered(lost, 0);
-      slow.onRefused(lost.refusals().getFirst());
-    }
+  void theSchedulersPageShowsWhoBeatWhom() {
+    String room = "contested-room";
+    long won =
+        commit(Transaction.blind().put(Key.of(room), Value.of("0")).label("scheduler", "fast"));
+    SchedulerFigures figures =
+        new SchedulerFigures(
+            "slow",
+            new Moment(0),
+            new SchedulerFigures.Tasks(1, 0, 0),
+            new SchedulerFigures.Views(1, 1, 1),
+            new TreeMap<>(Map.of(Conflict.ROOM, 1L)),
+            new TreeMap<>(),
+            null,
+            List.of(new SchedulerFigures.Loss(room, Conflict.ROOM, won)));
+    try (ClusterStore store = new ClusterStore(client);
+        Announcement slow = store.announcement("slow")) {
+      slow.tell(figures, store.current());
 
-    await()
-        .untilAsserted(() ->
-            assertThat(visitor.view("schedulers").toString())
-                .contains("{\"winner\":\"fast\",\"loser\":\"slow\",\"count\":1}", cpu.text()));
-    assertThat(visitor.view("fleet").at("/map/totals/cpu/used").asInt()).isEqualTo(600);
+      await()
+          .untilAsserted(() ->
+              assertThat(visitor.view("schedulers").toString())
+                  .contains("{\"winner\":\"fast\",\"loser\":\"slow\",\"count\":1}", room));
+    }
   }
 
   @ParameterizedTest

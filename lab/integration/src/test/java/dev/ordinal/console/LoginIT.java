@@ -180,7 +180,7 @@ class LoginIT {
           assertThat(ann.status(name + EVERY_PARAMETER)).as(name).isEqualTo(403);
         }
       }
-      assertThat(ann.status("fleet")).as("the demo's nodes").isEqualTo(403);
+      assertThat(ann.status("fleet")).as("without a cluster").isEqualTo(403);
     }
   }
 

@@ -8,9 +8,6 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,16 +35,6 @@ class ReplacedHistoryIT {
           api.call("CreateCluster", "{}");
           String _ = api.addInstance("default", "a", mark);
         },
-        "\"total\":%d");
-  }
-
-  @Test
-  void thePastNodesOfTheDemoAreThoseOfTheNewHistory() {
-    assertFollows(
-        "fleet?",
-        (api, mark) ->
-            ClusterRegistration.register(
-                api.client(), NodePool.of("n", List.of(new NodeShape(mark, mark, 0, "")))),
         "\"total\":%d");
   }
 

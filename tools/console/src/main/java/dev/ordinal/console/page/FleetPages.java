@@ -1,13 +1,10 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.console.access.Denied;
-import dev.ordinal.console.source.DemoMirror;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Comparison;
 import dev.ordinal.console.view.DefinitionFit;
-import dev.ordinal.console.view.DemoNodes;
 import dev.ordinal.console.view.FleetMap;
 import dev.ordinal.console.view.InstanceViews;
 import dev.ordinal.console.view.SearchText;
@@ -20,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The map of a cluster. Without the parameter {@code cluster}, it shows the demo's nodes. */
+/** The map of a cluster. */
 record FleetPages(Sources sources) {
   /**
    * The instances.
@@ -35,9 +32,6 @@ record FleetPages(Sources sources) {
             request.constant("by", FleetMap.Grouping.class).orElse(null),
             request.constant("resource", FleetMap.Filling.class).orElse(FleetMap.Filling.FULLEST),
             request.text("text"));
-    if (isDemo(request)) {
-      return new Fleet(FleetMap.of(tiles(request, request.at()), choice, null), List.of(), null);
-    }
     String cluster = request.readableCluster();
     Scene scene = sources.clusters().at(request.at());
     Optional<DefinitionFit> fit = DefinitionFit.of(scene.catalog(), cluster, request.text("fit"));
@@ -56,14 +50,8 @@ record FleetPages(Sources sources) {
     return tiles(request, order).stream().filter(tile -> tile.matches(text)).toList();
   }
 
-  Object instance(PageRequest request) {
+  InstanceViews.Detail instance(PageRequest request) {
     String id = request.required("id");
-    if (isDemo(request)) {
-      DemoNodes nodes = demo(request).at(request.at());
-      return nodes
-          .detail(ShortIds.expand(nodes.tiles(), id).orElse(id), request.offset())
-          .orElseThrow(() -> Denied.missing("node", id));
-    }
     String cluster = request.readableCluster();
     Scene scene = sources.clusters().at(request.at());
     Catalog catalog = scene.catalog();
@@ -77,19 +65,7 @@ record FleetPages(Sources sources) {
   }
 
   private List<Tile> tiles(PageRequest request, OptionalLong order) {
-    if (isDemo(request)) {
-      return demo(request).at(order).tiles();
-    }
     String cluster = request.readableCluster();
     return sources.clusters().at(order).tiles(cluster);
-  }
-
-  private static boolean isDemo(PageRequest request) {
-    return request.text("cluster").isEmpty();
-  }
-
-  private DemoMirror demo(PageRequest request) {
-    DemoMirror.PREFIXES.forEach(prefix -> request.viewer().require(AccessRule.Right.READ, prefix));
-    return sources.demo();
   }
 }

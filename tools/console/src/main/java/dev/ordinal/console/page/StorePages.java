@@ -8,7 +8,6 @@ import dev.ordinal.client.StoreSpace;
 import dev.ordinal.client.Timeline;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.ClusterMirror;
-import dev.ordinal.console.source.DemoMirror;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.source.StoreContents;
@@ -47,8 +46,7 @@ record StorePages(Sources sources) {
       @Nullable When oldest,
       @Nullable When latest,
       List<String> clusters,
-      CatalogHistory.@Nullable Coverage history,
-      boolean demo) {}
+      CatalogHistory.@Nullable Coverage history) {}
 
   /** An order ID, and its time in milliseconds since 1970. */
   record When(long order, @Nullable Long time) {
@@ -86,8 +84,7 @@ record StorePages(Sources sources) {
         retained == null ? null : When.of(retained.oldest()),
         retained == null ? null : When.of(retained.latest()),
         clusters(viewer),
-        history(viewer).orElse(null),
-        seesDemo(viewer));
+        history(viewer).orElse(null));
   }
 
   private List<String> clusters(Viewer viewer) {
@@ -101,11 +98,6 @@ record StorePages(Sources sources) {
         .clustersIfLoaded()
         .filter(_ -> !clusters(viewer).isEmpty())
         .map(mirror -> mirror.history().coverage());
-  }
-
-  private boolean seesDemo(Viewer viewer) {
-    return sources.contents().demo()
-        && DemoMirror.PREFIXES.stream().allMatch(prefix -> viewer.may(Right.READ, prefix));
   }
 
   /** It does not wait for the clusters to load. */
@@ -146,13 +138,10 @@ record StorePages(Sources sources) {
   }
 
   Contention schedulers(PageRequest request) {
-    List<Contention.Report> reports = new ArrayList<>();
-    if (!clusters(request.viewer()).isEmpty()) {
-      Contention.reports(sources.clusters().latest().catalog()).forEach(reports::add);
-    }
-    if (seesDemo(request.viewer())) {
-      Contention.reports(sources.demo().view()).forEach(reports::add);
-    }
+    List<Contention.Report> reports =
+        clusters(request.viewer()).isEmpty()
+            ? List.of()
+            : Contention.reports(sources.clusters().latest().catalog()).toList();
     List<Contention.Defeat> defeats =
         reports.stream().flatMap(each -> each.defeats().stream()).toList();
     return Contention.of(reports, sources.authors().winners(defeats));

@@ -9,7 +9,6 @@ import dev.ordinal.client.Snapshot;
 import dev.ordinal.console.access.Denied;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
@@ -17,7 +16,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,11 +40,7 @@ public final class Sources implements AutoCloseable {
   /** Without it, a busy store would send each mirror a thousand messages a second. */
   private static final Duration MIRROR_DELAY = Duration.ofMillis(250);
 
-  /** The pause after reading the demo's nodes, as a multiple of the time that it took. */
-  private static final int REST_FACTOR = 40;
-
-  private static final Duration REST_MIN = Duration.ofMillis(500);
-  private static final Duration REST_MAX = Duration.ofSeconds(10);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
 
   /** The history index takes up to a fifth of the heap. */
   private static final long HISTORY_BYTES = Runtime.getRuntime().maxMemory() / 5;
@@ -57,7 +51,6 @@ public final class Sources implements AutoCloseable {
   private final OrdinalClient client;
   private final StoreMonitor monitor;
   private final OnDemand<ClusterMirror> clusters;
-  private final OnDemand<DemoMirror> demo;
   private final boolean keepsMirrors;
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
@@ -82,12 +75,10 @@ public final class Sources implements AutoCloseable {
     this.authors = new Authors(client);
     this.clusters =
         new OnDemand<>(() -> new ClusterMirror(client, HISTORY_BYTES), ClusterMirror::close);
-    this.demo = new OnDemand<>(() -> new DemoMirror(client), DemoMirror::close);
     this.keepsMirrors = keepsMirrors;
     repeat(this::sample, _ -> TICK);
     repeat(this::survey, _ -> TICK);
-    repeat(this::refreshClusters, _ -> REST_MIN);
-    repeat(this::refreshDemo, Sources::rest);
+    repeat(this::refreshClusters, _ -> REFRESH_INTERVAL);
     repeat(this::maintainHistory, work -> isIndexing ? work : TRIM_INTERVAL);
   }
 
@@ -97,7 +88,6 @@ public final class Sources implements AutoCloseable {
     wantedNanos = System.nanoTime();
     if (!wasWatched && monitor.last().isAnswered()) {
       attempt(this::survey);
-      var _ = threads.submit(() -> attempt(this::refreshDemo));
     }
   }
 
@@ -140,30 +130,17 @@ public final class Sources implements AutoCloseable {
     return clusters.ifLoaded();
   }
 
-  /** Waits until the mirror is loaded, or throws {@link Denied}. */
-  public DemoMirror demo() {
-    if (!contents.demo()) {
-      throw new Denied(
-          Denied.Reason.NOT_FOUND, "This store has no cluster. 'ordinal cloud up' starts one.");
-    }
-    return demo.get();
-  }
-
   /** A number that changes whenever a mirror has something new to show. */
   public int version() {
-    return Objects.hash(
-        clusters.ifLoaded().map(ClusterMirror::latest),
-        demo.ifLoaded().map(mirror -> mirror.at(OptionalLong.empty())));
+    return clusters.ifLoaded().map(ClusterMirror::latest).hashCode();
   }
 
   /** The history of the store; {@link HistoryId#ANY} while a mirror still has another one. */
   public HistoryId history() {
     HistoryId ofStore = contents.history();
-    Stream<HistoryId> ofMirrors =
-        Stream.concat(
-            clusters.ifLoaded().map(mirror -> mirror.history().historyId()).stream(),
-            demo.ifLoaded().map(mirror -> mirror.view().history()).stream());
-    return ofMirrors.allMatch(ofStore::equals) ? ofStore : HistoryId.ANY;
+    HistoryId ofMirror =
+        clusters.ifLoaded().map(mirror -> mirror.history().historyId()).orElse(ofStore);
+    return ofMirror.equals(ofStore) ? ofStore : HistoryId.ANY;
   }
 
   private boolean isWantedWithin(Duration time) {
@@ -188,7 +165,6 @@ public final class Sources implements AutoCloseable {
       }
     } else if (!keepsMirrors && !isWantedWithin(KEPT)) {
       clusters.drop();
-      demo.drop();
     }
   }
 
@@ -200,17 +176,6 @@ public final class Sources implements AutoCloseable {
   private void maintainHistory() {
     isIndexing = false; // It stays so after a failure.
     isIndexing = clusters.ifLoaded().map(mirror -> mirror.history().maintain()).orElse(false);
-  }
-
-  private void refreshDemo() {
-    if (isWantedWithin(WATCHED)) {
-      demo.ifLoaded().ifPresent(DemoMirror::refresh);
-    }
-  }
-
-  private static Duration rest(Duration work) {
-    return Duration.ofNanos(
-        Math.clamp(work.toNanos() * REST_FACTOR, REST_MIN.toNanos(), REST_MAX.toNanos()));
   }
 
   /** Runs {@code work} until this is closed, with a pause that depends on how long it took. */
@@ -245,7 +210,6 @@ public final class Sources implements AutoCloseable {
   public void close() {
     threads.shutdownNow();
     clusters.drop();
-    demo.drop();
     monitor.close();
     client.close();
   }

@@ -8,10 +8,8 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Timeline;
-import dev.ordinal.console.view.DemoNodes;
 import dev.ordinal.console.view.StrictJson;
 import dev.ordinal.manager.model.Cluster;
-import dev.ordinal.scheduler.stored.StoreLayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,15 +20,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history {@link HistoryId#ANY} if the store has not told it
  * @param clusters the names of the active clusters of a cluster manager
- * @param demo whether it has the nodes of {@code ordinal demo}
  * @param retained null if the store has not told it
  */
 public record StoreContents(
-    HistoryId history, List<String> clusters, boolean demo, Timeline.@Nullable Span retained) {
+    HistoryId history, List<String> clusters, Timeline.@Nullable Span retained) {
   /** The prefix of all that a cluster manager keeps. */
   public static final Key CLUSTERS = Key.of("ecs/");
 
-  static final StoreContents UNKNOWN = new StoreContents(HistoryId.ANY, List.of(), false, null);
+  static final StoreContents UNKNOWN = new StoreContents(HistoryId.ANY, List.of(), null);
 
   private static final int CLUSTERS_MAX = 1_000;
 
@@ -40,7 +37,6 @@ public record StoreContents(
     return new StoreContents(
         unlessRefused(now::history, HistoryId.ANY),
         unlessRefused(() -> clusters(now), List.of()),
-        unlessRefused(() -> isDemo(now), false),
         unlessRefused(
                 () -> Optional.of(client.timeline().retained()), Optional.<Timeline.Span>empty())
             .orElse(null));
@@ -53,13 +49,6 @@ public record StoreContents(
         .filter(Cluster::isActive)
         .map(Cluster::clusterName)
         .toList();
-  }
-
-  private static boolean isDemo(Snapshot now) {
-    return now.scan(KeyRange.prefix(StoreLayout.NODES), 1)
-        .findFirst()
-        .filter(DemoNodes::isNode)
-        .isPresent();
   }
 
   /** A store of release 0.2.0 calls a request that it does not know invalid. */

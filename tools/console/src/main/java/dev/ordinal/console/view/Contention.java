@@ -1,10 +1,7 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.ReadView;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.scheduler.stored.SchedulerRecord;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -70,20 +67,6 @@ public record Contention(
                     .map(loss ->
                         new Defeat(
                             each.scheduler(), loss.key(), loss.conflict().name(), loss.order()))
-                    .toList()));
-  }
-
-  /** The reports of the demo's schedulers. */
-  public static Stream<Report> reports(ReadView view) {
-    return view.scan(KeyRange.prefix(SchedulerRecord.ALL))
-        .flatMap(row -> StrictJson.read(row, SchedulerRecord.class).stream())
-        .map(each ->
-            new Report(
-                new Competitor(
-                    each.scheduler(), 1, each.attempts(), each.placed(), byName(each.conflicts())),
-                each.losses().stream()
-                    .map(loss ->
-                        new Defeat(each.scheduler(), loss.key(), loss.kind().name(), loss.order()))
                     .toList()));
   }
 

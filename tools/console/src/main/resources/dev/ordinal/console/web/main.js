@@ -21,16 +21,15 @@ import { TaskPage, TasksPage } from './pages/tasks.js';
 
 const always = () => true;
 const managed = (pulse) => pulse.clusters.length > 0;
-const scheduled = (pulse) => managed(pulse) || pulse.demo;
 
 /** The entries of the navigation. Each applies to some stores, and has one or more pages. */
 const SECTIONS = [
   { name: 'Overview', applies: always, pages: { '/': OverviewPage } },
-  { name: 'Cluster', applies: scheduled, pages: { '/cluster': ClusterPage } },
+  { name: 'Cluster', applies: managed, pages: { '/cluster': ClusterPage } },
   { name: 'Services', applies: managed, pages: { '/services': ServicesPage, '/service': ServicePage } },
   { name: 'Tasks', applies: managed, pages: { '/tasks': TasksPage, '/task': TaskPage } },
   { name: 'Jobs', applies: managed, pages: { '/jobs': JobsPage, '/job': JobPage } },
-  { name: 'Schedulers', applies: scheduled, pages: { '/schedulers': SchedulersPage } },
+  { name: 'Schedulers', applies: managed, pages: { '/schedulers': SchedulersPage } },
   { name: 'Data', applies: always, pages: { '/data': DataPage, '/key': KeyPage, '/leases': LeasesPage } },
   { name: 'Journal', applies: always, pages: { '/journal': JournalPage, '/transaction': TransactionPage } },
 ];

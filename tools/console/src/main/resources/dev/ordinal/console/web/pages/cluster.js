@@ -100,7 +100,7 @@ export function ClusterPage(page) {
   const view = useView('fleet', { cluster, at, by, resource, text, fit });
   const linkOf = ({ id, name }) => a({ class: 'mono', href: linkHere({ instance: id }) }, shortId(name));
   return [
-    h(Heading, { title: 'Cluster', about: `The instances of the ${cluster ? `cluster “${cluster}”` : 'demo'}, and how full they are.` },
+    h(Heading, { title: 'Cluster', about: `The instances of the cluster “${cluster}”, and how full they are.` },
       search('text', 'Search instances', params)),
     h(TimeBar, { params, pulse, compares: true }),
     since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since, text }, thing: 'instance', linkOf }),

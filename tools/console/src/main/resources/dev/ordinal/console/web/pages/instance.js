@@ -5,9 +5,8 @@ import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { Action } from '../ui/action.js';
-import { orderLink } from '../ui/content.js';
 import { icon } from '../ui/icons.js';
-import { badge, facts, keyLink, meter } from '../ui/parts.js';
+import { badge, facts, meter } from '../ui/parts.js';
 import { loaded, notice } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
 import { groupLink, taskLink } from '../ui/task-list.js';
@@ -16,15 +15,9 @@ const { aside, button, details, div, h2, h3, summary } = tags;
 
 const TASKS = [['Task', taskLink], ['Group', (task) => groupLink(task.group), 'text'], ['State', (task) => badge(task.state)]];
 
-const PLACEMENTS = [
-  ['Task', ({ name }) => keyLink(`task/${name}`, name), 'text'],
-  ['Placed by', (task) => task.scheduler],
-  ['Order ID', (task) => orderLink(task.order), 'number'],
-];
-
 function action(page, { id, state, draining }) {
   const request = { cluster: page.cluster, id, action: draining ? 'activate' : 'drain' };
-  return page.cluster && div({ class: 'subject spread' }, badge(state),
+  return div({ class: 'subject spread' }, badge(state),
     h(Action, { key: request.action, name: draining ? 'Activate' : 'Drain', request, isDangerous: !draining, page }));
 }
 
@@ -44,7 +37,7 @@ export function InstancePanel({ page, hasFit }) {
     div({ class: 'subject spread' },
       h2({ class: 'mono' }, shortId(view.data?.tile.name ?? id)),
       button({ class: 'quiet square', 'aria-label': 'Close', onClick: close }, icon('close'))),
-    loaded(view, ({ tile, draining, attributes, tasks, placements, obstacle }) => [
+    loaded(view, ({ tile, draining, attributes, tasks, obstacle }) => [
       action(page, { ...tile, draining }),
       hasFit && fitNotice(definition, obstacle),
       [['CPU', 'cpu'], ['Memory', 'memory'], ['GPU', 'gpu']].filter(([, resource]) => tile[resource].total > 0)
@@ -52,9 +45,9 @@ export function InstancePanel({ page, hasFit }) {
       facts([['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),
       h3(counted(tile.tasks, 'task')),
       tile.tasks > 0 && div({ class: 'bleed' },
-        table('Tasks of the instance', tasks ? TASKS : PLACEMENTS, (tasks ?? placements).items),
-        pager(tasks ?? placements, setOffset)),
-      attributes && details(summary(counted(Object.keys(attributes).length, 'attribute')),
+        table('Tasks of the instance', TASKS, tasks.items),
+        pager(tasks, setOffset)),
+      details(summary(counted(Object.keys(attributes).length, 'attribute')),
         div({ class: 'attributes' }, facts(Object.entries(attributes).map(([name, value]) => [name, value || 'present'])))),
     ]));
 }

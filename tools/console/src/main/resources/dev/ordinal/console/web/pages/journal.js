@@ -58,7 +58,7 @@ export function TransactionPage({ params, pulse }) {
   const then = { at: order, since: order - 1 };
   return [
     h(Heading, { title: `Transaction ${number(order)}`, parent: ['Journal', link('/journal')] },
-      (pulse.demo || pulse.clusters.length > 0) && a({ class: 'button', href: link('/cluster', then) }, 'Cluster then'),
+      pulse.clusters.length > 0 && a({ class: 'button', href: link('/cluster', then) }, 'Cluster then'),
       a({ class: 'button', href: link('/data', then) }, 'Data then')),
     loaded(view, ({ by, changes }) => [
       card({}, facts([['Committed', time(by.time)], ['By', author(by)], ['Labels', Object.keys(by.labels).length > 0 && labels(by)]])),

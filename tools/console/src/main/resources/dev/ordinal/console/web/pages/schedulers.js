@@ -10,16 +10,12 @@ const { div, span, strong } = tags;
 
 const KINDS = {
   ROOM: 'Room was taken',
-  BOUND: 'Room was taken',
   PORT: 'Port was taken',
   AGENT: 'Agent disconnected',
   INSTANCE: 'Instance changed',
   TASKS: 'Tasks changed',
   STARTED: 'Already started',
   AGE: 'View too old',
-  WRITE: 'Key was written',
-  GUARD: 'Guard failed',
-  JOURNAL_MOVED: 'Journal moved on',
 };
 
 const kindName = (kind) => KINDS[kind] ?? words(kind);
