@@ -37,6 +37,7 @@ final class House {
     "dev.ordinal.manager.model..",
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",
+    "dev.ordinal.manager.waiting..",
     "dev.ordinal.scheduler.chain..",
     "dev.ordinal.scheduler.cluster..",
     "dev.ordinal.scheduler.placement..",

@@ -31,15 +31,16 @@ record Leftovers(Catalog seen) {
         .filter(key -> seen.instance(cluster, Keys.last(key)).orElseThrow().isGoneSince(moment));
   }
 
-  /** Last starts, protections and tags whose task or resource is no longer stored. */
+  /** Last starts, protections, tags and wait reasons whose subject is no longer stored. */
   List<Key> orphans() {
-    return Stream.of(
-            rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
-            rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
-            rows(Keys.TAGS).filter(this::lacksResource))
-        .flatMap(Function.identity())
-        .map(Row::key)
-        .toList();
+    Stream<Key> keys =
+        Stream.of(
+                rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
+                rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
+                rows(Keys.TAGS).filter(this::lacksResource))
+            .flatMap(Function.identity())
+            .map(Row::key);
+    return Stream.concat(keys, WaitRecords.orphans(seen)).toList();
   }
 
   private boolean lacksTask(Row row, String task) {
