@@ -14,7 +14,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -27,8 +26,6 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
   /** The limit of tasks that an event names. */
   private static final int NAMED_MAX = 10;
 
-  private static final Pattern INSTANCE = Pattern.compile("\\(container-instance [^)]*\\)");
-
   Service service() {
     return seen.service();
   }
@@ -38,25 +35,25 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
   }
 
   /** Replaces the service with {@code next}. */
-  void decide(ManagedService next, List<String> events) {
+  void decide(ManagedService next, List<Notice> events) {
     decide(next, events, _ -> true, _ -> {});
   }
 
   /** Changes other records, if {@code still} holds. */
-  void decide(List<String> events, Predicate<Catalog> still, Consumer<Draft> decision) {
+  void decide(List<Notice> events, Predicate<Catalog> still, Consumer<Draft> decision) {
     decide(seen, events, still, decision);
   }
 
   private void decide(
-      ManagedService next, List<String> events, Predicate<Catalog> still, Consumer<Draft> change) {
+      ManagedService next, List<Notice> events, Predicate<Catalog> still, Consumer<Draft> change) {
     boolean _ =
         store.changeIf(
             now -> find(now).equals(Optional.of(seen)) && still.test(now),
             draft -> {
               change.accept(draft);
               Service told = next.service();
-              for (String event : events) {
-                told = telling(told, message(event));
+              for (Notice event : events) {
+                told = telling(told, event);
               }
               ServiceRecords.put(draft, next.with(told));
             });
@@ -66,8 +63,9 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
     return ServiceRecords.find(catalog, service().clusterName(), service().serviceName());
   }
 
-  private Service telling(Service present, String message) {
-    return present.telling(UUID.randomUUID().toString(), now(), message);
+  private Service telling(Service present, Notice notice) {
+    String message = "(service %s) %s".formatted(service().serviceName(), notice.text());
+    return present.telling(UUID.randomUUID().toString(), now(), message, notice.subject());
   }
 
   /** Changes the service as it is now, whatever has happened since it was read. */
@@ -89,53 +87,38 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
         .collect(Collectors.joining(" ", "", more));
   }
 
-  private String message(String what) {
-    return "(service %s) %s".formatted(service().serviceName(), what);
-  }
-
   /** Adds an event, unless the last one says the same. */
-  void tell(String what) {
-    String message = message(what);
-    if (!telling(service(), message).equals(service())) {
-      change(present -> telling(present, message));
+  void tell(Notice notice) {
+
+    if (!telling(service(), notice).equals(service())) {
+      change(present -> telling(present, notice));
     }
   }
 
   /** Reports a problem once, until the service is steady again or changed. */
-  void tellOnce(String what) {
-    tellOnce(what, "");
-  }
+  void tellOnce(Notice notice) {
 
-  /** The same; other {@code details} do not make it a new problem. */
-  void tellOnce(String what, String details) {
-    String message = message(what);
-    if (!hasTold(service(), message)) {
-      change(present -> hasTold(present, message) ? present : telling(present, message + details));
+    if (!hasTold(service(), notice)) {
+      change(present -> hasTold(present, notice) ? present : telling(present, notice));
     }
   }
 
   /** Reports something once for each deployment, as long as the event is kept. */
-  void tellOncePerDeployment(String what) {
-    String message = message(what);
+  void tellOncePerDeployment(Notice notice) {
+
     change(present -> {
       long begun = present.deployments().getFirst().createdAt().millis();
       boolean isTold =
           present.events().stream()
               .takeWhile(event -> event.createdAt().millis() >= begun)
-              .anyMatch(event -> isSame(event, message));
-      return isTold ? present : telling(present, message);
+              .anyMatch(event -> event.subject().isSameProblem(notice.subject()));
+      return isTold ? present : telling(present, notice);
     });
   }
 
-  private static boolean hasTold(Service service, String message) {
-    return service.eventsSinceSteady().anyMatch(event -> isSame(event, message));
-  }
-
-  /** Ignores the named instance, as the closest match changes while others fill up. */
-  private static boolean isSame(Service.Event event, String message) {
-    return INSTANCE
-        .matcher(event.message())
-        .replaceAll("")
-        .startsWith(INSTANCE.matcher(message).replaceAll(""));
+  private static boolean hasTold(Service service, Notice notice) {
+    return service
+        .eventsSinceSteady()
+        .anyMatch(event -> event.subject().isSameProblem(notice.subject()));
   }
 }

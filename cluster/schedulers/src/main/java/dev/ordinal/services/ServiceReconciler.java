@@ -15,11 +15,15 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.services.plan.DeploymentMonitor;
 import dev.ordinal.services.plan.DeploymentMonitor.Decision;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
 import dev.ordinal.services.plan.ServicePlanner;
+import dev.ordinal.services.plan.ServiceWaits;
 import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.Starts;
 import dev.ordinal.services.plan.TargetPlan;
@@ -137,7 +141,8 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       List<Task> served = traffic.asServed(own);
       if (!service.isActive()) {
         ServicePlan plan = ServicePlanner.end(served, situation);
-        Revisit next = carryOut(plan, shares);
+        Revisit next = carryOut(plan, traffic.plan(own, plan.stops(), situation), shares);
+        boolean _ = steps.record(null);
         steps.settle(own, plan);
         return next;
       } else if (!ServiceRecords.isStored(seen, managed)) {
@@ -150,24 +155,23 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
               situation.health(), facts::version, arn -> seen.definition(arn).isPresent());
       Optional<Decision> failures = monitor.review(managed, served, desiredCount(demand));
       if (failures.isPresent()) {
-        decide(failures.get());
+        steps.decide(failures.get());
         return Revisit.NEXT;
       }
-      ServicePlan plan =
-          ServicePlanner.plan(
-              managed,
-              demand,
-              served,
-              task -> Needs.of(task, definition(task.taskDefinitionArn())),
-              situation);
-      Revisit next = carryOut(plan, shares);
+      ServicePlan plan = ServicePlanner.plan(managed, demand, served, this::need, situation);
+      TargetPlan targets = traffic.plan(own, plan.stops(), situation);
+      Revisit next = carryOut(plan, targets, shares);
       if (next == Revisit.WITH_INSTANCES && demand.rules().queriesLookAtTasks()) {
         next = Revisit.SOON;
       }
-      if (plan.state() == ServicePlan.State.CROWDED) {
-        steps.crowded(demand, situation);
+      List<Instance> registered = seen.fleet(service.clusterName()).instances();
+      ServiceWaits waits = new ServiceWaits(service, demand, plan, served, situation, registered);
+      if (!explain(waits, targets) && next != Revisit.NEXT) {
+        next = Revisit.SOON;
       }
-      monitor.complete(managed, plan).ifPresentOrElse(this::decide, () -> steps.settle(own, plan));
+      monitor
+          .complete(managed, plan)
+          .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
       return next;
     }
 
@@ -177,19 +181,28 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
           : managed.service().desiredCount();
     }
 
-    private void decide(Decision decision) {
-      events.decide(decision.service(), decision.events());
+    /** Reports and records why the service waits. Returns whether the record is up to date. */
+    private boolean explain(ServiceWaits waits, TargetPlan targets) {
+      Optional<WaitReason.NoPlace> unplaced = waits.unplaced(this::need);
+      unplaced.ifPresent(none -> steps.unplaced(none, waits.demand().need()));
+      WaitReason ofTargets =
+          targets.unknown().isEmpty() ? null : new WaitReason.NoAddress(Traffic.ADDRESS);
+      return steps.record(waits.reason(unplaced, desiredCount(waits.demand())).orElse(ofTargets));
     }
 
-    private Revisit carryOut(ServicePlan plan, Shares shares) {
-      TargetPlan targets = traffic.plan(own, plan.stops(), situation);
+    private Need need(Task task) {
+      return Needs.of(task, definition(task.taskDefinitionArn()));
+    }
+
+    private Revisit carryOut(ServicePlan plan, TargetPlan targets, Shares shares) {
+
       int others = 0;
       boolean isWorkLeft =
           plan.stops().size() == ServicePlan.STOPS_MAX && !targets.stops().isEmpty();
       for (Starts starts : plan.starts()) {
-        ServiceTasks.Result result = tasks.start(seen, managed, starts, others, shares);
-        steps.started(result);
-        isWorkLeft |= result.tasks().size() == ServiceTasks.STARTS_MAX;
+        List<String> started = tasks.start(seen, managed, starts, others, shares);
+        steps.started(started);
+        isWorkLeft |= started.size() == ServiceTasks.STARTS_MAX;
         others += starts.count();
       }
       List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());

@@ -2,49 +2,47 @@ package dev.ordinal.services;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.NoEffect;
-import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.manager.waiting.Waiting;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.services.plan.DeploymentMonitor;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
-import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops the tasks of a service and reports its state. Events have the wording of ECS, which tools
  * search for.
  */
 record ServiceSteps(ServiceEvents events) {
-  private static final String UNPLACED = ServiceAction.UNPLACED.text();
 
   /** In one transaction. */
   private static final int STOPPED_MAX = 100;
 
-  void started(ServiceTasks.Result starts) {
-    List<String> ids = starts.tasks();
+  void started(List<String> ids) {
     if (!ids.isEmpty()) {
       events.tell(
-          Service.STARTED + "%d tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
+          Notice.plain(
+              Service.STARTED + "%d tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids))));
       reportIgnoredFields(ids);
-    }
-    if (!starts.obstacle().isEmpty()) {
-      events.tellOnce(
-          UNPLACED + starts.obstacle(),
-          starts.details().isEmpty() ? "" : " (%s)".formatted(starts.details()));
     }
   }
 
@@ -63,8 +61,11 @@ record ServiceSteps(ServiceEvents events) {
     }
     instanceByFields.forEach((fields, instance) ->
         events.tellOncePerDeployment(
-            "runs tasks on (container-instance %s), where these have no effect: %s."
-                .formatted(instance, fields)));
+            Notice.problem(
+                fields,
+                instance,
+                "runs tasks on (container-instance %s), where these have no effect: %s."
+                    .formatted(instance, fields))));
   }
 
   private static Optional<String> ignoredFields(Catalog catalog, Task task) {
@@ -92,13 +93,15 @@ record ServiceSteps(ServiceEvents events) {
             .filter(stop -> stop.reason().equals(Health.FAILED_CONTAINER_CHECKS))
             .map(stop -> stop.task().id())
             .toList();
-    List<String> messages = new ArrayList<>();
+    List<Notice> messages = new ArrayList<>();
     if (!unhealthy.isEmpty()) {
-      messages.add(ServiceEvents.named(unhealthy) + " failed container health checks.");
+      messages.add(
+          Notice.plain(ServiceEvents.named(unhealthy) + " failed container health checks."));
     }
     messages.add(
-        ServiceAction.TASKS_STOPPED.text()
-            + "%d running tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids)));
+        Notice.of(
+            ServiceAction.TASKS_STOPPED,
+            "%d running tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids))));
     events.decide(
         messages,
         now ->
@@ -128,34 +131,55 @@ record ServiceSteps(ServiceEvents events) {
               : present);
     }
     switch (plan.state()) {
-      case STEADY -> events.tell(Service.STEADY);
+      case STEADY -> events.tell(Notice.of(ServiceAction.STEADY, ""));
       case FAILING ->
           own.stream()
               .filter(task -> service.isOfNewest(task) && Health.hasEndedUnasked(task))
               .max(Comparator.comparingLong(Task::stoppedMillis))
-              .ifPresent(
-                  last -> events.tellOnce(ServiceAction.START_IMPAIRED.text(), " " + end(last)));
-      case STUCK -> events.tellOnce(ServiceAction.STUCK.text());
-      case PROTECTED -> events.tellOnce(ServiceAction.PROTECTED.text());
+              .ifPresent(last ->
+                  events.tellOnce(Notice.of(ServiceAction.START_IMPAIRED, " " + end(last))));
+      case STUCK ->
+          events.tellOnce(Notice.waiting(ServiceAction.STUCK, new WaitReason.DeploymentLimits()));
+      case PROTECTED ->
+          events.tellOnce(Notice.waiting(ServiceAction.PROTECTED, new WaitReason.Protected()));
       case OVER -> deactivate();
       case CHANGING, PAUSING, CROWDED, HALTED -> {}
     }
   }
 
-  /** Reports why the newest deployment of a daemon cannot replace its older tasks. */
-  void crowded(ServiceDemand demand, Situation situation) {
-    for (String place : demand.daemonPlaces(situation.instances().values())) {
-      Instance instance = Objects.requireNonNull(situation.instances().get(place));
-      List<String> missing = instance.lacks(demand.need());
-      if (!missing.isEmpty()) {
-        events.tellOnce(
-            UNPLACED
-                + "(container-instance %s) is missing an attribute required by your task: %s."
-                    .formatted(place, String.join(", ", missing)));
-        return;
-      }
-    }
-    events.tellOnce(UNPLACED + "There is too little room where it would replace another.");
+  /** Stores a change of the deployment. */
+  void decide(DeploymentMonitor.Decision decision) {
+    events.decide(decision.service(), decision.events().stream().map(Notice::plain).toList());
+  }
+
+  /** Stores the end of a deployment together with the steady state. */
+  void complete(DeploymentMonitor.Decision decision) {
+    Stream<Notice> steady = Stream.of(Notice.of(ServiceAction.STEADY, ""));
+    events.decide(
+        decision.service(),
+        Stream.concat(decision.events().stream().map(Notice::plain), steady).toList());
+  }
+
+  /** Reports that a task with this need has no place. */
+  void unplaced(WaitReason.NoPlace none, Need need) {
+    Notice notice = Notice.unplaced(none);
+    events.tellOnce(
+        Optional.ofNullable(none.closest())
+            .flatMap(closest ->
+                events
+                    .store()
+                    .latest()
+                    .instance(events.service().clusterName(), closest.instance()))
+            .flatMap(instance -> WaitWords.tooLarge(need, instance))
+            .map(notice::withRemark)
+            .orElse(notice));
+  }
+
+  /** As {@link WaitRecords.Recorder#record}. */
+  boolean record(@Nullable WaitReason reason) {
+    Service service = events.service();
+    return WaitRecords.recorder(events.store(), service.clusterName(), Waiting.Kind.SERVICE)
+        .record(service.serviceName(), reason, events.now());
   }
 
   private void deactivate() {

@@ -11,7 +11,6 @@ import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.NetworkConfiguration;
-import dev.ordinal.manager.model.PlacementFailure;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
@@ -20,7 +19,6 @@ import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -33,10 +31,6 @@ import java.util.stream.Stream;
  * number in its deployment and is started once.
  */
 public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
-  /** In the order of the checks; constraints are checked last. */
-  private static final List<String> CHECKS =
-      List.of(
-          "INACTIVE", "AGENT", "ATTRIBUTE", "RESOURCE:CPU", "RESOURCE:MEMORY", "RESOURCE:PORTS");
 
   /** The limit of starts for one service in one pass, so that others get their turn. */
   static final int STARTS_MAX = 500;
@@ -47,22 +41,13 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
   private static final long HOUR_MILLIS = 3_600_000;
 
   /**
-   * The result of a start.
-   *
-   * @param tasks the IDs of those that were started
-   * @param obstacle why others were not; empty: all were
-   * @param details what the closest instance lacks; may be empty
-   */
-  public record Result(List<String> tasks, String obstacle, String details) {}
-
-  /**
    * Starts this copy's share of some tasks, until no instance has room. They get the first numbers
    * that are free in {@code seen}, across all deployments, so schedulers that see the same state
    * start the same tasks.
    *
    * @param others how many of the free numbers belong to other starts of the same decision
    */
-  public Result start(
+  public List<String> start(
       Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
     Service service = managed.service();
     TaskTemplate tasks = template(seen, managed, starts.deployment());
@@ -96,19 +81,18 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
   }
 
   /** Starts one batch after the other, until none of a batch has room or the service changes. */
-  private Result inBatches(
+  private List<String> inBatches(
       Service service, List<String> ids, Function<List<String>, TaskLauncher.Started> start) {
     List<String> started = new ArrayList<>();
-    Result last = new Result(List.of(), "", "");
+
     for (List<String> batch : Lists.partition(ids, BATCH)) {
-      Result result = result(batch.size(), start.apply(batch));
-      started.addAll(result.tasks());
-      last = result.obstacle().isEmpty() ? last : result;
-      if (result.tasks().isEmpty() || !isAsSeen(service)) {
+      List<String> some = start.apply(batch).tasks();
+      started.addAll(some);
+      if (some.isEmpty() || !isAsSeen(service)) {
         break;
       }
     }
-    return new Result(started, last.obstacle(), last.details());
+    return started;
   }
 
   private boolean isAsSeen(Service seen) {
@@ -163,25 +147,5 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
             ServiceDemand.of(service, definition).rules(),
             deployment)
         .with(options);
-  }
-
-  /** Describes the instance that passed the most checks, as ECS does. */
-  private static Result result(int wanted, TaskLauncher.Started started) {
-    if (started.tasks().size() >= wanted) {
-      return new Result(started.tasks(), "", "");
-    }
-    return started.reasons().entrySet().stream()
-        .max(Comparator.comparingInt(each -> rank(each.getValue())))
-        .map(closest ->
-            new Result(
-                started.tasks(),
-                PlacementFailure.sentence(closest.getKey(), closest.getValue()),
-                started.details().getOrDefault(closest.getKey(), "")))
-        .orElse(new Result(started.tasks(), PlacementFailure.NO_INSTANCES, ""));
-  }
-
-  private static int rank(String reason) {
-    int check = CHECKS.indexOf(reason);
-    return check < 0 ? CHECKS.size() : check;
   }
 }

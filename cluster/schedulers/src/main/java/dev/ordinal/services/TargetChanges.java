@@ -5,6 +5,8 @@ import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.services.plan.TargetPlan;
 import dev.ordinal.services.plan.TargetPlan.Candidate;
 import dev.ordinal.services.plan.Traffic;
@@ -21,12 +23,9 @@ record TargetChanges(ServiceEvents events, PortCheck ports) {
    */
   List<Candidate> apply(TargetPlan plan) {
     if (!plan.unknown().isEmpty()) {
-      events.tellOnce(
-          ServiceAction.UNREGISTERED.text()
-              + "%s: a container instance needs the attribute %s, its IP address."
-                  .formatted(
-                      ServiceEvents.named(plan.unknown().stream().map(Task::id).toList()),
-                      Traffic.ADDRESS));
+      String tasks = ServiceEvents.named(plan.unknown().stream().map(Task::id).toList());
+      String why = WaitWords.line(new WaitReason.NoAddress(Traffic.ADDRESS));
+      events.tellOnce(Notice.of(ServiceAction.UNREGISTERED, tasks + ". " + why));
     }
     List<Target> added = new ArrayList<>();
     List<Candidate> refusing = new ArrayList<>();
@@ -45,12 +44,13 @@ record TargetChanges(ServiceEvents events, PortCheck ports) {
   }
 
   private void report(Candidate refusing) {
-    events.tellOnce(
+    String text =
         "(task %s) (port %d) is unhealthy in %s due to (reason It does not answer)."
             .formatted(
                 refusing.target().task(),
                 refusing.target().port(),
-                String.join(" or ", groups(events.seen().revisionOf(refusing.task())).toList())));
+                String.join(" or ", groups(events.seen().revisionOf(refusing.task())).toList()));
+    events.tellOnce(Notice.problem(refusing.task().id(), refusing.task().instanceId(), text));
   }
 
   private void store(TargetPlan plan, List<Target> added) {
@@ -68,7 +68,7 @@ record TargetChanges(ServiceEvents events, PortCheck ports) {
     String cluster = events.service().clusterName();
     String service = events.service().serviceName();
     events.decide(
-        messages,
+        messages.stream().map(Notice::plain).toList(),
         _ -> true,
         draft -> {
           added.forEach(target -> draft.put(cluster, service, target));

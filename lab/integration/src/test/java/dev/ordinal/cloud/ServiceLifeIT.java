@@ -174,11 +174,8 @@ class ServiceLifeIT {
       Service newer = seen.deploying("site:1", new Moment(2));
       String first = seen.deployments().getFirst().id();
       String second = newer.deployments().getFirst().id();
-      assertThat(start(tasks, before, seen, new Starts.OneOnEach(first, instance)).tasks())
-          .hasSize(1);
-      assertThat(start(tasks, before, newer, new Starts.OneOnEach(second, instance)))
-          .returns(List.of(), ServiceTasks.Result::tasks)
-          .returns(true, result -> result.obstacle().contains("DistinctInstance"));
+      assertThat(start(tasks, before, seen, new Starts.OneOnEach(first, instance))).hasSize(1);
+      assertThat(start(tasks, before, newer, new Starts.OneOnEach(second, instance))).isEmpty();
     }
   }
 
@@ -209,7 +206,7 @@ class ServiceLifeIT {
         new TaskLauncher(store, manager.realm(), clock, new Random(seed)), clock);
   }
 
-  private static ServiceTasks.Result start(
+  private static List<String> start(
       ServiceTasks tasks, Catalog seen, Service service, Starts starts) {
     return tasks.start(seen, ManagedService.of(service), starts, 0, Shares.ALL);
   }

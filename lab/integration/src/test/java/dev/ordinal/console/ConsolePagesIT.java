@@ -131,13 +131,13 @@ class ConsolePagesIT {
   @Test
   void theMapSaysWhyADefinitionDoesNotFit() {
     assertThat(visitor.view("fleet?cluster=default&fit=huge").at("/map/groups/0/cards").toString())
-        .contains("Too little free memory: the task needs");
+        .contains("Too little memory is free: the task needs");
     JsonNode fleet = visitor.view("fleet?cluster=default&fit=web");
     String id = fleet.at("/map/groups/0/cards/0/tile/id").asString();
     assertThat(fleet.at("/fit/fitting").asInt()).isEqualTo(1);
     assertThat(
             visitor.view("instance?cluster=default&fit=huge&id=" + id.substring(0, 8)).toString())
-        .contains(id, "Too little free memory");
+        .contains(id, "Too little memory is free");
   }
 
   @Test

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.ServiceDeployment.Cause;
 import dev.ordinal.manager.model.ServiceDeployment.Status;
@@ -189,8 +191,11 @@ record DeploymentCalls(ApiContext site) {
         String event =
             "(service %s) (deployment %s) deployment stopped by user."
                 .formatted(arn.service(), entry.deployment().id());
-        ServiceRecords.put(
-            draft, stopped.with(stopped.service().telling(request.newId(0), now, event)));
+        Service told =
+            stopped
+                .service()
+                .telling(request.newId(0), now, event, EventSubject.of(ServiceAction.OTHER));
+        ServiceRecords.put(draft, stopped.with(told));
       }
       return new Stopped(text);
     });

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A service as the API returns it, with the numbers of its tasks. */
 record DescribedService(
-    @JsonUnwrapped @JsonIgnoreProperties({"deployments", "deploymentConfiguration"})
+    @JsonUnwrapped @JsonIgnoreProperties({"deployments", "deploymentConfiguration", "events"})
         Service service,
     long runningCount,
     long pendingCount,
     List<OfDeployment> deployments,
+    @JsonIgnoreProperties("subject") List<Service.Event> events,
     DeploymentOptions deploymentConfiguration,
     @JsonUnwrapped Capacity capacity,
     List<ServiceRevision.Registry> serviceRegistries,
@@ -94,6 +95,7 @@ record DescribedService(
         counts.count(TaskStatus.RUNNING),
         counts.count(TaskStatus.PENDING),
         service.deployments().stream().map(each -> of(managed, each, counts)).toList(),
+        service.events(),
         DeploymentOptions.of(service.deploymentConfiguration(), managed.settings()),
         Capacity.of(managed.revision()),
         managed.revision().template().serviceRegistries(),

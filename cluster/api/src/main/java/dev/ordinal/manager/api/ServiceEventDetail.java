@@ -1,10 +1,9 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.PlacementFailure;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,9 +50,7 @@ sealed interface ServiceEventDetail {
     List<ServiceEventDetail> details = new ArrayList<>();
     change.transitions().forEach(transition -> details.add(deployment(service, transition)));
     for (Service.Event event : change.newEvents()) {
-      ServiceAction.of(event)
-          .flatMap(action -> action(service, event, action))
-          .ifPresent(details::add);
+      action(service, event).ifPresent(details::add);
     }
     return details;
   }
@@ -69,17 +66,16 @@ sealed interface ServiceEventDetail {
         transition.status().rolloutStateReason());
   }
 
-  private static Optional<OfAction> action(
-      Service service, Service.Event event, ServiceAction action) {
+  private static Optional<OfAction> action(Service service, Service.Event event) {
     return Optional.ofNullable(
-        switch (action) {
+        switch (event.subject().action()) {
           case STEADY -> plain("INFO", "SERVICE_STEADY_STATE", service, event);
           case TASKS_STOPPED -> plain("INFO", "TASKS_STOPPED", service, event);
           case START_IMPAIRED -> plain("WARN", "SERVICE_TASK_START_IMPAIRED", service, event);
           case UNPLACED -> unplaced(service, event);
           case STUCK, UNREGISTERED ->
               plain("ERROR", "SERVICE_TASK_CONFIGURATION_FAILURE", service, event);
-          case PROTECTED -> null;
+          case PROTECTED, OTHER -> null;
         });
   }
 
@@ -89,7 +85,7 @@ sealed interface ServiceEventDetail {
   }
 
   private static OfAction unplaced(Service service, Service.Event event) {
-    PlacementFailure failure = PlacementFailure.of(event);
+    EventSubject failure = event.subject();
     String instances = service.clusterArn().replaceFirst(":cluster/", ":container-instance/");
     return new OfAction(
         "ERROR",

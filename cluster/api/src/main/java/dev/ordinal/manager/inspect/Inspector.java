@@ -8,6 +8,8 @@ import dev.ordinal.manager.diagnosis.ServiceDiagnosis;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the evidence for diagnoses from one state of the store. */
@@ -29,13 +31,19 @@ public record Inspector(Catalog catalog, Moment now) {
               .findFirst()
               .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
       case SERVICE ->
-          new ServiceDiagnosis(
-                  ServiceRecords.find(catalog, found.cluster(), found.name()).orElseThrow(),
+          examine(
+                  catalog.service(found.cluster(), found.name()).orElseThrow(),
                   found.tasks(),
-                  catalog.forPlacement(found.cluster()),
                   evidence)
               .diagnose();
     };
+  }
+
+  ServiceDiagnosis examine(Service service, List<Task> tasks, ClusterEvidence evidence) {
+    List<Task> live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
+    int running = Math.toIntExact(live.stream().filter(Task::isRunning).count());
+    return new ServiceDiagnosis(
+        ServiceRecords.standing(catalog, service, running, live.size() - running), tasks, evidence);
   }
 
   ClusterEvidence evidence(String cluster) {

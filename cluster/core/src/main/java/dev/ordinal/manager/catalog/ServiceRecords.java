@@ -1,9 +1,13 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.Waiting;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +34,23 @@ public final class ServiceRecords {
 
   private static Optional<ServiceDetails> details(Catalog catalog, Service service) {
     return catalog.on(DETAILS.in(service.clusterName()), service.serviceName());
+  }
+
+  /** How a service stands that has so many tasks, without those that are stopping. */
+  public static ServiceStanding standing(
+      Catalog catalog, Service service, int running, int pending) {
+    String cluster = service.clusterName();
+    int desired =
+        service.isDaemon() && service.isActive()
+            ? ServiceDemand.ofAll(service, catalog::definition)
+                .daemonPlaces(catalog.forPlacement(cluster))
+                .size()
+            : service.desiredCount();
+    WaitReason reason =
+        WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, service.serviceName())
+            .map(Waiting::reason)
+            .orElse(null);
+    return new ServiceStanding(joined(catalog, service), reason, desired, running, pending);
   }
 
   /** Whether the store has these details. It does not after a change by release 0.2.0. */

@@ -1,23 +1,23 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Key;
-import java.util.HashMap;
-import java.util.Map;
-import dev.ordinal.manager.model.Moment;
 import com.google.common.collect.Maps;
-import java.util.stream.Stream;
-import dev.ordinal.manager.waiting.Waiting;
-import java.util.Optional;
-import dev.ordinal.manager.model.Cluster;
-import java.util.ArrayList;
-import dev.ordinal.manager.waiting.WaitReason;
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
-import java.util.UUID;
-import java.util.List;
-import java.util.regex.Pattern;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.manager.waiting.Waiting.Kind;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes why items wait. Each reason has its own row, so it conflicts with no launch, and
@@ -33,7 +33,10 @@ public final class WaitRecords {
   private WaitRecords() {}
 
   public static Optional<Waiting> find(Catalog catalog, String cluster, Kind kind, String name) {
-    return catalog.view().get(Keys.on(folder(cluster, kind, name), row(name))).flatMap(row -> read(catalog, row));
+    return catalog
+        .view()
+        .get(Keys.on(folder(cluster, kind, name), row(name)))
+        .flatMap(row -> read(catalog, row));
   }
 
   /** The records of one owner's items. */
@@ -46,14 +49,19 @@ public final class WaitRecords {
   }
 
   private static List<Waiting> on(Catalog catalog, Shelf<Waiting> shelf) {
-    return catalog.view().scan(Keys.all(shelf)).flatMap(row -> read(catalog, row).stream()).toList();
+    return catalog
+        .view()
+        .scan(Keys.all(shelf))
+        .flatMap(row -> read(catalog, row).stream())
+        .toList();
   }
 
   /** A reason only explains, so one that a later release wrote must not stop a scheduler. */
   private static Optional<Waiting> read(Catalog catalog, Row row) {
     try {
       return Optional.ofNullable(catalog.documents().read(row, Waiting.class))
-          .filter(each -> each.reason() != null && each.recordedAt() != null && key(each).equals(row.key()));
+          .filter(each ->
+              each.reason() != null && each.recordedAt() != null && key(each).equals(row.key()));
     } catch (RuntimeException unreadable) {
       return Optional.empty();
     }
@@ -67,7 +75,9 @@ public final class WaitRecords {
   private static boolean isOrphan(Catalog seen, Waiting waiting) {
     return switch (waiting.kind()) {
       case SERVICE -> seen.service(waiting.cluster(), waiting.name()).isEmpty();
-      case WISH -> seen.schedulers().stream().noneMatch(each -> waiting.name().startsWith(each.scheduler() + "/"));
+      case WISH ->
+          seen.schedulers().stream()
+              .noneMatch(each -> waiting.name().startsWith(each.scheduler() + "/"));
       case JOB, DAEMON -> seen.cluster(waiting.cluster()).filter(Cluster::isActive).isEmpty();
     };
   }
@@ -79,17 +89,29 @@ public final class WaitRecords {
 
   /** Writes reasons. It commits only what has changed, so a scheduler calls it in every pass. */
   public record Recorder(ClusterStore store, String cluster, Kind kind) {
-    /** Records why an item waits, or with null that it does not. */
-    public void record(String name, @Nullable WaitReason reason, Moment now) {
-      replace(find(store.latest(), cluster, kind, name).stream().toList(),
+    /**
+     * Records why an item waits, or with null that it does not.
+     *
+     * @return false if the stored numbers are outdated, so that a later call has to write them
+     */
+    public boolean record(String name, @Nullable WaitReason reason, Moment now) {
+      replace(
+          find(store.latest(), cluster, kind, name).stream().toList(),
           reason == null ? List.of() : List.of(new Waiting(cluster, kind, name, now, reason)));
+      return find(store.latest(), cluster, kind, name)
+          .map(Waiting::reason)
+          .equals(Optional.ofNullable(reason));
     }
 
     /** Replaces the records of an owner by the first {@link #SET_MAX} of {@code byName}. */
     public void recordAll(String owner, Map<String, ? extends WaitReason> byName, Moment now) {
-      replace(of(store.latest(), cluster, kind, owner),
-          byName.entrySet().stream().limit(SET_MAX)
-              .map(each -> new Waiting(cluster, kind, owner + "/" + each.getKey(), now, each.getValue())).toList());
+      replace(
+          of(store.latest(), cluster, kind, owner),
+          byName.entrySet().stream()
+              .limit(SET_MAX)
+              .map(each ->
+                  new Waiting(cluster, kind, owner + "/" + each.getKey(), now, each.getValue()))
+              .toList());
     }
 
     private void replace(List<Waiting> stored, List<Waiting> wanted) {
@@ -104,7 +126,8 @@ public final class WaitRecords {
       if (!changed.isEmpty() || !ended.isEmpty()) {
         store.update(draft -> {
           ended.keySet().forEach(name -> draft.delete(folder(cluster, kind, name), row(name)));
-          changed.forEach(each -> draft.put(folder(cluster, kind, each.name()), row(each.name()), each));
+          changed.forEach(
+              each -> draft.put(folder(cluster, kind, each.name()), row(each.name()), each));
         });
       }
     }
@@ -126,6 +149,8 @@ public final class WaitRecords {
 
   /** The name of a wish is any text, so the key may have its hash. */
   private static String part(String name) {
-    return PLAIN.matcher(name).matches() ? name : "#" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    return PLAIN.matcher(name).matches()
+        ? name
+        : "#" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
   }
 }

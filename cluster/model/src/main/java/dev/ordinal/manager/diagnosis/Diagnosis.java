@@ -1,5 +1,9 @@
 package dev.ordinal.manager.diagnosis;
 
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.scheduler.chain.Obstacle;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -62,12 +66,47 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
     }
   }
 
+  /** The diagnosis of something that waits. */
+  public static Diagnosis of(WaitReason reason) {
+    Cause cause =
+        switch (reason) {
+          case WaitReason.NoPlace none -> cause(none);
+          case WaitReason.Behind _, WaitReason.Stopping _ -> Cause.NO_ROOM;
+          case WaitReason.Failing _ -> Cause.CRASHED;
+          case WaitReason.Invalid _ -> Cause.CANNOT_START;
+          case WaitReason.DeploymentLimits _, WaitReason.Protected _, WaitReason.NoAddress _ ->
+              Cause.BLOCKED;
+        };
+    return new Diagnosis(cause, WaitWords.sentences(reason), null);
+  }
+
+  private static Cause cause(WaitReason.NoPlace none) {
+    if (none.declined() > 0) {
+      return Cause.CONSTRAINTS;
+    } else if (none.reserved() > 0) {
+      return Cause.NO_ROOM;
+    }
+    return none.rejections().stream()
+        .map(each -> cause(each.obstacle()))
+        .min(Comparator.naturalOrder())
+        .orElse(Cause.NO_INSTANCES);
+  }
+
+  private static Cause cause(Obstacle obstacle) {
+    return switch (obstacle) {
+      case CPU, MEMORY, PORTS, GPU -> Cause.NO_ROOM;
+      case ATTRIBUTE, MEMBER_OF, DISTINCT_INSTANCE -> Cause.CONSTRAINTS;
+      case INACTIVE -> Cause.NO_INSTANCES;
+      case AGENT -> Cause.LOST_AGENT;
+    };
+  }
+
   static Diagnosis of(Cause cause, String... sentences) {
     return new Diagnosis(cause, List.of(sentences), null);
   }
 
   /** Adds the sentences of a less important finding, and its output if there is none yet. */
-  Diagnosis and(Diagnosis other) {
+  public Diagnosis and(Diagnosis other) {
     return new Diagnosis(
         cause,
         Stream.concat(sentences.stream(), other.sentences.stream()).toList(),
@@ -75,7 +114,7 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
   }
 
   /** The same, introduced by {@code sentence}. */
-  Diagnosis after(String sentence) {
+  public Diagnosis after(String sentence) {
     return of(cause, sentence).and(this);
   }
 }

@@ -10,18 +10,12 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Explains the state of a service: every problem that it has now, the most important first. */
@@ -35,7 +29,7 @@ public final class ServiceDiagnosis {
   private final ManagedService managed;
   private final Service service;
   private final List<Task> tasks;
-  private final List<Instance> instances;
+  private final ServiceStanding standing;
   private final ClusterEvidence cluster;
   private final List<Task> live;
 
@@ -48,42 +42,24 @@ public final class ServiceDiagnosis {
    * Prepares a diagnosis.
    *
    * @param tasks of the service, including stopped ones
-   * @param instances all registered ones of its cluster
    */
-  public ServiceDiagnosis(
-      ManagedService managed, List<Task> tasks, List<Instance> instances, ClusterEvidence cluster) {
-    this.managed = managed;
+  public ServiceDiagnosis(ServiceStanding standing, List<Task> tasks, ClusterEvidence cluster) {
+    this.managed = standing.managed();
     this.service = managed.service();
     this.tasks = List.copyOf(tasks);
-    this.instances = List.copyOf(instances);
+    this.standing = standing;
     this.cluster = cluster;
     this.live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
     this.current = live.stream().filter(service::isOfNewest).toList();
-    this.desired =
-        service.isDaemon() && service.isActive()
-            ? demand().daemonPlaces(instances).size()
-            : service.desiredCount();
+    this.desired = standing.desired();
   }
 
-  private ServiceDemand demand() {
-    return ServiceDemand.ofAll(service, cluster.definitions());
-  }
-
-  /** For a daemon, the number of instances that should run it. */
-  public int desired() {
-    return desired;
-  }
-
-  public long running() {
-    return live.stream().filter(Task::isRunning).count();
-  }
-
-  public long pending() {
-    return live.size() - running();
+  public ServiceStanding standing() {
+    return standing;
   }
 
   public Diagnosis diagnose() {
-    if (!service.isActive()) {
+    if (standing.state() == ServiceStanding.State.DRAINING) {
       long left = tasks.stream().filter(task -> !task.progress().isStopped()).count();
       return Diagnosis.of(
           Cause.DELETED,
@@ -106,7 +82,7 @@ public final class ServiceDiagnosis {
 
   private String summary() {
     long primary = current.stream().filter(Task::isRunning).count();
-    long older = running() - primary;
+    long older = standing.running() - primary;
     return "Service %s runs %d of %s of %s%s."
         .formatted(
             service.serviceName(),
@@ -170,38 +146,28 @@ public final class ServiceDiagnosis {
   }
 
   private Optional<Diagnosis> unplaced() {
-    boolean runsNowhere = service.isDaemon() && desired == 0;
-    // During a deployment, older tasks may hold room that they are about to give up.
-    boolean mayMakeRoom =
-        live.size() > current.size() && standing(EnumSet.of(ServiceAction.UNPLACED)).isEmpty();
-    if ((current.size() >= desired && !runsNowhere) || mayMakeRoom || managed.isHalted()) {
-      return Optional.empty();
-    }
-    ServiceDemand demand = demand();
-    TaskDefinition definition = cluster.definitions().apply(service.taskDefinition()).orElseThrow();
-    if (!service.isDaemon() || runsNowhere) {
-      return new PlacementDiagnosis(service, definition, demand).on(instances);
-    }
-    Set<String> missing = new TreeSet<>(demand.daemonPlaces(instances));
-    current.forEach(task -> missing.remove(task.instanceId()));
-    List<Instance> places = instances.stream().filter(each -> missing.contains(each.id())).toList();
-    return places.isEmpty()
-        ? Optional.empty()
-        : new PlacementDiagnosis(service, definition, demand).on(places);
+    return Optional.ofNullable(standing.waitReason())
+        .filter(WaitReason.NoPlace.class::isInstance)
+        .map(Diagnosis::of);
   }
 
   /** The last failure of the primary deployment, unless a later task has proved stable. */
   private Optional<Diagnosis> failing() {
     List<Task> failures = failures(managed.revision().id()).toList();
-    List<Task> stable = current.stream().filter(this::isStable).toList();
+
+    boolean isCrashing = standing.state() == ServiceStanding.State.CRASHING;
     return failures.stream()
         .findFirst()
-        .filter(_ -> stable.size() < desired)
-        .filter(last ->
-            stable.stream().allMatch(task -> task.createdAt().millis() < last.stoppedMillis()))
+        .filter(last -> isCrashing || !hasRecovered(last))
         .map(last ->
             failure(last)
                 .after("%s of this deployment failed.".formatted(count(failures.size(), "task"))));
+  }
+
+  private boolean hasRecovered(Task failed) {
+    List<Task> stable = current.stream().filter(this::isStable).toList();
+    return stable.size() >= desired
+        || stable.stream().anyMatch(task -> task.createdAt().millis() >= failed.stoppedMillis());
   }
 
   private Diagnosis failure(Task task) {
@@ -237,29 +203,21 @@ public final class ServiceDiagnosis {
         .findFirst();
   }
 
+  /** Any other reason to wait. A failed task says more than that, so it comes first. */
   private Optional<Diagnosis> blocked() {
-    return standing(
-            EnumSet.of(ServiceAction.STUCK, ServiceAction.PROTECTED, ServiceAction.UNREGISTERED))
-        .map(event ->
-            Diagnosis.of(Cause.BLOCKED, "The scheduler " + ServiceAction.withoutService(event)));
-  }
-
-  /** The newest such event since the service was last steady or changed. */
-  private Optional<Service.Event> standing(Set<ServiceAction> actions) {
-    return service
-        .eventsSinceSteady()
-        .filter(event -> ServiceAction.of(event).filter(actions::contains).isPresent())
-        .findFirst();
+    return Optional.ofNullable(standing.waitReason())
+        .filter(reason -> !(reason instanceof WaitReason.NoPlace))
+        .map(Diagnosis::of);
   }
 
   private Diagnosis well() {
-    if (managed.latest().isInProgress()) {
+    if (standing.state() == ServiceStanding.State.DEPLOYING) {
       return Diagnosis.of(
           Cause.DEPLOYING,
           "Its deployment began %s ago, and completes when the new tasks are healthy."
               .formatted(between(managed.latest().since(), cluster.now())),
           "Nothing is wrong so far.");
-    } else if (running() != desired || pending() > 0) {
+    } else if (standing.running() != desired || standing.pending() > 0) {
       return Diagnosis.of(
           Cause.SCALING, "Tasks are starting or stopping. Nothing is wrong so far.");
     }

@@ -62,7 +62,7 @@ public record ManagedService(Service service, ServiceDetails details) {
     }
     long replaced = index == 0 ? Long.MAX_VALUE : all.get(index - 1).createdAt().millis();
     return service.events().reversed().stream()
-        .filter(event -> event.message().endsWith(Service.STEADY))
+        .filter(Service.Event::isSteadyState)
         .map(Service.Event::createdAt)
         .filter(at -> at.millis() >= deployment.createdAt().millis() && at.millis() < replaced)
         .findFirst();

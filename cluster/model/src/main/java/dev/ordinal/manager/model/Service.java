@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -93,7 +94,21 @@ public record Service(
   }
 
   /** A message about what a scheduler did or could not do. */
-  public record Event(String id, Moment createdAt, String message) {}
+  public record Event(String id, Moment createdAt, String message, @Internal EventSubject subject) {
+    @Internal
+    public Event {
+      subject = subject == null ? LegacyEvents.subject(message) : subject;
+    }
+
+    /** An event in the form of release 0.3.0. */
+    public Event(String id, Moment createdAt, String message) {
+      this(id, createdAt, message, LegacyEvents.subject(message));
+    }
+
+    boolean isSteadyState() {
+      return subject.action() == ServiceAction.STEADY;
+    }
+  }
 
   /** A load balancer and the container that gets its requests. */
   public record LoadBalancer(
@@ -195,8 +210,7 @@ public record Service(
   public Stream<Event> eventsSinceSteady() {
     long changed = deployments.getFirst().updatedAt().millis();
     return events.stream()
-        .takeWhile(
-            event -> event.createdAt().millis() >= changed && !event.message().endsWith(STEADY));
+        .takeWhile(event -> event.createdAt().millis() >= changed && !event.isSteadyState());
   }
 
   /** Returns a desired count, or throws {@link EcsException} if no service may have it. */
@@ -217,6 +231,12 @@ public record Service(
    * not changed since.
    */
   public Service telling(String id, Moment now, String message) {
+    return telling(id, now, message, LegacyEvents.subject(message));
+  }
+
+  /** The same with a known subject. */
+  @Internal
+  public Service telling(String id, Moment now, String message, EventSubject subject) {
     Moment asked = deployments.getFirst().updatedAt();
     if (lastEvent().equals(message) && events.getFirst().createdAt().millis() >= asked.millis()) {
       return this;
@@ -224,7 +244,7 @@ public record Service(
     // Clocks differ, but an event must not seem older than the change that caused it.
     Moment told = now.millis() < asked.millis() ? asked : now;
     List<Event> all = new ArrayList<>();
-    all.add(new Event(id, told, message));
+    all.add(new Event(id, told, message, subject));
     all.addAll(events);
     List<Event> kept = all.stream().limit(EVENTS_MAX).toList();
     return with(status, desiredCount, taskDefinition, deployments, kept);

@@ -1,13 +1,8 @@
 package dev.ordinal.manager.model;
 
-import dev.ordinal.manager.model.Service.Event;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-
 /**
  * The messages of a service scheduler that programs react to. They have the wording of ECS, which
- * tools search for. Stored events have only their text, so the text also identifies the action.
+ * tools search for.
  */
 public enum ServiceAction {
   STEADY(Service.STEADY),
@@ -21,9 +16,9 @@ public enum ServiceAction {
           + " configuration. Update the minimumHealthyPercent or maximumPercent value and try"
           + " again."),
   PROTECTED("was unable to scale in due to (reason tasks under protection)."),
-  UNREGISTERED("was unable to register ");
-
-  private static final Pattern SERVICE = Pattern.compile("^\\(service [^)]*\\) ");
+  UNREGISTERED("was unable to register "),
+  /** Any other message. */
+  OTHER("");
 
   private final String text;
 
@@ -34,16 +29,5 @@ public enum ServiceAction {
   /** How its message begins, after the name of the service. */
   public String text() {
     return text;
-  }
-
-  /** The action that an event reports; empty for any other message. */
-  public static Optional<ServiceAction> of(Event event) {
-    String what = withoutService(event);
-    return Stream.of(values()).filter(action -> what.startsWith(action.text)).findFirst();
-  }
-
-  /** The message without its leading {@code (service NAME)}. */
-  public static String withoutService(Event event) {
-    return SERVICE.matcher(event.message()).replaceFirst("");
   }
 }

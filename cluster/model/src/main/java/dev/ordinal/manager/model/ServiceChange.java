@@ -45,9 +45,12 @@ public record ServiceChange(@Nullable ManagedService before, ManagedService afte
 
   /** The events that were added, the oldest first. */
   public List<Service.Event> newEvents() {
-    List<Service.Event> known = before == null ? List.of() : before.service().events();
+    List<String> known =
+        before == null
+            ? List.of()
+            : before.service().events().stream().map(Service.Event::id).toList();
     return after.service().events().stream()
-        .takeWhile(event -> !known.contains(event))
+        .takeWhile(event -> !known.contains(event.id()))
         .toList()
         .reversed();
   }

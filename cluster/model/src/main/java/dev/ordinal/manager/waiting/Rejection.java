@@ -1,17 +1,18 @@
 package dev.ordinal.manager.waiting;
 
+import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.scheduler.chain.Rules;
-import java.util.stream.Stream;
-import java.util.Optional;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
-import dev.ordinal.scheduler.chain.Free;
-import dev.ordinal.scheduler.query.InstanceQuery;
 import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
 /**
  * The instances that have the same obstacle for a task. Amounts are CPU units, MiB, or thousandths
  * of a GPU, and 0 for other obstacles.
@@ -20,7 +21,8 @@ import java.util.function.ToLongFunction;
  * @param freeMax the most that one of them can give to such a task
  * @param names the first few of the missing attributes, taken ports or failed constraints
  */
-public record Rejection(Obstacle obstacle, int instances, long needed, long freeMax, List<String> names) {
+public record Rejection(
+    Obstacle obstacle, int instances, long needed, long freeMax, List<String> names) {
   private static final int NAMES_MAX = 5;
 
   public Rejection {
@@ -39,7 +41,8 @@ public record Rejection(Obstacle obstacle, int instances, long needed, long free
       case CPU -> shortage(obstacle, those, need.cpu(), Free::cpu);
       case MEMORY -> shortage(obstacle, those, need.memory(), Free::memory);
       case GPU -> shortage(obstacle, those, 1000L * need.gpus(), free -> 1000L * free.gpus());
-      case ATTRIBUTE -> naming(obstacle, those, those.stream().flatMap(each -> each.lacks(need).stream()));
+      case ATTRIBUTE ->
+          naming(obstacle, those, those.stream().flatMap(each -> each.lacks(need).stream()));
       case PORTS -> naming(obstacle, those, takenPorts(those, need));
       case MEMBER_OF -> naming(obstacle, those, failedQueries(those, rules));
       case INACTIVE, AGENT, DISTINCT_INSTANCE -> naming(obstacle, those, Stream.empty());
@@ -47,7 +50,7 @@ public record Rejection(Obstacle obstacle, int instances, long needed, long free
   }
 
   /** Placement checks room first, but more room would not help where a constraint fails. */
-  static Obstacle decisive(Obstacle first, Instance instance, Rules rules) {
+  public static Obstacle decisive(Obstacle first, Instance instance, Rules rules) {
     for (InstanceQuery query : rules.queries()) {
       if (!query.matches(instance)) {
         return Obstacle.MEMBER_OF;
@@ -56,7 +59,8 @@ public record Rejection(Obstacle obstacle, int instances, long needed, long free
     return first;
   }
 
-  private static Rejection shortage(Obstacle obstacle, List<Instance> those, long needed, ToLongFunction<Free> free) {
+  private static Rejection shortage(
+      Obstacle obstacle, List<Instance> those, long needed, ToLongFunction<Free> free) {
     long most = those.stream().map(Instance::free).mapToLong(free).reduce(0, Math::max);
     return new Rejection(obstacle, those.size(), needed, most, List.of());
   }
@@ -72,7 +76,9 @@ public record Rejection(Obstacle obstacle, int instances, long needed, long free
   }
 
   private static Stream<String> failedQueries(List<Instance> those, Rules rules) {
-    return rules.queries().stream().filter(query -> !those.stream().allMatch(query::matches)).map(String::valueOf);
+    return rules.queries().stream()
+        .filter(query -> !those.stream().allMatch(query::matches))
+        .map(String::valueOf);
   }
 
   Rejection withoutCounts() {

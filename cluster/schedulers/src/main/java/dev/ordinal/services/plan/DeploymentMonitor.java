@@ -2,7 +2,6 @@ package dev.ordinal.services.plan;
 
 import dev.ordinal.manager.model.CircuitBreaker;
 import dev.ordinal.manager.model.ManagedService;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.ServiceDeployment.Cause;
 import dev.ordinal.manager.model.ServiceDeployment.Failures;
@@ -138,8 +137,6 @@ public record DeploymentMonitor(
     return Optional.of(
         new Decision(
             service.completed(health.now()).with(service.service().needing(plan.needed())),
-            List.of(
-                "(deployment %s) deployment completed.".formatted(service.revision().id()),
-                Service.STEADY)));
+            List.of("(deployment %s) deployment completed.".formatted(service.revision().id()))));
   }
 }

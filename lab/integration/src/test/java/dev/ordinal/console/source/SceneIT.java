@@ -1,5 +1,12 @@
 package dev.ordinal.console.source;
 
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.kit.Shares;
+import java.time.Duration;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.services.ServiceReconciler;
+import dev.ordinal.manager.inspect.Inspector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -176,7 +183,7 @@ class SceneIT {
     ServiceViews.Line blog = scene.services(CLUSTER).getFirst();
 
     assertThat(blog.running()).isEqualTo(blog.desired());
-    assertThat(blog.state()).isEqualTo(ServiceViews.State.DEPLOYING);
+    assertThat(blog.state()).isEqualTo(ServiceStanding.State.DEPLOYING);
     assertThat(
             ServiceViews.detail(scene.catalog(), CLUSTER, blog, scene.tasks(CLUSTER)).deployments())
         .extracting(ServiceViews.Rollout::tasks)
@@ -184,84 +191,36 @@ class SceneIT {
   }
 
   @Test
-  void aNewServiceThatFindsNoPlaceLacksTasks() {
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEGRADED);
-    assertThat(present().services(CLUSTER).getLast().state())
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-  }
+void aBlockedUpdateHasTheSameWordsInItsPageItsEventAndItsDiagnosis() {
+launch("blog", 9);
+live.forEach(task -> report(task, "RUNNING"));
+ecs.call("RegisterTaskDefinition", "{'family': 'big', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 9999}]}");
+ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'big'}");
 
-  @ParameterizedTest
-  @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateIsBlockedUntilAStartLetsItStopATask(ServiceAction obstacle) {
-    updateBlog();
+ServiceViews.Detail blocked = blog(reconcileBlog());
+long then = present().catalog().order();
 
-    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    launch("blog", 1);
-    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.DEPLOYING);
-    report(live.getLast(), "RUNNING");
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
-  }
+assertThat(blocked.service().state()).isEqualTo(ServiceStanding.State.BLOCKED);
+assertThat(blocked.waiting().getLast()).startsWith("On 2 instances, too little memory is free");
+assertThat(blocked.events().getFirst().message()).contains(blocked.waiting());
+assertThat(new Inspector(present().catalog(), new Moment(0)).diagnose(CLUSTER, "blog").sentences()).containsAll(blocked.waiting());
+assertThat(ecs.call("DescribeServices", "{'services': ['blog']}").at("/services/0/events/0").propertyNames()).containsExactly("id", "createdAt", "message");
+assertThat(reconcileBlog().catalog().order()).as("a second pass writes nothing").isEqualTo(then);
 
-  @ParameterizedTest
-  @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateStaysBlockedAfterAStartThatOnlyFillsAGap(ServiceAction obstacle) {
-    updateBlog();
-    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    report(live.getFirst(), "STOPPED");
-    launch("blog", 1);
-    report(live.getLast(), "RUNNING");
+ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
 
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.BLOCKED);
-  }
+assertThat(blog(reconcileBlog()).waiting()).isEmpty();
+assertThat(blog(mirror.at(OptionalLong.of(then)))).isEqualTo(blocked);
+}
 
-  @Test
-  void anUpdateThatHasFoundRoomForAllTasksIsNotBlockedAfterAStop() {
-    updateBlog();
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    launch("blog", 9);
-    live.subList(9, 18).forEach(task -> report(task, "RUNNING"));
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
+private Scene reconcileBlog() {
+ServiceScheduler.Pace pace = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
+try (ServiceReconciler services = new ServiceReconciler(new TaskLauncher(mirror.store(), manager.realm()), pace)) {
+var _ = services.reconcile(mirror.store().current(), new Touched.Name(CLUSTER, "blog"), Shares.ALL); }
+return present(); }
 
-    report(live.getFirst(), "STOPPED");
-
-    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-  }
-
-  @Test
-  void anUpdateThatFitsOnlyOnceIsBlockedWhenTheReplacedTaskHasStopped() {
-    updateBlog();
-    launch("blog", 1);
-    report(live.getLast(), "RUNNING");
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEPLOYING);
-    ecs.call("StopTask", "{'task': '%s'}".formatted(live.getFirst()));
-    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-
-    report(live.getFirst(), "STOPPED");
-
-    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.BLOCKED);
-  }
-
-  private void updateBlog() {
-    launch("blog", 9);
-    live.forEach(task -> report(task, "RUNNING"));
-    ecs.call("UpdateService", "{'service': 'blog', 'forceNewDeployment': true}");
-  }
-
-  /** Adds an event to the service "blog", and returns its state. */
-  private ServiceViews.State stateAfter(String event) {
-    Service blog = present().catalog().service(CLUSTER, "blog").orElseThrow();
-    Moment time = blog.deployments().getFirst().updatedAt();
-    Service told = blog.telling(event, time, "(service blog) " + event);
-    mirror.store().update(draft -> draft.put(CLUSTER, told));
-    return stateOfBlog();
-  }
-
-  private ServiceViews.State stateOfBlog() {
-    return present().services(CLUSTER).getFirst().state();
-  }
+private static ServiceViews.Detail blog(Scene scene) {
+return ServiceViews.detail(scene.catalog(), CLUSTER, scene.services(CLUSTER).getFirst(), scene.tasks(CLUSTER)); }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -278,7 +237,7 @@ class SceneIT {
     var _ = client.commit(Transaction.blind().put(details, failing).build()).orThrow();
 
     assertThat(present().services(CLUSTER).getFirst().state())
-        .isEqualTo(ServiceViews.State.CRASHING);
+        .isEqualTo(ServiceStanding.State.CRASHING);
   }
 
   @Test

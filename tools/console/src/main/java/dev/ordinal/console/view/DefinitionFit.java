@@ -3,17 +3,17 @@ package dev.ordinal.console.view;
 import com.google.common.base.Suppliers;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.waiting.Rejection;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 public final class DefinitionFit {
   private final Catalog catalog;
   private final String cluster;
-  private final TaskDefinition definition;
   private final Need need;
   private final Rules rules;
   private final Supplier<Survey> survey = Suppliers.memoize(this::survey);
@@ -41,7 +40,6 @@ public final class DefinitionFit {
   private DefinitionFit(Catalog catalog, String cluster, TaskDefinition definition) {
     this.catalog = catalog;
     this.cluster = cluster;
-    this.definition = definition;
     this.need = Needs.of(definition);
     this.rules = PlacementRules.of("family:" + definition.family(), definition);
   }
@@ -69,7 +67,12 @@ public final class DefinitionFit {
       if (obstacle == null) {
         found.fitting().add(instance.id());
       } else {
-        found.counts().merge(inWords(obstacle), 1, Integer::sum);
+        found
+            .counts()
+            .merge(
+                capitalized(WaitWords.label(Rejection.decisive(obstacle, instance, rules))),
+                1,
+                Integer::sum);
       }
     }
     return found;
@@ -78,23 +81,12 @@ public final class DefinitionFit {
   /** Why the task does not fit on an instance of the cluster; empty if it does. */
   Optional<String> explain(String instance) {
     InstanceState state = catalog.instanceState(cluster, instance).orElseThrow();
-    String detail =
-        PlacementExplanation.on(List.of(state), definition, List.of()).details().get(instance);
-    return Optional.ofNullable(Planner.obstacle(state.forPlacement(), need, rules))
-        .map(obstacle -> inWords(obstacle) + (detail == null ? "" : ": " + detail));
+    String remark = WaitWords.tooLarge(need, state.instance()).map(" (%s)"::formatted).orElse("");
+    return Rejection.of(state.forPlacement(), need, rules)
+        .map(rejection -> capitalized(WaitWords.clause(rejection)) + remark);
   }
 
-  private static String inWords(Obstacle obstacle) {
-    return switch (obstacle) {
-      case CPU -> "Too little free CPU";
-      case MEMORY -> "Too little free memory";
-      case GPU -> "Too few free GPUs";
-      case PORTS -> "A port is in use";
-      case ATTRIBUTE -> "An attribute is missing";
-      case AGENT -> "The agent is disconnected";
-      case INACTIVE -> "The instance is draining";
-      case MEMBER_OF -> "A placement constraint excludes it";
-      case DISTINCT_INSTANCE -> "Another task of the group runs there";
-    };
+  private static String capitalized(String words) {
+    return Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
 }

@@ -7,12 +7,15 @@ import com.google.common.collect.Multisets;
 import dev.ordinal.console.view.Comparison.Fact;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.manager.waiting.Waiting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,29 +35,12 @@ public final class ServiceViews {
 
   private ServiceViews() {}
 
-  /** How a service stands. */
-  public enum State {
-    STEADY,
-    /** A deployment is in progress. */
-    DEPLOYING,
-    /** Its deployment finds no place for new tasks, or its limits allow none to be replaced. */
-    BLOCKED,
-    /** It has fewer running tasks than it should. */
-    DEGRADED,
-    /** The tasks of its deployment keep failing. */
-    CRASHING,
-    /** Its deployment has failed, and was not rolled back. */
-    FAILED,
-    /** It was deleted, and its tasks are stopping. */
-    DRAINING
-  }
-
   /** A service in a list. Tasks that are stopping do not count. */
   public record Line(
       String name,
       String definition,
       boolean daemon,
-      State state,
+      ServiceStanding.State state,
       int desired,
       int running,
       int pending,
@@ -71,13 +57,14 @@ public final class ServiceViews {
       int unhealthy,
       Moment createdAt) {}
 
-  /** A service with its deployments, the primary one first, and its latest events. */
+  /** A service with its deployments, the primary one first, its latest events, and why it waits. */
   public record Detail(
       Line service,
       String group,
       Service.DeploymentConfiguration limits,
       List<Rollout> deployments,
-      List<Service.Event> events) {}
+      List<Service.Event> events,
+      List<String> waiting) {}
 
   /** All services that were not deleted, by name. */
   public static List<Line> lines(Catalog catalog, String cluster, TaskIndex index) {
@@ -105,7 +92,10 @@ public final class ServiceViews {
         service.group(),
         service.deploymentConfiguration(),
         service.deployments().stream().map(each -> rollout(managed, each, line, tasks)).toList(),
-        service.events().stream().limit(EVENTS_MAX).toList());
+        service.events().stream().limit(EVENTS_MAX).toList(),
+        WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, line.name())
+            .map(found -> WaitWords.sentences(found.reason()))
+            .orElse(List.of()));
   }
 
   /** The difference between the services of two moments. */
@@ -115,7 +105,8 @@ public final class ServiceViews {
 
   private static Rollout rollout(
       ManagedService managed, Deployment deployment, Line line, Multiset<TaskEntry.Kind> all) {
-    Multiset<TaskEntry.Kind> tasks = ServiceProgress.tasksOf(deployment, all);
+    Multiset<TaskEntry.Kind> tasks =
+        Multisets.filter(all, kind -> kind.deployment().equals(deployment.id()));
     boolean isPrimary = deployment.status() == Deployment.Status.PRIMARY;
     return new Rollout(
         deployment.id(),
@@ -129,28 +120,26 @@ public final class ServiceViews {
   }
 
   private static Line line(Catalog catalog, Service service, Multiset<TaskEntry.Kind> tasks) {
-    ServiceProgress progress =
-        new ServiceProgress(
-            ServiceRecords.joined(catalog, service), desired(catalog, service), tasks);
+    ServiceStanding standing =
+        ServiceRecords.standing(
+            catalog,
+            service,
+            count(tasks, TaskLine.State.RUNNING),
+            count(tasks, TaskLine.State.PENDING));
     return new Line(
         service.serviceName(),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
-        progress.state(),
-        progress.desired(),
-        progress.count(TaskLine.State.RUNNING),
-        progress.count(TaskLine.State.PENDING),
+        standing.state(),
+        standing.desired(),
+        standing.running(),
+        standing.pending(),
         service.deployments().isEmpty()
             ? service.createdAt()
             : service.deployments().getFirst().createdAt());
   }
 
-  private static int desired(Catalog catalog, Service service) {
-    if (!service.isDaemon() || !service.isActive()) {
-      return service.desiredCount();
-    }
-    return ServiceDemand.ofAll(service, catalog::definition)
-        .daemonPlaces(catalog.forPlacement(service.clusterName()))
-        .size();
+  private static int count(Multiset<TaskEntry.Kind> tasks, TaskLine.State state) {
+    return Multisets.filter(tasks, kind -> kind.state() == state).size();
   }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.StoreSpace;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.Moment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -106,7 +107,7 @@ class ViewsTest {
   @Test
   void eachTroubleOfAClusterIsNamed() {
     List<ServiceViews.Line> services =
-        Stream.of(ServiceViews.State.values())
+        Stream.of(ServiceStanding.State.values())
             .map(state -> new ServiceViews.Line("s", "s:1", false, state, 2, 1, 0, new Moment(0)))
             .toList();
     Tile.Use none = new Tile.Use(0, 0);
