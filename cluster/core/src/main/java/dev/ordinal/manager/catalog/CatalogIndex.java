@@ -5,8 +5,6 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
-import dev.ordinal.client.OrderId;
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import java.util.List;
 import java.util.Optional;
@@ -54,23 +52,6 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     return new IndexedCatalog(isNewer ? heard : now.view(), documents, now.clusters());
   }
 
-  /** Derives the state at {@code order} from {@code near}, unless that has another history. */
-  CatalogMove move(OrdinalClient client, Catalog near, OrderId order) {
-    Catalog now = catalog();
-    if (!(near instanceof IndexedCatalog from)
-        || !near.view().history().equals(now.view().history())) {
-      return new CatalogMove(move(client, now, order).catalog(), Touched.all(order.value()));
-    }
-    PastView past = PastView.read(client, from.view(), order);
-    IndexUpdate update = update(from, past);
-    return new CatalogMove(new IndexedCatalog(past, documents, update.finish()), update.touched());
-  }
-
-  /** The state of {@code past}, which was derived from the view of {@code from}. */
-  IndexedCatalog move(IndexedCatalog from, PastView past) {
-    return new IndexedCatalog(past, documents, update(from, past).finish());
-  }
-
   /** What the last event changed. */
   Touched touched() {
     return known.touched();
@@ -112,12 +93,6 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
           change.key(), content == null ? null : new Row(change.key(), content, view.order()));
     }
     return new Known(view, update.finish(), update.touched());
-  }
-
-  private IndexUpdate update(IndexedCatalog from, PastView past) {
-    IndexUpdate update = update(from.indexes(), from.view()::get, past);
-    past.changedKeys().forEach(key -> update.changed(key, past.get(key).orElse(null)));
-    return update;
   }
 
   private IndexUpdate update(

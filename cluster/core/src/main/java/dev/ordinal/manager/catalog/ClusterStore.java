@@ -4,7 +4,6 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
-import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Mirror;
@@ -14,11 +13,13 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
@@ -32,7 +33,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,9 +51,6 @@ public final class ClusterStore implements AutoCloseable {
 
   /** Longer than a mirror needs to leave a silent replica: 15 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
-
-  /** Each read takes up to the client's read timeout, 10 s by default. */
-  private static final int START_READS_MAX = 6;
 
   private final OrdinalClient client;
   private final Mirror mirror;
@@ -130,18 +127,11 @@ public final class ClusterStore implements AutoCloseable {
   public static ClusterStore connectScheduler(List<String> addresses, String name) {
     ClusterStore store = connect(addresses, name, ClusterStore::currentAtStart);
     store.preferLeader();
-    // The store checks rights before guards, and these guards never hold together.
-    Key key = Keys.SCHEDULERS.key("any");
-    Transaction never =
-        Transaction.blind()
-            .require(Guard.exists(key))
-            .require(Guard.absent(key))
-            .delete(key)
-            .build();
-    if (store.client.commit(never) instanceof Outcome.Invalid(String why)) {
-      store.close();
-      throw StoreErrors.refused(why);
-    }
+    StartupChecks.whyNotWritable(store.client)
+        .ifPresent(why -> {
+          store.close();
+          throw StoreErrors.refused(why);
+        });
     return store;
   }
 
@@ -159,22 +149,7 @@ public final class ClusterStore implements AutoCloseable {
    * machine or store is no reason to exit.
    */
   public Catalog currentAtStart() {
-    for (int reads = 1; ; reads++) {
-      CompletableFuture<Mirror.View> view = mirror.awaitCurrent();
-      try {
-        return heard(view);
-      } catch (EcsException failure) {
-        if (reads == START_READS_MAX || !isTimeout(view.exceptionNow())) {
-          throw failure;
-        }
-      }
-    }
-  }
-
-  private static boolean isTimeout(Throwable failure) {
-    return failure instanceof TimeoutException
-        || (failure instanceof OrdinalException known
-            && known.kind() == OrdinalException.Kind.TIMED_OUT);
+    return StartupChecks.firstRead(mirror, this::heard);
   }
 
   /** Waits until {@link #latest} includes {@code order}. */
@@ -211,19 +186,40 @@ public final class ClusterStore implements AutoCloseable {
   }
 
   /**
-   * The state as it was at {@code order}, at the cost of the changes between it and {@code near}.
+   * The state as it was at {@code order}. Its reads ask the store.
    *
-   * @throws OrdinalException if the store does not retain these changes
+   * @throws OrdinalException if the store does not retain it
    */
-  public CatalogMove move(Catalog near, long order) {
-    return index.move(client, near, OrderId.of(order));
+  public Catalog at(long order) {
+    ReadView past = client.snapshot(Consistency.at(OrderId.of(order)));
+    var _ = past.get(Keys.ROOT);
+    return new CatalogRows(past, latest());
   }
 
-  /** Starts an index of the past that takes about {@code bytesMax} of heap at most. */
+  /**
+   * For programs of release 0.3.0.
+   *
+   * @deprecated use {@link #at}
+   */
+  @Deprecated
+  public CatalogMove move(Catalog near, long order) {
+    return new CatalogMove(at(order), Touched.all(order));
+  }
+
+  /**
+   * For programs of release 0.3.0.
+   *
+   * @deprecated use {@link #at}
+   */
+  @Deprecated
   public <T> CatalogHistory<T> history(TaskSummarizer<T> summarizer, long bytesMax) {
-    CatalogHistory<T> history = new CatalogHistory<>(client, index, summarizer, bytesMax);
-    mirror.listen(history::record);
-    return history;
+    return new CatalogHistory<>(this, client, summarizer, bytesMax);
+  }
+
+  /** Passes on each event of the mirror, once {@link #latest} includes it. It must not block. */
+  @Internal
+  public void listenToRows(Consumer<MirrorEvent> listener) {
+    mirror.listen(listener);
   }
 
   /** Whether the store still has all changes after {@code order}. */

@@ -1,6 +1,6 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Mirror;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.scheduler.chain.Fleet;
 import java.util.NavigableMap;
@@ -12,7 +12,7 @@ import org.pcollections.TreePMap;
 final class IndexedCatalog extends Catalog {
   private final TreePMap<String, ClusterIndex> clusters;
 
-  IndexedCatalog(Mirror.View view, Documents documents, TreePMap<String, ClusterIndex> clusters) {
+  IndexedCatalog(ReadView view, Documents documents, TreePMap<String, ClusterIndex> clusters) {
     super(view, documents);
     this.clusters = clusters;
   }

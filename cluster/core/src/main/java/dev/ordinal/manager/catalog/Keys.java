@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import com.google.common.base.Strings;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
@@ -20,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/keys.md has the table. */
-enum Keys {
+@Internal
+public enum Keys {
   CLUSTERS,
   CLUSTER_SETTINGS,
   CAPACITY_PROVIDERS,
@@ -65,7 +67,7 @@ enum Keys {
   POSTER;
 
   /** The prefix of all keys. */
-  static final Key ROOT = Key.of(Keys.ROOT_TEXT);
+  public static final Key ROOT = Key.of(Keys.ROOT_TEXT);
 
   private static final String ROOT_TEXT = "ecs/";
 
@@ -90,12 +92,12 @@ enum Keys {
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   /** The record with these names. */
-  Key key(String... names) {
+  public Key key(String... names) {
     return Key.of(path(word, names));
   }
 
   /** All records of this kind whose keys begin with these names. */
-  KeyRange under(String... names) {
+  public KeyRange under(String... names) {
     return KeyRange.prefix(path(word, names) + "/");
   }
 
@@ -108,11 +110,11 @@ enum Keys {
   }
 
   /** The kind whose keys have {@code word} as their second part. */
-  static Optional<Keys> kind(String word) {
+  public static Optional<Keys> kind(String word) {
     return Optional.ofNullable(BY_WORD.get(word));
   }
 
-  boolean has(Key key) {
+  public boolean has(Key key) {
     return parts(key).get(1).equals(word);
   }
 
@@ -176,7 +178,7 @@ enum Keys {
   }
 
   /** The names that identify a container instance. */
-  record InstanceName(String cluster, String instance) implements Comparable<InstanceName> {
+  public record InstanceName(String cluster, String instance) implements Comparable<InstanceName> {
     @Override
     public int compareTo(InstanceName other) {
       int order = cluster.compareTo(other.cluster);
@@ -193,12 +195,12 @@ enum Keys {
   }
 
   /** {@code ecs}, the kind, and the names. */
-  static List<String> parts(Key key) {
+  public static List<String> parts(Key key) {
     return List.of(key.text().split("/", -1));
   }
 
   /** The last part of a key. */
-  static String last(Key key) {
+  public static String last(Key key) {
     String text = key.text();
     return text.substring(text.lastIndexOf('/') + 1);
   }

@@ -4,7 +4,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.model.EcsException;
 
 /** Turns failures of the store into errors of the API. */
-final class StoreErrors {
+public final class StoreErrors {
   private StoreErrors() {}
 
   static EcsException failed(OrdinalException failure) {
@@ -16,7 +16,7 @@ final class StoreErrors {
     return new EcsException(EcsException.Kind.SERVER, "The store refused: %s", why);
   }
 
-  static EcsException unavailable(String why) {
+  public static EcsException unavailable(String why) {
     return new EcsException(EcsException.Kind.SERVER, "The store did not answer: %s", why);
   }
 }

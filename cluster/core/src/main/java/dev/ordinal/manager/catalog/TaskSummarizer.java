@@ -1,9 +1,11 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -27,26 +29,37 @@ public final class TaskSummarizer<T> {
 
   /** The summaries of all tasks of a cluster, by ID. */
   public Stream<T> all(Catalog catalog, String cluster) {
-    return catalog
-        .view()
-        .scan(Keys.TASKS.under(cluster))
-        .flatMap(row -> of(row, catalog.documents()).stream());
+    return catalog.view().scan(Keys.TASKS.under(cluster)).flatMap(row -> of(row, catalog).stream());
   }
 
   public Optional<T> find(Catalog catalog, String cluster, String id) {
     try {
-      return catalog
-          .view()
-          .get(Keys.TASKS.key(cluster, id))
-          .flatMap(row -> of(row, catalog.documents()));
+      return catalog.view().get(Keys.TASKS.key(cluster, id)).flatMap(row -> of(row, catalog));
     } catch (EcsException invalidId) {
       return Optional.empty();
     }
   }
 
-  Optional<T> of(Row row, Documents documents) {
+  /** The summaries of the tasks of {@code past} that {@code present} has changed or deleted. */
+  @Internal
+  public List<T> replaced(Catalog past, Catalog present, String cluster) {
+    return past.view()
+        .scan(Keys.TASKS.under(cluster))
+        .filter(row ->
+            present
+                .view()
+                .get(row.key())
+                .filter(now -> now.modifiedAt().equals(row.modifiedAt()))
+                .isEmpty())
+        .flatMap(row -> of(row, past).stream())
+        .toList();
+  }
+
+  /** The summary of a task's row, parsed by {@code catalog}. */
+  @Internal
+  public Optional<T> of(Row row, Catalog catalog) {
     try {
-      Task task = documents.read(row, Task.class);
+      Task task = catalog.documents().read(row, Task.class);
       return row.key().equals(Keys.TASKS.key(task.clusterName(), task.id()))
           ? Optional.of(summary.apply(new Versioned<>(task, row.modifiedAt().value())))
           : Optional.empty();

@@ -1,12 +1,5 @@
 package dev.ordinal.console.source;
 
-import dev.ordinal.manager.catalog.Touched;
-import dev.ordinal.kit.Shares;
-import java.time.Duration;
-import dev.ordinal.manager.diagnosis.ServiceStanding;
-import dev.ordinal.services.ServiceScheduler;
-import dev.ordinal.services.ServiceReconciler;
-import dev.ordinal.manager.inspect.Inspector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,19 +12,23 @@ import dev.ordinal.client.Value;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.TaskLine;
+import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.RewoundCatalog;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.services.ServiceReconciler;
+import dev.ordinal.services.ServiceScheduler;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,7 +43,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
@@ -98,8 +94,7 @@ class SceneIT {
       history.add(present().catalog());
       checkSometimes(mirror.latest(), history.getLast());
     }
-    Scene oldest = mirror.at(OptionalLong.of(history.getFirst().order()));
-    assertThat(oldest.catalog() instanceof RewoundCatalog)
+    assertThat(mirror.history().coverage().oldest() <= history.getFirst().order())
         .isEqualTo(historyBytes == Long.MAX_VALUE);
     Collections.shuffle(history, chance);
     history.forEach(then -> checkSometimes(mirror.at(OptionalLong.of(then.order())), then));
@@ -191,36 +186,53 @@ class SceneIT {
   }
 
   @Test
-void aBlockedUpdateHasTheSameWordsInItsPageItsEventAndItsDiagnosis() {
-launch("blog", 9);
-live.forEach(task -> report(task, "RUNNING"));
-ecs.call("RegisterTaskDefinition", "{'family': 'big', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 9999}]}");
-ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'big'}");
+  void aBlockedUpdateHasTheSameWordsInItsPageItsEventAndItsDiagnosis() {
+    launch("blog", 9);
+    live.forEach(task -> report(task, "RUNNING"));
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'big', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 9999}]}");
+    ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'big'}");
 
-ServiceViews.Detail blocked = blog(reconcileBlog());
-long then = present().catalog().order();
+    ServiceViews.Detail blocked = blog(reconcileBlog());
+    long then = present().catalog().order();
 
-assertThat(blocked.service().state()).isEqualTo(ServiceStanding.State.BLOCKED);
-assertThat(blocked.waiting().getLast()).startsWith("On 2 instances, too little memory is free");
-assertThat(blocked.events().getFirst().message()).contains(blocked.waiting());
-assertThat(new Inspector(present().catalog(), new Moment(0)).diagnose(CLUSTER, "blog").sentences()).containsAll(blocked.waiting());
-assertThat(ecs.call("DescribeServices", "{'services': ['blog']}").at("/services/0/events/0").propertyNames()).containsExactly("id", "createdAt", "message");
-assertThat(reconcileBlog().catalog().order()).as("a second pass writes nothing").isEqualTo(then);
+    assertThat(blocked.service().state()).isEqualTo(ServiceStanding.State.BLOCKED);
+    assertThat(blocked.waiting().getLast()).startsWith("On 2 instances, too little memory is free");
+    assertThat(blocked.events().getFirst().message()).contains(blocked.waiting());
+    assertThat(
+            new Inspector(present().catalog(), new Moment(0)).diagnose(CLUSTER, "blog").sentences())
+        .containsAll(blocked.waiting());
+    assertThat(
+            ecs.call("DescribeServices", "{'services': ['blog']}")
+                .at("/services/0/events/0")
+                .propertyNames())
+        .containsExactly("id", "createdAt", "message");
+    assertThat(reconcileBlog().catalog().order())
+        .as("a second pass writes nothing")
+        .isEqualTo(then);
 
-ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
+    ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
 
-assertThat(blog(reconcileBlog()).waiting()).isEmpty();
-assertThat(blog(mirror.at(OptionalLong.of(then)))).isEqualTo(blocked);
-}
+    assertThat(blog(reconcileBlog()).waiting()).isEmpty();
+    assertThat(blog(mirror.at(OptionalLong.of(then)))).isEqualTo(blocked);
+  }
 
-private Scene reconcileBlog() {
-ServiceScheduler.Pace pace = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
-try (ServiceReconciler services = new ServiceReconciler(new TaskLauncher(mirror.store(), manager.realm()), pace)) {
-var _ = services.reconcile(mirror.store().current(), new Touched.Name(CLUSTER, "blog"), Shares.ALL); }
-return present(); }
+  private Scene reconcileBlog() {
+    ServiceScheduler.Pace pace = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
+    try (ServiceReconciler services =
+        new ServiceReconciler(new TaskLauncher(mirror.store(), manager.realm()), pace)) {
+      var _ =
+          services.reconcile(
+              mirror.store().current(), new Touched.Name(CLUSTER, "blog"), Shares.ALL);
+    }
+    return present();
+  }
 
-private static ServiceViews.Detail blog(Scene scene) {
-return ServiceViews.detail(scene.catalog(), CLUSTER, scene.services(CLUSTER).getFirst(), scene.tasks(CLUSTER)); }
+  private static ServiceViews.Detail blog(Scene scene) {
+    return ServiceViews.detail(
+        scene.catalog(), CLUSTER, scene.services(CLUSTER).getFirst(), scene.tasks(CLUSTER));
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -241,9 +253,9 @@ return ServiceViews.detail(scene.catalog(), CLUSTER, scene.services(CLUSTER).get
   }
 
   @Test
-  void aMomentThatWasReadFromTheJournalIsGoneBelowTheFloor() {
+  void aMomentBeforeTheIndexIsGoneBelowTheFloor() {
     OptionalLong early = OptionalLong.of(mirror.history().coverage().oldest() - 2);
-    assertThat(mirror.at(early).catalog()).isNotInstanceOf(RewoundCatalog.class);
+    assertThat(mirror.at(early).catalog().order()).isEqualTo(early.getAsLong());
 
     var _ = client.retention().moveFloor(client.snapshot().order());
     boolean _ = mirror.history().maintain();
@@ -255,7 +267,7 @@ return ServiceViews.detail(scene.catalog(), CLUSTER, scene.services(CLUSTER).get
   }
 
   @Test
-  void anUnindexedMomentShowsAlthoughItsNearestSceneIsNoLongerRetained() {
+  void anUnindexedMomentShowsAlthoughAnEarlierOneIsNoLongerRetained() {
     mirror.close();
     mirror = new ClusterMirror(client, 0);
     long oldest = present().catalog().order();

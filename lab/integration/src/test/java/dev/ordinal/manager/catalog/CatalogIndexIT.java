@@ -42,6 +42,7 @@ class CatalogIndexIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Programs of release 0.3.0 read the past this way.
   void thePresentThePastAndAFreshLoadAgreeWithTheRows() {
     RandomChanges changes = new RandomChanges(api, 39);
     List<Catalog> history = new ArrayList<>();
@@ -55,6 +56,8 @@ class CatalogIndexIT {
       near = api.store().move(near, history.get(step).order()).catalog();
       assertSame(near, history.get(step));
     }
+    CatalogHistory<Task> past = api.store().history(new TaskSummarizer<>(Versioned::value), 0);
+    assertSame(past.at(history.get(20).order(), history.getLast()).orElseThrow(), history.get(20));
     try (ClusterStore fresh = new ClusterStore(api.client())) {
       assertSame(fresh.current(), history.getLast());
     }

@@ -8,15 +8,15 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** Creates a cluster, and changes it in a seeded sequence. */
-final class RandomChanges {
-  static final String CLUSTER = "changing";
-  static final Shelf<String> NOTES = new Shelf<>("random-notes", String.class);
+public final class RandomChanges {
+  public static final String CLUSTER = "changing";
+  public static final Shelf<String> NOTES = new Shelf<>("random-notes", String.class);
 
   private final DirectApi api;
   private final Random random;
   private final List<String> instances = new ArrayList<>();
 
-  RandomChanges(DirectApi api, long seed) {
+  public RandomChanges(DirectApi api, long seed) {
     this.api = api;
     this.random = new Random(seed);
     api.call("CreateCluster", "{'clusterName': '%s'}".formatted(CLUSTER));
@@ -31,7 +31,7 @@ final class RandomChanges {
         "CreateService", "'serviceName': '%s', 'taskDefinition': 'app', 'desiredCount': 0", "shop");
   }
 
-  void next() {
+  public void next() {
     change(instances.size() < 3 ? 0 : random.nextInt(16));
   }
 

@@ -11,6 +11,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
+import dev.ordinal.console.past.HistoryIndex;
 import dev.ordinal.console.source.Authors;
 import dev.ordinal.console.source.ClusterMirror;
 import dev.ordinal.console.source.Sources;
@@ -19,7 +20,6 @@ import dev.ordinal.console.view.Comparison;
 import dev.ordinal.console.view.KeyListing;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.ShownContent;
-import dev.ordinal.manager.catalog.CatalogHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ record DataPages(Sources sources) {
 
   KeyListing listing(PageRequest request) {
     Optional<Key> prefix = request.key("prefix");
-    Optional<CatalogHistory<?>> index =
+    Optional<HistoryIndex<?>> index =
         request.at().isEmpty()
             ? Optional.empty()
             : sources.clustersIfLoaded().map(ClusterMirror::history);

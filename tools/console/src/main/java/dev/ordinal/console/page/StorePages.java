@@ -7,6 +7,7 @@ import dev.ordinal.client.StoreMoment;
 import dev.ordinal.client.StoreSpace;
 import dev.ordinal.client.Timeline;
 import dev.ordinal.console.access.Viewer;
+import dev.ordinal.console.past.HistoryIndex;
 import dev.ordinal.console.source.ClusterMirror;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
@@ -16,7 +17,6 @@ import dev.ordinal.console.view.FleetTotals;
 import dev.ordinal.console.view.ReplicaLine;
 import dev.ordinal.console.view.StoreSample;
 import dev.ordinal.console.view.Trouble;
-import dev.ordinal.manager.catalog.CatalogHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ record StorePages(Sources sources) {
       @Nullable When oldest,
       @Nullable When latest,
       List<String> clusters,
-      CatalogHistory.@Nullable Coverage history) {}
+      HistoryIndex.@Nullable Coverage history) {}
 
   /** An order ID, and its time in milliseconds since 1970. */
   record When(long order, @Nullable Long time) {
@@ -93,7 +93,7 @@ record StorePages(Sources sources) {
         : List.of();
   }
 
-  private Optional<CatalogHistory.Coverage> history(Viewer viewer) {
+  private Optional<HistoryIndex.Coverage> history(Viewer viewer) {
     return sources
         .clustersIfLoaded()
         .filter(_ -> !clusters(viewer).isEmpty())

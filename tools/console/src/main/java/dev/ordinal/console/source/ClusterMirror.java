@@ -1,9 +1,9 @@
 package dev.ordinal.console.source;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.console.past.HistoryIndex;
 import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.CatalogHistory;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import java.util.OptionalLong;
@@ -19,7 +19,7 @@ public final class ClusterMirror implements AutoCloseable {
   private static final int UNPREPARED_MAX = 1_000;
 
   private final ClusterStore store;
-  private final CatalogHistory<TaskEntry> history;
+  private final HistoryIndex<TaskEntry> history;
 
   /** Replaced after a reload, so that a scene which is being read meanwhile is dropped too. */
   private volatile PastScenes past;
@@ -34,8 +34,8 @@ public final class ClusterMirror implements AutoCloseable {
    */
   ClusterMirror(OrdinalClient client, long historyBytes) {
     this.store = new ClusterStore(client);
-    this.history = store.history(TaskEntry.SUMMARIZER, historyBytes);
-    this.past = new PastScenes(store, history);
+    this.history = HistoryIndex.start(client, store, TaskEntry.SUMMARIZER, historyBytes);
+    this.past = new PastScenes(history);
     this.live = new LiveScene(store.latest());
     try {
       store.watch(this::note);
@@ -52,7 +52,7 @@ public final class ClusterMirror implements AutoCloseable {
   private void note(Touched change) {
     live.note(change, store.latest());
     if (change.everything()) {
-      past = new PastScenes(store, history);
+      past = new PastScenes(history);
     }
     unprepared.addAndGet(change.everything() ? UNPREPARED_MAX : change.tasks().size());
   }
@@ -61,7 +61,7 @@ public final class ClusterMirror implements AutoCloseable {
     return store;
   }
 
-  public CatalogHistory<TaskEntry> history() {
+  public HistoryIndex<TaskEntry> history() {
     return history;
   }
 

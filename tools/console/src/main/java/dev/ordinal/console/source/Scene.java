@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import dev.ordinal.console.past.PastCatalog;
 import dev.ordinal.console.view.InstanceIndex;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class Scene {
   }
 
   /** The scene of a state that was rewound from this one. No other is derived from it in turn. */
-  Scene rewoundTo(RewoundCatalog<TaskEntry> past) {
+  Scene rewoundTo(PastCatalog<TaskEntry> past) {
     Scene rewound = new Scene(past, cluster -> tasks(cluster).rewound(past));
     rewound.inheritInstances(this);
     return rewound;
@@ -59,7 +59,7 @@ public final class Scene {
     inheritedInstances.putAll(other.instances);
   }
 
-  /** The scene of an earlier or later state, in which no other tasks differ than these. */
+  /** The scene of a later state, in which no other tasks differ than these. */
   Scene movedTo(Catalog other, Set<Name> changedTasks) {
     Scene moved = new Scene(other);
     moved.inheritInstances(this);

@@ -4,7 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
-import dev.ordinal.manager.catalog.CatalogHistory;
+import dev.ordinal.console.past.HistoryIndex;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,7 +42,7 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
    * @param index finds the keys of the clusters at an earlier moment faster than the store
    */
   public static KeyListing of(
-      Snapshot view, Optional<Key> prefix, Optional<Key> first, Optional<CatalogHistory<?>> index) {
+      Snapshot view, Optional<Key> prefix, Optional<Key> first, Optional<HistoryIndex<?>> index) {
     KeyRange all = prefix.map(KeyRange::prefix).orElseGet(KeyRange::all);
     int depth = prefix.map(key -> key.toBytes().length).orElse(0);
     ScanCursor cursor = new ScanCursor(view);

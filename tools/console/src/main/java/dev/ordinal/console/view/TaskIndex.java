@@ -7,9 +7,9 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
+import dev.ordinal.console.past.PastCatalog;
 import dev.ordinal.console.view.TaskEntry.Kind;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -74,7 +74,7 @@ public final class TaskIndex {
   }
 
   /** The index of a state that was derived from this one. No other is derived from it in turn. */
-  public TaskIndex rewound(RewoundCatalog<TaskEntry> past) {
+  public TaskIndex rewound(PastCatalog<TaskEntry> past) {
     return new TaskIndex(past, cluster, sorted, past.replacedTasks(cluster));
   }
 

@@ -1,7 +1,8 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.manager.catalog.Keys;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;

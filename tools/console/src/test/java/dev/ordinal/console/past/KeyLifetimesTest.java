@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
@@ -7,6 +7,10 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.TaskSummarizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +56,7 @@ record UndoRecord<T>(
   static <T> UndoRecord<T> of(
       long order,
       List<Change> changes,
-      IndexedCatalog before,
+      Catalog before,
       Function<Key, Optional<Row>> replaced,
       TaskSummarizer<T> summarizer) {
     Map<Keys.InstanceName, Optional<InstanceVersion>> instances = new HashMap<>();
@@ -72,7 +76,7 @@ record UndoRecord<T>(
         case TASK ->
             replaced
                 .apply(key)
-                .flatMap(row -> summarizer.of(row, before.documents()))
+                .flatMap(row -> summarizer.of(row, before))
                 .ifPresent(task ->
                     tasks.add(new ReplacedTasks.Version<>(cluster(key), since, order, task)));
         case VERSION -> {

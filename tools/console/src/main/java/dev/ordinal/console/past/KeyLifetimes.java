@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Key;

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import com.google.common.collect.Lists;
 import dev.ordinal.client.Consistency;
@@ -6,21 +6,21 @@ import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.StoreErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Reads earlier rows and records of the clusters from the store. */
 final class PastReads {
-  private static final int KEYS_IN_READ = 500;
+  static final int KEYS_IN_READ = 500;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private PastReads() {}
@@ -37,10 +37,10 @@ final class PastReads {
     return rows;
   }
 
-  static Stream<Row> scan(OrdinalClient client, HistoryId history, OrderId order, KeyRange range) {
+  static Snapshot snapshot(OrdinalClient client, HistoryId history, OrderId order) {
     Snapshot past = client.snapshot(Consistency.at(order));
     requireHistory(past, history);
-    return past.scan(range);
+    return past;
   }
 
   /** A new history, as after {@code unsafe-recover}, may use the same order IDs again. */

@@ -1,8 +1,8 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.manager.catalog.ReplacedTasks.Version;
+import dev.ordinal.console.past.ReplacedTasks.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

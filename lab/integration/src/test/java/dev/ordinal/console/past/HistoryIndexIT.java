@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import static dev.ordinal.manager.catalog.RandomChanges.CLUSTER;
 import static dev.ordinal.manager.catalog.RandomChanges.NOTES;
@@ -16,6 +16,15 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.CatalogRows;
+import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.RandomChanges;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.TaskSummarizer;
+import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.DirectApi;
 import dev.ordinal.server.testing.TestCluster;
@@ -31,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** At every order ID that it covers, the history index says the same as a snapshot of the store. */
-class CatalogHistoryIT {
+class HistoryIndexIT {
   private static final int BATCHES_MAX = 100;
 
   private TestCluster store;
@@ -54,7 +63,7 @@ class CatalogHistoryIT {
   @Test
   void itCoversWhatItSawAndWhatItReadBackwards() {
     long start = change(60).order();
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     changeAnotherCluster();
     Catalog outdated = change(40);
     assertThat(history.coverage().oldest()).isEqualTo(start);
@@ -68,9 +77,25 @@ class CatalogHistoryIT {
   }
 
   @Test
+  void aMomentBeforeTheIndexIsReadFromTheStore() {
+    Catalog then = change(30);
+    Catalog present = change(20);
+
+    PastCatalog<Versioned<Task>> past = history(0).read(then.order(), present);
+
+    assertThat(contents(past)).isEqualTo(contents(then));
+    assertThat(past.replacedTasks(CLUSTER))
+        .isNotEmpty()
+        .isEqualTo(
+            then.tasks(CLUSTER)
+                .filter(task -> present.tasks(CLUSTER).noneMatch(task::equals))
+                .toList());
+  }
+
+  @Test
   void atItsLimitItKeepsTheNewestMoments() {
     Catalog first = change(50);
-    CatalogHistory<Versioned<Task>> history = history(12_000);
+    HistoryIndex<Versioned<Task>> history = history(12_000);
     complete(history);
     assertThat(history.coverage().oldest()).isStrictlyBetween(0L, first.order());
     assertExact(history, first);
@@ -85,7 +110,7 @@ class CatalogHistoryIT {
   @Test
   void aLimitThatIsReachedBeforeTheBackfillLeavesNoGap() {
     long start = change(10).order();
-    CatalogHistory<Versioned<Task>> history = history(8_000);
+    HistoryIndex<Versioned<Task>> history = history(8_000);
     Catalog present = change(40);
 
     complete(history);
@@ -99,7 +124,7 @@ class CatalogHistoryIT {
     long floor = change(15).order();
     Catalog present = change(15);
     var _ = api.client().retention().moveFloor(OrderId.of(floor));
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     complete(history);
     assertThat(history.coverage().oldest()).isEqualTo(floor);
     assertExact(history, present);
@@ -108,12 +133,12 @@ class CatalogHistoryIT {
     assertThat(history.maintain()).isFalse();
 
     assertThat(history.coverage())
-        .isEqualTo(new CatalogHistory.Coverage(present.order(), false, 0, Long.MAX_VALUE));
+        .isEqualTo(new HistoryIndex.Coverage(present.order(), false, 0, Long.MAX_VALUE));
   }
 
   @Test
   void aLeapOfTheFloorTakesEffectAtOnceAndFreesMemoryInSteps() {
-    CatalogHistory<Versioned<Task>> history = history(200_000);
+    HistoryIndex<Versioned<Task>> history = history(200_000);
     long floor = change(40).order();
     Catalog present = change(5);
     complete(history);
@@ -121,7 +146,7 @@ class CatalogHistoryIT {
 
     assertThat(history.maintain()).isTrue();
 
-    CatalogHistory.Coverage afterOneStep = history.coverage();
+    HistoryIndex.Coverage afterOneStep = history.coverage();
     assertThat(afterOneStep.oldest()).isEqualTo(floor);
     assertExact(history, present);
     assertThat(IntStream.range(0, BATCHES_MAX).anyMatch(_ -> !history.maintain())).isTrue();
@@ -131,11 +156,11 @@ class CatalogHistoryIT {
 
   @Test
   void itStartsAgainAfterAReload() {
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     Catalog present = change(15);
     complete(history);
 
-    history.record(new MirrorEvent.Loaded((Mirror.View) present.view()));
+    history.record(new MirrorEvent.Loaded((Mirror.View) CatalogRows.of(present)));
 
     assertThat(history.at(present.order() - 1, present)).isEmpty();
     complete(history);
@@ -154,7 +179,7 @@ class CatalogHistoryIT {
       put("ecs/large/row", Value.of(new byte[Value.BYTES_MAX - i]));
     }
     Catalog present = api.store().current();
-    CatalogHistory<Versioned<Task>> history = history(100_000);
+    HistoryIndex<Versioned<Task>> history = history(100_000);
 
     history.maintain();
     assertThat(history.coverage().oldest()).isGreaterThan(present.order() - 16);
@@ -167,7 +192,7 @@ class CatalogHistoryIT {
 
   @Test
   void itDoesNotMixTwoHistories(@TempDir Path folder) {
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     Catalog present = change(15);
     complete(history);
     try (TestCluster other = TestCluster.start(folder, 1);
@@ -178,23 +203,26 @@ class CatalogHistoryIT {
 
       assertThat(history.at(foreign.order(), present)).isPresent();
       assertThat(history.at(foreign.order(), foreign)).isEmpty();
-      assertThat(indexedKeys(history, foreign.view())).isEmpty();
+      assertThat(indexedKeys(history, CatalogRows.of(foreign))).isEmpty();
       assertThatThrownBy(() ->
               PastReads.rows(
-                  ofOther.client(), present.view().history(), foreign.view().order(), keys))
+                  ofOther.client(),
+                  CatalogRows.of(present).history(),
+                  CatalogRows.of(foreign).order(),
+                  keys))
           .hasMessageContaining("new history");
     }
   }
 
   @Test
   void itReadsMoreReplacedRowsThanItsCacheHolds() {
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     List<String> keys = IntStream.range(10, 23).mapToObj(i -> "ecs/large/" + i).toList();
     keys.forEach(key -> put(key, Value.of(new byte[Value.BYTES_MAX])));
     long then = api.store().current().order();
     keys.forEach(key -> put(key, Value.of("small")));
 
-    ReadView past = history.at(then, api.store().current()).orElseThrow().view();
+    ReadView past = CatalogRows.of(history.at(then, api.store().current()).orElseThrow());
 
     assertThat(
             Stream.concat(
@@ -208,7 +236,7 @@ class CatalogHistoryIT {
   @Test
   void aKeyThatComesAndGoesHasAllItsLifetimes() {
     Catalog _ = createAndDelete(3);
-    CatalogHistory<Versioned<Task>> history = history(Long.MAX_VALUE);
+    HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     Catalog present = createAndDelete(3);
 
     complete(history);
@@ -218,13 +246,13 @@ class CatalogHistoryIT {
 
   @Test
   void deletedKeysCountTowardsTheLimit() {
-    CatalogHistory<Versioned<Task>> history = history(2_000);
+    HistoryIndex<Versioned<Task>> history = history(2_000);
     Catalog early = createAndDelete(1);
-    assertThat(indexedKeys(history, early.view())).isNotEmpty();
+    assertThat(indexedKeys(history, CatalogRows.of(early))).isNotEmpty();
 
     Catalog present = createAndDelete(10);
 
-    assertThat(indexedKeys(history, early.view())).isEmpty();
+    assertThat(indexedKeys(history, CatalogRows.of(early))).isEmpty();
     assertExact(history, present);
   }
 
@@ -257,39 +285,40 @@ class CatalogHistoryIT {
     return api.store().latest();
   }
 
-  private CatalogHistory<Versioned<Task>> history(long bytesMax) {
-    CatalogHistory<Versioned<Task>> history =
-        api.store().history(new TaskSummarizer<>(task -> task), bytesMax);
+  private HistoryIndex<Versioned<Task>> history(long bytesMax) {
+    HistoryIndex<Versioned<Task>> history =
+        HistoryIndex.start(api.client(), api.store(), new TaskSummarizer<>(task -> task), bytesMax);
     long _ = api.store().awaitWatchers();
     return history;
   }
 
-  private static void complete(CatalogHistory<?> history) {
+  private static void complete(HistoryIndex<?> history) {
     for (int batch = 0; batch < BATCHES_MAX && history.coverage().growing(); batch++) {
       history.maintain();
     }
     assertThat(history.coverage().growing()).isFalse();
   }
 
-  private void assertExact(CatalogHistory<Versioned<Task>> history, Catalog present) {
+  private void assertExact(HistoryIndex<Versioned<Task>> history, Catalog present) {
     long oldest = history.coverage().oldest();
     assertThat(history.at(oldest - 1, present)).isEmpty();
     for (long order = oldest; order <= present.order(); order++) {
-      RewoundCatalog<Versioned<Task>> past = history.at(order, present).orElseThrow();
-      Catalog expected = stored(OrderId.of(order), present.documents());
+      PastCatalog<Versioned<Task>> past = history.at(order, present).orElseThrow();
+      Catalog expected = stored(OrderId.of(order), present);
       assertThat(contents(past)).as("order ID %d", order).isEqualTo(contents(expected));
       Stream<Versioned<Task>> unchanged =
           present.tasks(CLUSTER).filter(task -> task.version() <= past.order());
       assertThat(Stream.concat(unchanged, past.replacedTasks(CLUSTER).stream()))
           .containsExactlyInAnyOrderElementsOf(expected.tasks(CLUSTER).toList());
-      assertThat(indexedKeys(history, expected.view()))
+      assertThat(indexedKeys(history, CatalogRows.of(expected)))
           .as("order ID %d", order)
-          .isEqualTo(expected.view().scan(KeyRange.prefix(Keys.ROOT)).map(Row::key).toList());
+          .isEqualTo(
+              CatalogRows.of(expected).scan(KeyRange.prefix(Keys.ROOT)).map(Row::key).toList());
     }
   }
 
   /** The keys that the index finds without the store. */
-  private static List<Key> indexedKeys(CatalogHistory<?> history, ReadView snapshot) {
+  private static List<Key> indexedKeys(HistoryIndex<?> history, ReadView snapshot) {
     Function<KeyRange, Optional<Key>> first =
         range -> history.firstKey(snapshot, range, _ -> Optional.empty());
     return Stream.iterate(
@@ -300,10 +329,10 @@ class CatalogHistoryIT {
         .toList();
   }
 
-  private Catalog stored(OrderId order, Documents documents) {
+  private Catalog stored(OrderId order, Catalog present) {
     ReadView snapshot = api.client().snapshot(Consistency.at(order));
     List<Row> rows = snapshot.scan(KeyRange.prefix(Keys.ROOT)).toList();
-    return new Catalog(new ScannedRows(snapshot.history(), order, rows), documents);
+    return new CatalogRows(new ScannedRows(snapshot.history(), order, rows), present);
   }
 
   /** One scan of the store answers all reads at its order ID. */

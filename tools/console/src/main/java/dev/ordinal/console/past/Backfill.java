@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
@@ -7,6 +7,9 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.CatalogRows;
+import dev.ordinal.manager.catalog.TaskSummarizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,26 +19,23 @@ import java.util.Optional;
 /** Makes the undo records of the transactions before a mirror was loaded. For one thread. */
 final class Backfill<T> {
   private final OrdinalClient client;
-  private final CatalogIndex index;
+
   private final TaskSummarizer<T> summarizer;
   private final BackwardReader journal;
 
   /** Has the instances at {@link #position}. Its other rows stay those of the start. */
-  private IndexedCatalog instances;
+  private Catalog instances;
 
   private OrderId position;
 
-  Backfill(
-      OrdinalClient client,
-      CatalogIndex index,
-      TaskSummarizer<T> summarizer,
-      IndexedCatalog start) {
+  Backfill(OrdinalClient client, TaskSummarizer<T> summarizer, Catalog start) {
+
     this.client = client;
-    this.index = index;
+
     this.summarizer = summarizer;
     this.journal = new BackwardReader(client);
     this.instances = start;
-    this.position = start.view().order();
+    this.position = CatalogRows.of(start).order();
   }
 
   /** All transactions after this order ID are done. */
@@ -51,7 +51,7 @@ final class Backfill<T> {
     BackwardReader.Batch batch = journal.read(floor, position);
     List<Map<Key, Optional<Row>>> replaced = replacedRows(batch);
     List<UndoRecord<T>> undone = new ArrayList<>();
-    IndexedCatalog before = instances;
+    Catalog before = instances;
     for (JournalRecord record : batch.records().reversed()) {
       Map<Key, Optional<Row>> rows = replaced.removeLast();
       long order = record.order().value();
@@ -69,11 +69,11 @@ final class Backfill<T> {
     return new Step<>(batch.records().reversed(), undone);
   }
 
-  private IndexedCatalog withInstanceRows(
-      IndexedCatalog later, OrderId order, Map<Key, Optional<Row>> rows) {
+  private Catalog withInstanceRows(Catalog later, OrderId order, Map<Key, Optional<Row>> rows) {
     Map<Key, Optional<Row>> ofInstances = new LinkedHashMap<>(rows);
     ofInstances.keySet().removeIf(key -> UndoKind.of(key) != UndoKind.INSTANCE);
-    return index.move(later, new PastView(later.view(), order, ofInstances));
+    PatchedView earlier = new PatchedView(CatalogRows.of(later), order, ofInstances);
+    return CatalogRows.indexed(later, earlier, ofInstances.keySet().stream());
   }
 
   /** For each record, the rows that it replaced. An empty value: the key did not exist. */
@@ -106,6 +106,6 @@ final class Backfill<T> {
             .map(Change::key)
             .filter(key -> UndoKind.of(key).needsRow())
             .toList();
-    return PastReads.rows(client, instances.view().history(), batch.after(), keys);
+    return PastReads.rows(client, CatalogRows.of(instances).history(), batch.after(), keys);
   }
 }

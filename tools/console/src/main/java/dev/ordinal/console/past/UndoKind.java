@@ -1,6 +1,7 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.manager.catalog.Keys;
 import java.util.List;
 
 /** What an {@link UndoLog} keeps when a row changes. */

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.console.past;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Maps;
@@ -9,6 +9,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
+import dev.ordinal.manager.catalog.Keys;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ final class RewoundView implements ReadView {
   @Override
   public Stream<Row> scan(KeyRange range) {
     if (UndoKind.of(range.start()) != UndoKind.VERSION) {
-      return PastReads.scan(client, history(), order, range);
+      return PastReads.snapshot(client, history(), order).scan(range);
     }
     SortedMap<Key, Row> rows = new TreeMap<>();
     present.scan(range).forEach(row -> rows.put(row.key(), row));

@@ -1,0 +1,56 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
+import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+
+/** A catalog of rows that do not come from the mirror, such as those of an earlier moment. */
+@Internal
+public class CatalogRows extends Catalog {
+  /** Reads {@code rows} without an index. It shares the parsed records of {@code related}. */
+  public CatalogRows(ReadView rows, Catalog related) {
+    super(rows, related.documents());
+  }
+
+  /** The rows of any catalog. */
+  public static ReadView of(Catalog catalog) {
+    return catalog.view();
+  }
+
+  /**
+   * An indexed catalog of {@code rows}. It takes the indexes of {@code from}, or empty ones if that
+   * has none, and updates them for the {@code changed} keys.
+   */
+  public static Catalog indexed(Catalog from, ReadView rows, Stream<Key> changed) {
+    IndexUpdate update =
+        new IndexUpdate(
+            from instanceof IndexedCatalog known ? known.indexes() : TreePMap.empty(),
+            from.view()::get,
+            new Catalog(rows, from.documents()),
+            new RecentRankings());
+    changed.forEach(key -> update.changed(key, rows.get(key).orElse(null)));
+    return new IndexedCatalog(rows, from.documents(), update.finish());
+  }
+
+  /** Reads together, because each read may ask the store. */
+  @Override
+  public Stream<Task> tasks(String cluster, Stream<String> ids) {
+    return readTogether(cluster, ids).map(Versioned::value);
+  }
+
+  @Override
+  public List<Versioned<Task>> tasksOn(String cluster, String instance) {
+    Stream<Row> placed = view().scan(Keys.PLACED.under(cluster, instance));
+    return readTogether(cluster, placed.map(row -> Keys.last(row.key()))).toList();
+  }
+
+  private Stream<Versioned<Task>> readTogether(String cluster, Stream<String> ids) {
+    return view().getAll(ids.map(id -> Keys.TASKS.key(cluster, id)).toList()).values().stream()
+        .map(row -> versioned(row, Task.class));
+  }
+}
