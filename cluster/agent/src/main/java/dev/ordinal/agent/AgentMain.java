@@ -12,6 +12,7 @@ import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;
@@ -22,6 +23,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +96,12 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   private List<String> gpus = List.of();
 
   @Option(
+      names = "--gpu-model",
+      paramLabel = "NAME",
+      description = "The model of these GPUs. Default: its name in nvidia-smi, such as Tesla-T4.")
+  private @Nullable String gpuModel;
+
+  @Option(
       names = "--attribute",
       paramLabel = "NAME=VALUE",
       description =
@@ -164,6 +172,9 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     if (!docker && (network != null || imagePull != ImagePull.ALWAYS)) {
       throw new IllegalArgumentException("--docker-network and --image-pull need --docker");
     }
+    if (gpuModel != null && gpus.isEmpty()) {
+      throw new IllegalArgumentException("--gpu-model needs --gpus");
+    }
     Path folder = data.toAbsolutePath();
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     OutputStore output =
@@ -197,8 +208,19 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
         .findFirst();
   }
 
-  private List<Attribute> allAttributes() {
-    return attributes.entrySet().stream()
+  private List<Attribute> allAttributes() throws InterruptedException {
+    Map<String, String> all = new LinkedHashMap<>(attributes);
+    if (gpuModel != null) {
+      all.put(Gpu.MODEL, gpuModel);
+    } else if (!gpus.isEmpty() && !all.containsKey(Gpu.MODEL)) {
+      GpuModel.detect(gpus)
+          .ifPresentOrElse(
+              model -> all.put(Gpu.MODEL, model),
+              () ->
+                  System.err.println(
+                      "nvidia-smi names no single model for the GPUs; set --gpu-model"));
+    }
+    return all.entrySet().stream()
         .map(each -> Attribute.of(each.getKey(), each.getValue()))
         .toList();
   }

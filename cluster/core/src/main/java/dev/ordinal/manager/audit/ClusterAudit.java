@@ -72,6 +72,7 @@ public final class ClusterAudit {
     for (TaskChange start : starts) {
       Task task = Objects.requireNonNull(start.after());
       String place = Ledger.placeOf(start.cluster(), task);
+      ledger.machine(place).checkStart(task.id(), found);
       if (!ledger.machine(place).takesTasks()) {
         found.add(
             RuleViolation.Kind.PLACE,

@@ -1,12 +1,16 @@
 package dev.ordinal.manager.audit;
 
+import com.google.common.base.Splitter;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import dev.ordinal.manager.model.ContainerDefinition.ResourceRequirement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What a task takes from its instance.
@@ -15,8 +19,16 @@ import java.util.TreeSet;
  * @param memory MiB
  * @param ports the ports requested by number, such as {@code tcp/80}
  * @param gpus the IDs of those that it was given
+ * @param gpuMilli the thousandths of GPUs that its containers ask for together
+ * @param gpuModels for each requirement of models, those that will do
  */
-record Demand(long cpu, long memory, List<String> ports, List<String> gpus) {
+record Demand(
+    long cpu,
+    long memory,
+    List<String> ports,
+    List<String> gpus,
+    long gpuMilli,
+    List<List<String>> gpuModels) {
   Demand {
     ports = List.copyOf(ports);
     gpus = List.copyOf(gpus);
@@ -37,10 +49,29 @@ record Demand(long cpu, long memory, List<String> ports, List<String> gpus) {
         }
       }
     }
+    TaskDefinition overridden = definition.with(task.overrides());
     return new Demand(
         task.cpu() == null ? cpu : Long.parseLong(task.cpu()),
         task.memory() == null ? memory : Long.parseLong(task.memory()),
         List.copyOf(ports),
-        task.gpuIds());
+        task.gpuIds(),
+        required(overridden, ResourceRequirement.GPU)
+            .mapToLong(amount -> Math.round(Double.parseDouble(amount) * Gpu.WHOLE))
+            .sum(),
+        required(overridden, ResourceRequirement.GPU_MODEL)
+            .map(Splitter.on('|').trimResults()::splitToList)
+            .toList());
+  }
+
+  private static Stream<String> required(TaskDefinition definition, String type) {
+    return definition.containerDefinitions().stream()
+        .flatMap(container -> Stream.ofNullable(container.resourceRequirements()))
+        .flatMap(List::stream)
+        .filter(requirement -> requirement.type().equals(type))
+        .map(ResourceRequirement::value);
+  }
+
+  boolean sharesGpu() {
+    return gpuMilli % Gpu.WHOLE > 0;
   }
 }

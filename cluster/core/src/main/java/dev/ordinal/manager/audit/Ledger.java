@@ -72,7 +72,7 @@ final class Ledger {
         case "counts" -> put(counters, key.get(2) + "/" + key.get(3), number(content));
         case "services" -> serve(key, read(content, Service.class));
         case "tasks" -> touched.tasks().add(change(key, read(content, Task.class), touched));
-        case "instances", "agents", "free", "ports", "placed", "held" -> {
+        case "instances", "agents", "free", "ports", "gpus", "placed", "held" -> {
           String name = key.get(2) + "/" + key.get(3);
           touched.machines().add(name);
           tell(key, content, machine(name));
@@ -119,6 +119,7 @@ final class Ledger {
       case "agents" -> machine.connect(content != null);
       case "free" -> machine.free(key.get(4), content);
       case "ports" -> machine.port(key.get(4) + "/" + key.get(5), content);
+      case "gpus" -> machine.gpu(key.get(4), content);
       case "placed" -> machine.place(key.get(4), content != null);
       case "held" -> machine.hold(key.get(4), read(content, Held.class));
       default -> {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The rows about one container instance, and the demands of its tasks. */
 final class Machine {
   private final String name;
+  private final GpuLedger gpus;
   private @Nullable ContainerInstance instance;
   private boolean connected;
   private long freeCpu;
@@ -36,6 +37,7 @@ final class Machine {
 
   Machine(String name) {
     this.name = name;
+    this.gpus = new GpuLedger(name);
   }
 
   void register(@Nullable ContainerInstance now) {
@@ -65,6 +67,10 @@ final class Machine {
     } else {
       ports.remove(port);
     }
+  }
+
+  void gpu(String hash, @Nullable Content row) {
+    gpus.row(hash, row);
   }
 
   void place(String task, boolean isPlaced) {
@@ -107,7 +113,7 @@ final class Machine {
     check(Resource.CPU, freeCpu, Demand::cpu, room -> room.room().cpu(), found);
     check(Resource.MEMORY, freeMemory, Demand::memory, room -> room.room().memory(), found);
     checkPorts(found);
-    checkGpus(found);
+    gpus.check(demands, found);
   }
 
   private void check(
@@ -132,16 +138,12 @@ final class Machine {
     }
   }
 
-  private void checkGpus(Findings found) {
-    SortedMap<String, String> owners = new TreeMap<>();
-    demands.forEach((task, demand) -> {
-      for (String gpu : demand.gpus()) {
-        String other = owners.put(gpu, task);
-        if (other != null) {
-          found.add(RuleViolation.Kind.GPU, "%s gave GPU %s to %s and %s", name, gpu, other, task);
-        }
-      }
-    });
+  /** Adds the rules that the start of a task breaks. */
+  void checkStart(String task, Findings found) {
+    Demand demand = demands.get(task);
+    if (demand != null && instance != null) {
+      gpus.checkStart(task, demand, instance, found);
+    }
   }
 
   /** Compares pairs of port and task, so a port that two tasks demand is always found. */

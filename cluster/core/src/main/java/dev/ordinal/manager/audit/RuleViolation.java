@@ -26,7 +26,7 @@ public record RuleViolation(long order, Kind kind, String detail) {
     TWICE,
     /** Only some tasks of a gang were started. */
     PARTED,
-    /** A GPU was given twice. */
+    /** A GPU is overbooked, its row is wrong, or a task got other GPUs than it needs. */
     GPU
   }
 

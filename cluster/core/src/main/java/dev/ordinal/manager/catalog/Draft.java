@@ -238,17 +238,20 @@ public final class Draft extends Catalog {
       return;
     }
     if (after.isStopped()) {
-      Need need = Needs.of(before, definition(before.taskDefinitionArn()).orElseThrow());
+      Need need = need(before);
       view.delete(Keys.PLACED.key(cluster, instance, task.id()));
       view.add(Keys.freeCpu(cluster, instance), need.cpu());
       view.add(Keys.freeMemory(cluster, instance), need.memory());
       need.ports().forEach(port -> view.delete(Keys.port(cluster, instance, port)));
-      if (need.gpus() > 0) {
-        Gpus.heldBy(this, task).forEach(view::delete);
-      }
+      Gpus.release(view, before, need.gpu());
     } else {
-      view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(Placed.of(task)));
+      Placed placed = Placed.of(task, task.gpuIds().isEmpty() ? null : need(task));
+      view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(placed));
     }
+  }
+
+  private Need need(Task task) {
+    return Needs.of(task, definition(task.taskDefinitionArn()).orElseThrow());
   }
 
   private void count(String cluster, TaskStatus status, long more) {

@@ -1,100 +1,136 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.client.Alternative;
+import dev.ordinal.client.Counter;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.Row;
-import dev.ordinal.manager.model.Container;
-import dev.ordinal.manager.model.ContainerDefinition;
-import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.client.TransactionView;
+import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.Task;
-import java.util.ArrayDeque;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives GPUs to the tasks of one transaction.
+ * The rows of GPUs. A GPU has no row while it is unused, the ID of its task while one has it whole,
+ * and a counter of its free thousandths once it is shared.
  *
- * <p>Placement only counts GPUs. Their IDs are chosen here, where all launches of a transaction are
- * known. A GPU in use has a row with its task's ID, and a launch requires that row to be absent. So
- * of two managers that choose the same GPU, only one commits.
+ * <p>All three use one key. So whole and shared use exclude each other in the store, also for
+ * schedulers of 0.3.0, which take a GPU only if it has no row. Shares only add to the counter, so
+ * they do not conflict. After the last share the counter is idle, until a task takes the whole GPU
+ * or the {@link Sweep} deletes it.
  */
 final class Gpus {
-  private final Catalog seen;
+  private Gpus() {}
 
-  /** The GPUs that no earlier launch of this transaction has got, by the instance's ARN. */
-  private final Map<String, Deque<String>> left = new HashMap<>();
-
-  private Gpus(Catalog seen) {
-    this.seen = seen;
-  }
-
-  /** The IDs of an instance's GPUs that no task has. */
-  static List<String> free(Catalog seen, String cluster, String id, ContainerInstance instance) {
-    return instance.gpuIds().stream()
-        .filter(gpu -> seen.view().get(Keys.gpu(cluster, id, gpu)).isEmpty())
-        .toList();
-  }
-
-  /** The rows of the GPUs that {@code task} has now. */
-  static List<Key> heldBy(Catalog seen, Task task) {
-    return seen.view()
-        .scan(Keys.GPUS.under(task.clusterName(), task.instanceId()))
-        .filter(row -> row.value().text().equals(task.id()))
-        .map(Row::key)
-        .toList();
-  }
-
-  /** The rows that the launch of {@code task} creates. */
-  static List<Key> wantedBy(Task task) {
-    return task.gpuIds().stream()
-        .map(gpu -> Keys.gpu(task.clusterName(), task.instanceId(), gpu))
-        .toList();
+  /** The free thousandths of the GPU that has this row. */
+  static int freeMilli(@Nullable Row row) {
+    if (row == null) {
+      return Gpu.WHOLE;
+    }
+    return row.content() instanceof Counter free ? Math.clamp(free.value(), 0, Gpu.WHOLE) : 0;
   }
 
   /**
-   * Returns the launches with the IDs of their GPUs. A task with GPUs keeps only its first
-   * instance, so that it takes none from a later task of the transaction.
+   * What a launch adds to take the GPUs of its task. It is refused if a rival has taken the room,
+   * or has begun to share a GPU that was planned as unused.
+   *
+   * @param planned the instance before this task, with earlier launches that {@code seen} lacks
+   */
+  static Alternative claim(Catalog seen, Task task, Need need, Free planned) {
+    List<Guard> guards = new ArrayList<>();
+    List<Operation> operations = new ArrayList<>();
+    List<String> ids = task.gpuIds();
+    int milli = need.gpu().milli();
+    for (String id : ids) {
+      Key key = key(task, id);
+      boolean hasCounter =
+          !planned.devices().contains(new Gpu(id, Gpu.WHOLE))
+              || seen.view().get(key).filter(row -> row.content() instanceof Counter).isPresent();
+      if (need.gpu().isShare()) {
+        operations.add(
+            hasCounter
+                ? Operation.add(key, -milli)
+                : Operation.createCounter(key, new Counter(Gpu.WHOLE - milli, 0, Gpu.WHOLE))
+                    .asBlind());
+        continue;
+      }
+      guards.add(hasCounter ? Guard.counterAtLeast(key, Gpu.WHOLE) : Guard.absent(key));
+      if (hasCounter) {
+        operations.add(Operation.delete(key).asBlind());
+      }
+      operations.add(Operation.put(key, Value.of(task.id())).asBlind());
+    }
+    if (ids.size() < need.gpus()) {
+      guards.add(
+          Guard.exists(Keys.GPUS.key(task.clusterName(), task.instanceId()))); // Never holds.
+    }
+    return new Alternative(guards, operations);
+  }
+
+  /** Frees the GPUs of a task that has stopped. */
+  static void release(TransactionView view, Task task, GpuNeed need) {
+    if (need.count() == 0) {
+      return;
+    }
+    List<Key> keys = task.gpuIds().stream().map(id -> key(task, id)).toList();
+    if (need.isShare()) {
+      keys.forEach(key -> view.add(key, need.milli()));
+      return;
+    }
+    // A program of 0.2.0 drops the IDs when it rewrites a task.
+    Stream<Row> rows =
+        keys.isEmpty()
+            ? view.scan(Keys.GPUS.under(task.clusterName(), task.instanceId()))
+            : keys.stream().flatMap(key -> view.get(key).stream());
+    rows.filter(row -> row.content().equals(Value.of(task.id())))
+        .map(Row::key)
+        .toList()
+        .forEach(view::delete);
+  }
+
+  /**
+   * Chooses the GPUs of launches that no planner has given any. Such a task keeps only its first
+   * instance, so that it takes nothing from a later task of the transaction.
    */
   static List<Launch> assigned(Catalog seen, List<Launch> launches) {
-    Gpus gpus = new Gpus(seen);
-    return launches.stream()
-        .map(launch -> launch.need().gpus() == 0 ? launch : launch.on(gpus.assign(launch.task())))
-        .toList();
-  }
-
-  /** Gives the task as many of the GPUs that it needs as are free. */
-  private Task assign(Task task) {
-    Deque<String> free = left.computeIfAbsent(task.containerInstanceArn(), _ -> free(task));
-    List<ContainerDefinition> defined =
-        seen.definition(task.taskDefinitionArn())
-            .orElseThrow()
-            .with(task.overrides())
-            .containerDefinitions();
-    List<Container> containers = new ArrayList<>();
-    for (Container container : task.progress().containers()) {
-      int count = Math.min(defined.get(containers.size()).gpus(), free.size());
-      containers.add(
-          count == 0
-              ? container
-              : container.withGpus(Stream.generate(free::pop).limit(count).toList()));
+    Map<String, Optional<Instance>> hosts = new HashMap<>();
+    List<Launch> assigned = new ArrayList<>();
+    for (Launch launch : launches) {
+      Task task = launch.task();
+      if (launch.need().gpus() == 0 || !launch.rooms().isEmpty()) {
+        assigned.add(launch);
+        continue;
+      }
+      Optional<Instance> host =
+          hosts.computeIfAbsent(
+              task.containerInstanceArn(),
+              _ ->
+                  seen.instanceState(task.clusterName(), task.instanceId())
+                      .map(InstanceState::forPlacement));
+      TaskDefinition definition =
+          seen.definition(task.taskDefinitionArn()).orElseThrow().with(task.overrides());
+      Free room = host.map(Instance::free).orElseGet(() -> new Free(0, 0, new TreeSet<>()));
+      assigned.add(launch.onFirst().withGpus(definition, List.of(room)));
+      hosts.put(task.containerInstanceArn(), host.map(it -> it.with(launch.need(), task.group())));
     }
-    return task.with(Task.Progress.begun(containers));
+    return assigned;
   }
 
-  private Deque<String> free(Task task) {
-    String cluster = task.clusterName();
-    Optional<ContainerInstance> instance = seen.instance(cluster, task.instanceId());
-    return new ArrayDeque<>(
-        instance.map(each -> free(seen, cluster, task.instanceId(), each)).orElse(List.of()));
-  }
-
-  /** A guard that never holds, for a task that has not got all its GPUs. */
-  static Guard shortage(Task task) {
-    return Guard.exists(Keys.GPUS.key(task.clusterName(), task.instanceId()));
+  private static Key key(Task task, String gpu) {
+    return Keys.gpu(task.clusterName(), task.instanceId(), gpu);
   }
 }

@@ -78,7 +78,8 @@ final class IndexUpdate {
       case TASKS -> task(name, key, row);
       case PLACED -> placed(name, parts.getLast(), key, row);
       case FREE -> rows(name).ifPresent(it -> patched.put(name, it.withFree(parts.getLast(), row)));
-      case PORTS, GPUS -> toRead.add(name);
+      case GPUS -> rows(name).ifPresent(it -> patched.put(name, it.withGpu(key, row)));
+      case PORTS -> toRead.add(name);
       case INSTANCES, AGENTS -> {
         toRead.add(name);
         instances.add(name);
@@ -195,7 +196,7 @@ final class IndexUpdate {
   private static boolean hasMore(Free now, Free old) {
     return now.cpu() > old.cpu()
         || now.memory() > old.memory()
-        || now.gpus() > old.gpus()
+        || now.largestGpuMilli() > old.largestGpuMilli()
         || !now.takenPorts().containsAll(old.takenPorts());
   }
 

@@ -6,6 +6,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,12 +28,14 @@ record InstanceRows(
     Setting setting,
     @Nullable Row cpu,
     @Nullable Row memory,
+    List<Gpu> gpus,
     List<Row> placed,
     List<Placed> tasks) {
   /**
    * The part that most tasks do not change.
    *
    * @param version the order ID of its last change
+   * @param gpuKeys the keys of the rows of its GPUs, in their order
    */
   record Setting(
       String cluster,
@@ -41,7 +44,7 @@ record InstanceRows(
       long version,
       boolean isConnected,
       SortedSet<Port> ports,
-      List<String> freeGpus) {}
+      List<Key> gpuKeys) {}
 
   /** Reads all rows of the instance whose record is {@code row}. */
   static InstanceRows read(Catalog catalog, String cluster, Row row) {
@@ -55,12 +58,18 @@ record InstanceRows(
       version = Math.max(version, version(taken));
     }
     ContainerInstance instance = catalog.documents().read(row, ContainerInstance.class);
-    List<String> gpus = Gpus.free(catalog, cluster, id, instance);
+    List<Key> gpuKeys = new ArrayList<>();
+    List<Gpu> gpus = new ArrayList<>();
+    for (String gpu : instance.gpuIds()) {
+      gpuKeys.add(Keys.gpu(cluster, id, gpu));
+      gpus.add(new Gpu(gpu, Gpus.freeMilli(view.get(gpuKeys.getLast()).orElse(null))));
+    }
     List<Row> placed = view.scan(Keys.PLACED.under(cluster, id)).toList();
     return new InstanceRows(
-        new Setting(cluster, id, instance, version, agent.isPresent(), ports, gpus),
+        new Setting(cluster, id, instance, version, agent.isPresent(), ports, gpuKeys),
         view.get(Keys.freeCpu(cluster, id)).orElse(null),
         view.get(Keys.freeMemory(cluster, id)).orElse(null),
+        List.copyOf(gpus),
         placed,
         placed.stream().map(each -> catalog.documents().read(each, Placed.class)).toList());
   }
@@ -83,10 +92,21 @@ record InstanceRows(
   /** Replaces the counter of {@code resource}, which is the last part of its key. */
   InstanceRows withFree(String resource, @Nullable Row counter) {
     return switch (resource) {
-      case Keys.CPU -> new InstanceRows(setting, counter, memory, placed, tasks);
-      case Keys.MEMORY -> new InstanceRows(setting, cpu, counter, placed, tasks);
+      case Keys.CPU -> new InstanceRows(setting, counter, memory, gpus, placed, tasks);
+      case Keys.MEMORY -> new InstanceRows(setting, cpu, counter, gpus, placed, tasks);
       default -> this;
     };
+  }
+
+  /** Replaces the row of a GPU. That of a GPU which is no longer registered changes nothing. */
+  InstanceRows withGpu(Key key, @Nullable Row row) {
+    int index = setting.gpuKeys().indexOf(key);
+    if (index < 0) {
+      return this;
+    }
+    List<Gpu> now = new ArrayList<>(gpus);
+    now.set(index, new Gpu(gpus.get(index).id(), Gpus.freeMilli(row)));
+    return new InstanceRows(setting, cpu, memory, List.copyOf(now), placed, tasks);
   }
 
   private int indexOf(Key task) {
@@ -112,7 +132,7 @@ record InstanceRows(
       rows.add(place, row);
       content.add(place, documents.read(row, Placed.class));
     }
-    return new InstanceRows(setting, cpu, memory, rows, List.copyOf(content));
+    return new InstanceRows(setting, cpu, memory, gpus, rows, List.copyOf(content));
   }
 
   InstanceState state() {
@@ -126,8 +146,8 @@ record InstanceRows(
         setting.instance(),
         version,
         setting.isConnected(),
-        new Free(amount(cpu), amount(memory), setting.ports(), setting.freeGpus().size()),
+        new Free(amount(cpu), amount(memory), setting.ports(), gpus),
         tasks,
-        setting.freeGpus());
+        gpus.isEmpty() ? List.of() : gpus.stream().filter(Gpu::isUnused).map(Gpu::id).toList());
   }
 }

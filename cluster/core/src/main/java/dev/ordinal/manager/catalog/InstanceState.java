@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.GpuTask;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
@@ -101,13 +102,23 @@ public record InstanceState(
   /** The same with parts that were computed before. */
   Instance forPlacement(Instance.Agent agent, SortedMap<String, String> attributes) {
     SortedMap<String, Integer> groups = new TreeMap<>();
+    List<GpuTask> sizes = new ArrayList<>();
     for (Placed task : tasks) {
+      if (task.size() != null) {
+        sizes.add(task.size());
+      }
       if (task.isToRun()) {
         groups.merge(task.group(), 1, Integer::sum);
       }
     }
     return new Instance(
-        id, instance.status() == ContainerInstance.Status.ACTIVE, agent, free, attributes, groups);
+        id,
+        instance.status() == ContainerInstance.Status.ACTIVE,
+        agent,
+        free,
+        attributes,
+        groups,
+        sizes);
   }
 
   SortedMap<String, String> attributes() {

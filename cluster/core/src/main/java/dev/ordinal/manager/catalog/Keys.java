@@ -33,7 +33,7 @@ public enum Keys {
   FREE,
   /** Ports in use. */
   PORTS,
-  /** GPUs in use. */
+  /** GPUs in use; see {@link Gpus}. */
   GPUS,
   /** Exist while the agent is connected; attached to a lease of its manager. */
   AGENTS,

@@ -7,10 +7,14 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.GpuRequirements;
+import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
@@ -24,12 +28,25 @@ import org.jspecify.annotations.Nullable;
  * @param isAlone whether no other task of its group may run on the instance
  * @param looksAtTasks whether the choice depends on all tasks of the first instance
  * @param tags of the task
+ * @param rooms what was free on each instance when its GPUs were chosen; empty: none are chosen
  */
 public record Launch(
-    List<Task> places, Need need, boolean isAlone, boolean looksAtTasks, List<Tag> tags) {
+    List<Task> places,
+    Need need,
+    boolean isAlone,
+    boolean looksAtTasks,
+    List<Tag> tags,
+    List<Free> rooms) {
   public Launch {
     places = List.copyOf(places);
     tags = List.copyOf(tags);
+    rooms = List.copyOf(rooms);
+  }
+
+  /** The GPUs are chosen at the commit. */
+  public Launch(
+      List<Task> places, Need need, boolean isAlone, boolean looksAtTasks, List<Tag> tags) {
+    this(places, need, isAlone, looksAtTasks, tags, List.of());
   }
 
   /** Without tags. */
@@ -44,12 +61,27 @@ public record Launch(
 
   /** The same without a choice for the store. */
   Launch onFirst() {
-    return on(task());
+    return new Launch(
+        List.of(task()), need, isAlone, looksAtTasks, tags, rooms.stream().limit(1).toList());
   }
 
-  /** The same with only this place. */
-  Launch on(Task place) {
-    return new Launch(List.of(place), need, isAlone, looksAtTasks, tags);
+  /**
+   * Chooses the task's GPUs in each place.
+   *
+   * @param definition with the task's overrides
+   * @param planned what is free in each place, with the launches that come before this one
+   */
+  @Internal
+  public Launch withGpus(TaskDefinition definition, List<Free> planned) {
+    if (need.gpus() == 0) {
+      return this;
+    }
+    List<Task> given = new ArrayList<>();
+    for (Task place : places) {
+      given.add(
+          GpuRequirements.assign(place, definition, planned.get(given.size()).gpusFor(need.gpu())));
+    }
+    return new Launch(given, need, isAlone, looksAtTasks, tags, planned);
   }
 
   /**
@@ -94,7 +126,8 @@ public record Launch(
     operations.add(Operation.add(Keys.freeMemory(cluster, instance), -need.memory()));
     operations.add(Operation.add(Keys.count(cluster, ClusterCounter.PENDING), 1));
     operations.add(put(key, seen.documents().write(key, task)));
-    operations.add(put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task))));
+    operations.add(
+        put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task, need))));
     if (!tags.isEmpty()) {
       operations.add(put(Keys.tags(ResourceName.of(task)), Documents.write(new StoredTags(tags))));
     }
@@ -103,13 +136,10 @@ public record Launch(
       guards.add(Guard.absent(taken));
       operations.add(put(taken, Value.of(id)));
     }
-    List<Key> gpus = Gpus.wantedBy(task);
-    for (Key gpu : gpus) {
-      guards.add(Guard.absent(gpu));
-      operations.add(put(gpu, Value.of(id)));
-    }
-    if (gpus.size() < need.gpus()) {
-      guards.add(Gpus.shortage(task));
+    if (need.gpus() > 0) {
+      Alternative gpus = Gpus.claim(seen, task, need, rooms.get(places.indexOf(task)));
+      guards.addAll(gpus.guards());
+      operations.addAll(gpus.operations());
     }
     Key lastStart = Keys.alone(cluster, instance, task.group());
     operations.add(put(lastStart, Value.of(id)));
@@ -133,6 +163,10 @@ public record Launch(
 
   /** The conflict behind a refusal of this group. */
   static Conflict conflict(Refusal refusal) {
+    Key key = refusal.key();
+    if (key != null && Keys.GPUS.under().contains(key)) {
+      return Conflict.ROOM;
+    }
     return switch (refusal.kind()) {
       case BOUND -> Conflict.ROOM;
       case PHANTOM -> Conflict.TASKS;
@@ -154,8 +188,6 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
-    } else if (Keys.GPUS.has(key)) {
-      return Conflict.ROOM;
     } else if (Keys.TASKS.has(key)) {
       return Conflict.STARTED;
     } else if (Keys.AGENTS.has(key)) {

@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ record Leftovers(Catalog seen) {
         Stream.of(
                 rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
                 rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
+                rows(Keys.GPUS).filter(row -> Gpus.freeMilli(row) == Gpu.WHOLE), // idle counters
                 rows(Keys.TAGS).filter(this::lacksResource))
             .flatMap(Function.identity())
             .map(Row::key);

@@ -2,6 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.scheduler.chain.Packer;
 import dev.ordinal.scheduler.chain.Ranking;
 import dev.ordinal.scheduler.chain.RankingCache;
 import java.time.Duration;
@@ -15,12 +16,22 @@ final class RecentRankings {
   /** Accounts for the criteria, which may include long queries. */
   private static final int WEIGHT_MIN = 500;
 
+  /** The clusters whose packers are kept. */
+  private static final int POOLS_MAX = 16;
+
   private static final Duration UNUSED_MAX = Duration.ofMinutes(5);
 
   private final Cache<Question, Ranking> rankings =
       Caffeine.newBuilder()
           .maximumWeight(INSTANCES_MAX)
           .<Question, Ranking>weigher((_, ranking) -> Math.max(WEIGHT_MIN, ranking.fleetSize()))
+          .expireAfterAccess(UNUSED_MAX)
+          .executor(Runnable::run)
+          .build();
+
+  private final Cache<String, PackerPool> packers =
+      Caffeine.newBuilder()
+          .maximumSize(POOLS_MAX)
           .expireAfterAccess(UNUSED_MAX)
           .executor(Runnable::run)
           .build();
@@ -37,6 +48,16 @@ final class RecentRankings {
       @Override
       public void put(Ranking.Criteria criteria, Ranking ranking) {
         rankings.put(new Question(cluster, criteria), ranking);
+      }
+
+      @Override
+      public Packer borrowPacker() {
+        return packers.get(cluster, _ -> new PackerPool()).borrow();
+      }
+
+      @Override
+      public void returnPacker(Packer packer) {
+        packers.get(cluster, _ -> new PackerPool()).giveBack(packer);
       }
     };
   }

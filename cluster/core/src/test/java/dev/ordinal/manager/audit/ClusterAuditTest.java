@@ -11,15 +11,19 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.audit.RuleViolation.Kind;
 import dev.ordinal.manager.model.Task;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sound journal of two instances, and what is noticed when it is spoiled in one place. */
 class ClusterAuditTest {
@@ -88,7 +92,9 @@ class ClusterAuditTest {
     put(
         "instances/c/" + id,
         """
-        {'containerInstanceArn': '%s', 'status': '%s', 'registeredAt': 1, 'registeredResources': [
+        {'containerInstanceArn': '%s', 'status': '%s', 'registeredAt': 1,
+         'attributes': [{'name': 'ordinal.gpu-model', 'value': 'T4'}], 'registeredResources': [
+          {'name': 'GPU', 'type': 'STRINGSET', 'stringSetValue': ['0', '1']},
           {'name': 'CPU', 'type': 'INTEGER', 'integerValue': %d},
           {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': %d}]}
         """
@@ -142,9 +148,7 @@ class ClusterAuditTest {
 
   @Test
   void aGpuIsGivenToOneTaskOfItsInstance() {
-    put(
-        "definitions/gpu/0000000001",
-        "{'taskDefinitionArn': 'gpu:1', 'family': 'gpu', 'revision': 1, 'status': 'ACTIVE'}");
+    defineGpu("1", "T4");
     startWithGpu("a", "one");
     startWithGpu("b", "two");
     count("pending", 2);
@@ -152,6 +156,64 @@ class ClusterAuditTest {
     startWithGpu("c", "one");
     count("pending", 3);
     assertBroken(Kind.GPU);
+  }
+
+  @Test
+  void sharesFillAGpuButDoNotExceedIt() {
+    shareTwice();
+    startWithGpu("c", "one");
+    freeGpu("0", 0);
+    count("pending", 3);
+    assertBroken(Kind.GPU);
+  }
+
+  @Test
+  void aWrongCounterOfAGpuIsNoticed() {
+    shareTwice();
+    freeGpu("0", 500);
+    assertBroken(Kind.GPU);
+    freeGpu("0", 0);
+    freeGpu("1", 1_000);
+    assertThat(commit()).as("an idle counter").isEmpty();
+    freeGpu("1", 999);
+    assertBroken(Kind.GPU);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, T4", "1, A10|V100"})
+  void aTaskWithOtherGpusThanItNeedsIsNoticed(String amount, String models) {
+    defineGpu(amount, models);
+    startWithGpu("a", "one");
+    count("pending", 1);
+    assertBroken(Kind.GPU);
+  }
+
+  private void shareTwice() {
+    defineGpu("0.5", "A10|T4");
+    startWithGpu("a", "one");
+    startWithGpu("b", "one");
+    freeGpu("0", 0);
+    count("pending", 2);
+    assertThat(commit()).isEmpty();
+  }
+
+  private void defineGpu(String amount, String models) {
+    put(
+        "definitions/gpu/0000000001",
+        """
+        {'taskDefinitionArn': 'gpu:1', 'family': 'gpu', 'revision': 1, 'status': 'ACTIVE',
+         'containerDefinitions': [{'name': 'x', 'resourceRequirements': [
+           {'type': 'GPU', 'value': '%s'}, {'type': 'GPU_MODEL', 'value': '%s'}]}]}
+        """
+            .formatted(amount, models));
+  }
+
+  private static String gpu(String instance, String id) {
+    return "gpus/c/" + instance + "/" + UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void freeGpu(String id, long milli) {
+    next.put(gpu("one", id), new Counter(milli, 0, 1_000));
   }
 
   private void startWithGpu(String id, String instance) {
@@ -164,6 +226,7 @@ class ClusterAuditTest {
            {'containerArn': 'x', 'name': 'x', 'lastStatus': 'PENDING', 'gpuIds': ['0']}]}
         """
             .formatted(id, instance));
+    put(gpu(instance, "0"), id);
     put("placed/c/%s/%s".formatted(instance, id), "{}");
   }
 

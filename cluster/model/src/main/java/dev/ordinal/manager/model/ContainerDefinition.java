@@ -310,8 +310,14 @@ public record ContainerDefinition(
     }
   }
 
-  /** Devices that the container has for itself: {@code value} many of the type {@code GPU}. */
+  /** An amount or the models of GPUs that the container needs. */
   public record ResourceRequirement(String value, String type) {
+    /** The type whose value is a number of devices, or a share of one such as {@code 0.25}. */
+    public static final String GPU = "GPU";
+
+    /** The type whose value lists the models that will do, such as {@code T4|A10}. */
+    public static final String GPU_MODEL = "GPU_MODEL";
+
     public ResourceRequirement {
       Objects.requireNonNull(value, "value");
       Objects.requireNonNull(type, "type");
@@ -383,10 +389,11 @@ public record ContainerDefinition(
     return Boolean.TRUE.equals(essential);
   }
 
-  /** The number of GPUs that it has for itself. */
+  /** The number of GPUs that it uses, whole or in part. */
   public int gpus() {
     return Lists.copyOrEmpty(resourceRequirements).stream()
-        .mapToInt(each -> Integer.parseInt(each.value()))
+        .filter(each -> each.type().equals(ResourceRequirement.GPU))
+        .mapToInt(each -> (int) Math.ceil(Double.parseDouble(each.value())))
         .sum();
   }
 

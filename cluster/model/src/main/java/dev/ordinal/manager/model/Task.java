@@ -392,6 +392,7 @@ public record Task(
   public List<String> gpuIds() {
     return progress().containers().stream()
         .flatMap(each -> Lists.copyOrEmpty(each.spec().gpuIds()).stream())
+        .distinct()
         .toList();
   }
 

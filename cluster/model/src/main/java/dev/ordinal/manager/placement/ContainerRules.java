@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for the settings of one container, with the ranges of Amazon ECS. */
@@ -20,7 +19,7 @@ final class ContainerRules {
   private static final int ANY = Integer.MAX_VALUE;
   private static final int EXIT_CODES_MAX = 50;
   private static final int FILES_MAX = 10;
-  private static final Pattern GPUS = Pattern.compile("[1-9]\\d{0,2}");
+
   private static final List<String> ULIMITS =
       List.of(
           ("core cpu data fsize locks memlock msgqueue nice nofile nproc rss rtprio rttime"
@@ -136,18 +135,9 @@ final class ContainerRules {
     files.forEach(file -> requireOneOf(field("environmentFiles.type"), file.type(), List.of("s3")));
   }
 
-  /** The rules for the files and GPUs, which overrides can replace. */
+  /** The rules for the files, which overrides can replace. */
   static void checkOverridable(ContainerDefinition container) {
-    ContainerRules rules = new ContainerRules(container);
-    rules.checkFiles();
-    for (ContainerDefinition.ResourceRequirement wanted : each(container.resourceRequirements())) {
-      requireOneOf(rules.field("resourceRequirements.type"), wanted.type(), List.of("GPU"));
-      require(
-          GPUS.matcher(wanted.value()).matches(),
-          "%s is a number of GPUs from 1 to 999, not '%s'.",
-          rules.field("resourceRequirements.value"),
-          wanted.value());
-    }
+    new ContainerRules(container).checkFiles();
   }
 
   /** Whether {@code mapping} has the container's {@code port}, such as {@code 80/tcp}. */

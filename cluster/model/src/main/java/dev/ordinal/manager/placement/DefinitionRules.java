@@ -43,6 +43,7 @@ public final class DefinitionRules {
         CONTAINERS_MAX,
         containers.size());
     containers.forEach(this::checkAlone);
+    var _ = GpuRequirements.need(definition);
     NetworkRules.check(definition);
     DependencyRules.check(definition);
     VolumeRules.check(definition);
@@ -87,6 +88,7 @@ public final class DefinitionRules {
   /** The rules that overrides can break. */
   public static void checkResources(TaskDefinition definition) {
     definition.containerDefinitions().forEach(each -> checkResources(definition, each));
+    var _ = GpuRequirements.need(definition);
   }
 
   private static void checkResources(TaskDefinition definition, ContainerDefinition container) {

@@ -60,7 +60,7 @@ public final class Needs {
             .distinct()
             .toList(),
         required.stream().filter(name -> !Capabilities.isOfVolumes(name)).toList(),
-        containers.stream().mapToInt(ContainerDefinition::gpus).sum(),
+        GpuRequirements.need(definition),
         Stream.concat(
                 required.stream().filter(Capabilities::isOfVolumes),
                 RequiredAttributes.ofPlatform(definition))

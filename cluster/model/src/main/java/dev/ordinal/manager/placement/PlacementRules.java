@@ -54,8 +54,21 @@ public final class PlacementRules {
                 "A placement constraint is of type distinctInstance or memberOf, not %s.", other);
       }
     }
-    return new Rules(
-        group, queries, distinct, strategies.stream().map(PlacementRules::strategy).toList());
+    List<Strategy> chain = strategies.stream().map(PlacementRules::strategy).toList();
+    int packing = chain.indexOf(new Strategy.LeastFragmented());
+    if (packing >= 0 && (packing < chain.size() - 1 || chain.contains(new Strategy.AnyOfThem()))) {
+      throw EcsException.invalid(
+          "The strategy least-fragmented chooses one instance. Put it last, and leave out random.");
+    }
+    return new Rules(group, queries, distinct, chain);
+  }
+
+  /** Reads {@code TYPE} or {@code TYPE:FIELD}; throws {@link EcsException} if it is not valid. */
+  public static PlacementStrategy strategyNamed(String text) {
+    String[] parts = text.split(":", 2);
+    PlacementStrategy named = new PlacementStrategy(parts[0], parts.length > 1 ? parts[1] : null);
+    var _ = strategy(named);
+    return named;
   }
 
   /** Parses an expression of the cluster query language. */
@@ -72,11 +85,21 @@ public final class PlacementRules {
     return switch (String.valueOf(strategy.type())) {
       case "random" -> new Strategy.AnyOfThem();
       case "binpack" -> new Strategy.Binpack(amount(field));
+      case "least-fragmented" -> leastFragmented(field);
       case "spread" -> spread(field);
       case String other ->
           throw EcsException.invalid(
-              "A placement strategy is of type random, spread or binpack, not %s.", other);
+              "A placement strategy is of type random, spread, binpack or least-fragmented,"
+                  + " not %s.",
+              other);
     };
+  }
+
+  private static Strategy leastFragmented(String field) {
+    if (!field.isEmpty()) {
+      throw EcsException.invalid("A least-fragmented strategy has no field. Remove '%s'.", field);
+    }
+    return new Strategy.LeastFragmented();
   }
 
   private static Strategy.Amount amount(String field) {

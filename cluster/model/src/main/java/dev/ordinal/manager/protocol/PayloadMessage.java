@@ -55,7 +55,7 @@ public record PayloadMessage(
       associations = associations == null ? List.of() : List.copyOf(associations);
     }
 
-    /** The IDs of the GPUs that the container of this name has for itself. */
+    /** The IDs of the GPUs that the container of this name may use. */
     public List<String> gpuIds(String container) {
       return associations.stream()
           .filter(each -> each.type().equals(Association.GPU))

@@ -16,4 +16,9 @@ public interface Choice {
    * @return one of them; empty: the task rather waits
    */
   Optional<Instance> among(List<Instance> fitting);
+
+  /** The choice that these strategies make, in this order. */
+  static Choice by(Strategy... strategies) {
+    return new StrategyChoice(List.of(strategies));
+  }
 }

@@ -24,7 +24,7 @@ final class Feasibility implements Predicate<Instance> {
     this.onAttributes =
         rules.queries().stream().filter(InstanceQuery::looksOnlyAtAttributes).toList();
     this.otherNeeds =
-        new Need(need.cpu(), need.memory(), need.ports(), List.of(), need.gpus(), List.of());
+        new Need(need.cpu(), need.memory(), need.ports(), List.of(), need.gpu(), List.of());
     this.otherRules =
         new Rules(
             rules.group(),
@@ -42,7 +42,7 @@ final class Feasibility implements Predicate<Instance> {
     return verdicts.computeIfAbsent(
         new Kind(instance.attributes(), instance.agent().runsContainers()),
         _ ->
-            instance.lacks(need).isEmpty()
+            instance.hasAttributesFor(need)
                 && onAttributes.stream().allMatch(query -> query.matches(instance)));
   }
 }

@@ -1,9 +1,11 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -20,8 +22,8 @@ import org.pcollections.TreePSet;
  * logarithmic time, and the new fleet shares the rest with the old one.
  */
 public final class Fleet {
-  private static final IndexedSet<Instance> NO_INSTANCES =
-      IndexedSet.empty(Comparator.comparing(Instance::id), Instance::id);
+  static final IndexedSet<Instance> NO_INSTANCES =
+      IndexedSet.empty(Comparator.comparing(Instance::id), instance -> instance);
 
   private final IndexedSet<Instance> instances;
 
@@ -29,14 +31,17 @@ public final class Fleet {
   private final TreePMap<String, TreePSet<String>> hosts;
 
   private final RankingCache rankings;
+  private final Map<Need, Integer> waiting;
 
   private Fleet(
       IndexedSet<Instance> instances,
       TreePMap<String, TreePSet<String>> hosts,
-      RankingCache rankings) {
+      RankingCache rankings,
+      Map<Need, Integer> waiting) {
     this.instances = instances;
     this.hosts = hosts;
     this.rankings = rankings;
+    this.waiting = waiting;
   }
 
   /** A fleet of these instances. Of several with one ID, the last counts. */
@@ -51,12 +56,36 @@ public final class Fleet {
     SortedMap<String, TreePSet<String>> hosts = new TreeMap<>();
     byGroup.forEach((group, ids) -> hosts.put(group, TreePSet.fromSortedSet(ids)));
     return new Fleet(
-        NO_INSTANCES.holding(byId.values()), TreePMap.fromSortedMap(hosts), RankingCache.NONE);
+        NO_INSTANCES.holding(byId.values()),
+        TreePMap.fromSortedMap(hosts),
+        RankingCache.NONE,
+        Collections.emptyMap());
   }
 
   /** The same instances. This fleet and those derived from it keep rankings in {@code cache}. */
   public Fleet caching(RankingCache cache) {
-    return new Fleet(instances, hosts, cache);
+    return new Fleet(instances, hosts, cache, waiting);
+  }
+
+  /**
+   * The same instances, with a queue that {@link Strategy.LeastFragmented} learns from.
+   *
+   * @param tasks how many wait, by their need; the map is not copied and must not change
+   */
+  public Fleet expecting(Map<Need, Integer> tasks) {
+    return new Fleet(instances, hosts, rankings, tasks);
+  }
+
+  Map<Need, Integer> waiting() {
+    return waiting;
+  }
+
+  RankingCache cache() {
+    return rankings;
+  }
+
+  IndexedSet<Instance> indexed() {
+    return instances;
   }
 
   /** All instances, by ID. The list is not a copy; {@code get} takes logarithmic time. */
@@ -86,7 +115,8 @@ public final class Fleet {
     return new Fleet(
         instances.with(instance),
         hostsAfter(instance.id(), before, instance.groups().keySet()),
-        rankings);
+        rankings,
+        waiting);
   }
 
   /** Removes the instance with this ID, if there is one. */
@@ -97,7 +127,8 @@ public final class Fleet {
         : new Fleet(
             instances.without(old),
             hostsAfter(id, old.groups().keySet(), Collections.emptySet()),
-            rankings);
+            rankings,
+            waiting);
   }
 
   private TreePMap<String, TreePSet<String>> hostsAfter(
@@ -118,7 +149,8 @@ public final class Fleet {
   }
 
   /** Reports how {@code other} differs. A changed instance is both removed and added. */
-  void compare(Fleet other, Consumer<Instance> removed, Consumer<Instance> added) {
+  @Internal
+  public void compare(Fleet other, Consumer<Instance> removed, Consumer<Instance> added) {
     instances.compare(other.instances, removed, added);
   }
 

@@ -15,43 +15,51 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable sorted set with access by position. Reads and changes take logarithmic time.
+ * An immutable sorted set of instances, or of entries for them, with access by position. Reads and
+ * changes take logarithmic time.
  *
- * <p>It is a persistent treap whose priorities are hashes of the elements' names. Its shape thus
+ * <p>It is a persistent treap whose priorities are hashes of the instances' IDs. Its shape thus
  * depends only on its content, and two versions share all subtrees in which they do not differ.
+ * Each subtree knows its largest free amounts, so a search skips those in which a task cannot fit.
  */
 @SuppressWarnings("ReferenceEquality") // Identity shows what two versions share.
 final class IndexedSet<T> extends AbstractList<T> {
   private final Comparator<T> order;
-  private final Function<T, String> name;
+  private final Function<T, Instance> instance;
   private final @Nullable Node<T> root;
 
-  private IndexedSet(Comparator<T> order, Function<T, String> name, @Nullable Node<T> root) {
+  private IndexedSet(Comparator<T> order, Function<T, Instance> instance, @Nullable Node<T> root) {
     this.order = order;
-    this.name = name;
+    this.instance = instance;
     this.root = root;
   }
 
   /**
    * An empty set.
    *
-   * @param name is the same for elements that {@code order} finds equal
+   * @param instance has the same ID for elements that {@code order} finds equal
    */
-  static <T> IndexedSet<T> empty(Comparator<T> order, Function<T, String> name) {
-    return new IndexedSet<>(order, name, null);
+  static <T> IndexedSet<T> empty(Comparator<T> order, Function<T, Instance> instance) {
+    return new IndexedSet<>(order, instance, null);
   }
 
   private static final class Node<T> {
     final T element;
     final int priority;
     final int size;
+    final Dimensions room;
+    final Dimensions roomMax;
     final @Nullable Node<T> left;
     final @Nullable Node<T> right;
 
-    Node(T element, int priority, @Nullable Node<T> left, @Nullable Node<T> right) {
+    Node(
+        T element, int priority, Dimensions room, @Nullable Node<T> left, @Nullable Node<T> right) {
       this.element = element;
       this.priority = priority;
       this.size = size(left) + 1 + size(right);
+      this.room = room;
+      Dimensions most = left == null ? room : left.roomMax.max(room);
+      this.roomMax = right == null ? most : most.max(right.roomMax);
       this.left = left;
       this.right = right;
     }
@@ -59,7 +67,7 @@ final class IndexedSet<T> extends AbstractList<T> {
     Node<T> over(@Nullable Node<T> newLeft, @Nullable Node<T> newRight) {
       return newLeft == left && newRight == right
           ? this
-          : new Node<>(element, priority, newLeft, newRight);
+          : new Node<>(element, priority, room, newLeft, newRight);
     }
   }
 
@@ -71,10 +79,14 @@ final class IndexedSet<T> extends AbstractList<T> {
 
   /** Mixes the bits as MurmurHash3 does, since similar names have similar hash codes. */
   private int priority(T element) {
-    int hash = name.apply(element).hashCode();
+    int hash = instance.apply(element).id().hashCode();
     hash = (hash ^ (hash >>> 16)) * 0x85ebca6b;
     hash = (hash ^ (hash >>> 13)) * 0xc2b2ae35;
     return hash ^ (hash >>> 16);
+  }
+
+  private Dimensions room(T element) {
+    return Dimensions.of(instance.apply(element).free());
   }
 
   /** A set in the same order that holds only {@code distinct}. */
@@ -83,7 +95,7 @@ final class IndexedSet<T> extends AbstractList<T> {
     distinct.forEach(sorted::add);
     sorted.sort(order);
     int[] priorities = sorted.stream().mapToInt(this::priority).toArray();
-    return new IndexedSet<>(order, name, build(sorted, priorities, 0, sorted.size()));
+    return new IndexedSet<>(order, instance, build(sorted, priorities, 0, sorted.size()));
   }
 
   private @Nullable Node<T> build(List<T> sorted, int[] priorities, int from, int until) {
@@ -97,6 +109,7 @@ final class IndexedSet<T> extends AbstractList<T> {
     return new Node<>(
         sorted.get(top),
         priorities[top],
+        room(sorted.get(top)),
         build(sorted, priorities, from, top),
         build(sorted, priorities, top + 1, until));
   }
@@ -131,6 +144,41 @@ final class IndexedSet<T> extends AbstractList<T> {
     return null;
   }
 
+  /** The first element that has room for {@code task} and passes {@code test}. */
+  @Nullable T first(Dimensions task, Predicate<T> test) {
+    return first(root, task, test);
+  }
+
+  private @Nullable T first(@Nullable Node<T> node, Dimensions task, Predicate<T> test) {
+    if (node == null || !node.roomMax.holds(task)) {
+      return null;
+    }
+    T before = first(node.left, task, test);
+    if (before != null) {
+      return before;
+    }
+    return node.room.holds(task) && test.test(node.element)
+        ? node.element
+        : first(node.right, task, test);
+  }
+
+  /** The elements before position {@code until} that have room for {@code task}, in order. */
+  List<T> withRoom(Dimensions task, int until) {
+    List<T> found = new ArrayList<>();
+    collect(root, task, until, found);
+    return found;
+  }
+
+  private void collect(@Nullable Node<T> node, Dimensions task, int until, List<T> found) {
+    if (node != null && until > 0 && node.roomMax.holds(task)) {
+      collect(node.left, task, until, found);
+      if (size(node.left) < until && node.room.holds(task)) {
+        found.add(node.element);
+      }
+      collect(node.right, task, until - size(node.left) - 1, found);
+    }
+  }
+
   /** The number of elements that pass {@code test}. They must come before all others. */
   int countLeading(Predicate<T> test) {
     int count = 0;
@@ -145,17 +193,17 @@ final class IndexedSet<T> extends AbstractList<T> {
 
   /** Adds {@code element}, or replaces its equal. */
   IndexedSet<T> with(T element) {
-    return new IndexedSet<>(order, name, insert(root, element, priority(element)));
+    return new IndexedSet<>(order, instance, insert(root, element, priority(element)));
   }
 
   private Node<T> insert(@Nullable Node<T> node, T element, int priority) {
     if (node == null || priority > node.priority) {
       Split<T> split = split(node, element);
-      return new Node<>(element, priority, split.before(), split.after());
+      return new Node<>(element, priority, room(element), split.before(), split.after());
     }
     int side = order.compare(element, node.element);
     if (side == 0) {
-      return new Node<>(element, priority, node.left, node.right);
+      return new Node<>(element, priority, room(element), node.left, node.right);
     }
     return side < 0
         ? node.over(insert(node.left, element, priority), node.right)
@@ -164,7 +212,7 @@ final class IndexedSet<T> extends AbstractList<T> {
 
   /** Removes the equal of {@code element}, if there is one. */
   IndexedSet<T> without(T element) {
-    return new IndexedSet<>(order, name, delete(root, element));
+    return new IndexedSet<>(order, instance, delete(root, element));
   }
 
   private @Nullable Node<T> delete(@Nullable Node<T> node, T element) {

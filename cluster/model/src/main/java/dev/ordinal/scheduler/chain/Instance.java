@@ -2,12 +2,12 @@ package dev.ordinal.scheduler.chain;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.scheduler.query.Subject;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param takesTasks whether its operator lets new tasks go there
  * @param attributes values by name, empty for those without
  * @param groups how many tasks that are to run it has, by their group
+ * @param gpuTasks the sizes of its tasks that have GPUs
  */
 public record Instance(
     String id,
@@ -24,12 +25,25 @@ public record Instance(
     Agent agent,
     Free free,
     SortedMap<String, String> attributes,
-    SortedMap<String, Integer> groups)
+    SortedMap<String, Integer> groups,
+    List<GpuTask> gpuTasks)
     implements Subject {
   public Instance {
     // An immutable map is not copied again, so all versions of an instance share their attributes.
     attributes = ImmutableSortedMap.copyOf(attributes);
     groups = ImmutableSortedMap.copyOf(groups);
+    gpuTasks = List.copyOf(gpuTasks);
+  }
+
+  /** With nothing known of the sizes of its tasks. */
+  public Instance(
+      String id,
+      boolean takesTasks,
+      Agent agent,
+      Free free,
+      SortedMap<String, String> attributes,
+      SortedMap<String, Integer> groups) {
+    this(id, takesTasks, agent, free, attributes, groups, List.of());
   }
 
   /**
@@ -52,41 +66,78 @@ public record Instance(
 
   /** The same with so much more room, in units of 1,024 a core and in MiB. */
   public Instance withRoom(long cpu, long memory) {
-    Free more = new Free(free.cpu() + cpu, free.memory() + memory, free.takenPorts(), free.gpus());
-    return new Instance(id, takesTasks, agent, more, attributes, groups);
+    Free more =
+        new Free(free.cpu() + cpu, free.memory() + memory, free.takenPorts(), free.devices());
+    return new Instance(id, takesTasks, agent, more, attributes, groups, gpuTasks);
   }
 
-  /** The same with one task more. */
+  /** The same with one task more, on the GPUs that {@link Free#gpusFor} names. */
   public Instance with(Need need, String group) {
+    return with(need, group, free.gpusFor(need.gpu()));
+  }
+
+  /** The same with one task more, on these GPUs, whether it fits or not. */
+  public Instance with(Need need, String group, List<String> gpuIds) {
     SortedMap<String, Integer> more = new TreeMap<>(groups);
     more.merge(group, 1, Integer::sum);
-    return new Instance(id, takesTasks, agent, free.without(need), attributes, more);
+    List<GpuTask> sizes = gpuTasks;
+    GpuTask size = GpuTask.of(need);
+    if (size != null) {
+      sizes = new ArrayList<>(gpuTasks);
+      sizes.add(size);
+    }
+    return new Instance(id, takesTasks, agent, free.without(need, gpuIds), attributes, more, sizes);
   }
 
-  /** The same with one task less. */
+  /** The same with one task less. It is assumed to be on the fullest GPUs, which frees least. */
   public Instance without(Need need, String group) {
+    List<String> fullest =
+        free.devices().stream()
+            .filter(gpu -> gpu.freeMilli() + need.gpu().milli() <= Gpu.WHOLE)
+            .sorted(Comparator.comparingInt(Gpu::freeMilli))
+            .limit(need.gpus())
+            .map(Gpu::id)
+            .toList();
+    return without(need, group, fullest);
+  }
+
+  /** The same with one task less, which had these GPUs. */
+  public Instance without(Need need, String group, List<String> gpuIds) {
     SortedMap<String, Integer> fewer = new TreeMap<>(groups);
     fewer.computeIfPresent(group, (_, tasks) -> tasks > 1 ? tasks - 1 : null);
-    SortedSet<Port> taken = new TreeSet<>(free.takenPorts());
-    taken.removeAll(need.ports());
-    Free more =
-        new Free(
-            free.cpu() + need.cpu(),
-            free.memory() + need.memory(),
-            taken,
-            free.gpus() + need.gpus());
-    return new Instance(id, takesTasks, agent, more, attributes, fewer);
+    List<GpuTask> sizes = new ArrayList<>(gpuTasks);
+    sizes.remove(GpuTask.of(need));
+    return new Instance(id, takesTasks, agent, free.with(need, gpuIds), attributes, fewer, sizes);
+  }
+
+  /** The model of its GPUs; empty if it has not named one. */
+  public String gpuModel() {
+    return attributes.getOrDefault(Gpu.MODEL, "");
   }
 
   /** The attributes that a task with this need requires and that it does not have. */
   public List<String> lacks(Need need) {
-    if (need.attributes().isEmpty() && need.containerAttributes().isEmpty()) {
-      return List.of();
-    }
     List<String> ofContainers = agent.runsContainers() ? need.containerAttributes() : List.of();
-    return Stream.concat(need.attributes().stream(), ofContainers.stream())
-        .filter(attribute -> !meets(attribute))
+    Stream<String> model =
+        hasModelFor(need)
+            ? Stream.empty()
+            : Stream.of(Gpu.MODEL + "=" + String.join("|", need.gpu().models()));
+    return Stream.concat(
+            Stream.concat(need.attributes().stream(), ofContainers.stream())
+                .filter(attribute -> !meets(attribute)),
+            model)
         .toList();
+  }
+
+  /** Whether it {@link #lacks} nothing. */
+  boolean hasAttributesFor(Need need) {
+    return (need.attributes().isEmpty() && need.containerAttributes().isEmpty())
+        ? hasModelFor(need)
+        : lacks(need).isEmpty();
+  }
+
+  private boolean hasModelFor(Need need) {
+    return need.gpu().models().isEmpty() || need.gpu().allows(gpuModel());
   }
 
   private boolean meets(String attribute) {

@@ -9,7 +9,6 @@ import java.util.List;
  * @param memory MiB
  * @param ports those it asked for by number
  * @param attributes that the instance must have, of any value
- * @param gpus how many it has for itself
  * @param containerAttributes that the instance must have only if it runs containers; {@code
  *     NAME=VALUE}: if it has that attribute, then with this value
  */
@@ -18,7 +17,7 @@ public record Need(
     long memory,
     List<Port> ports,
     List<String> attributes,
-    int gpus,
+    GpuNeed gpu,
     List<String> containerAttributes) {
   public Need {
     ports = List.copyOf(ports);
@@ -26,8 +25,30 @@ public record Need(
     containerAttributes = List.copyOf(containerAttributes);
   }
 
+  /** With whole GPUs of any model. */
+  public Need(
+      long cpu,
+      long memory,
+      List<Port> ports,
+      List<String> attributes,
+      int gpus,
+      List<String> containerAttributes) {
+    this(cpu, memory, ports, attributes, GpuNeed.whole(gpus), containerAttributes);
+  }
+
   /** Without GPUs, and the same on every kind of instance. */
   public Need(long cpu, long memory, List<Port> ports, List<String> attributes) {
-    this(cpu, memory, ports, attributes, 0, List.of());
+    this(cpu, memory, ports, attributes, GpuNeed.NONE, List.of());
+  }
+
+  /** The number of GPUs that it uses, whole or in part. */
+  public int gpus() {
+    return gpu.count();
+  }
+
+  /** What it needs besides its {@link Dimensions}. */
+  Need withoutAmounts() {
+    return new Need(
+        0, 0, ports, attributes, GpuNeed.NONE.ofModels(gpu.models()), containerAttributes);
   }
 }

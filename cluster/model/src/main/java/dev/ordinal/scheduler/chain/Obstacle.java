@@ -6,7 +6,7 @@ public enum Obstacle {
   INACTIVE,
   /** Its agent is not there. */
   AGENT,
-  /** It lacks an attribute that the task needs. */
+  /** It lacks an attribute or a model of GPU that the task needs. */
   ATTRIBUTE,
   CPU,
   MEMORY,
@@ -16,6 +16,6 @@ public enum Obstacle {
   MEMBER_OF,
   /** Another task of the group is there. */
   DISTINCT_INSTANCE,
-  /** Too few of its GPUs are free. */
+  /** Too few of its GPUs are unused, or none has room for the share. */
   GPU
 }

@@ -1,10 +1,12 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * developer guide, "Amazon ECS task placement": what the task needs, constraints, strategies,
  * choice.
  *
- * <p>Strategies are exact, and use a {@link Ranking}. Without a strategy, the planner draws
- * instances until one fits, and ranks them only if few do.
+ * <p>The strategies of ECS are exact, and use a {@link Ranking}. Without a strategy, the planner
+ * draws instances until one fits, and ranks them only if few do.
  */
 public final class Planner {
   /**
@@ -27,8 +29,10 @@ public final class Planner {
    */
   private static final int OTHERS_MAX = 2;
 
-  /** If a quarter of the instances fit, one search in 10,000 needs more draws. */
-  private static final int DRAWS_MAX = 32;
+  /** The sample from which an alternative to the best fit is chosen. */
+  private static final int ALTERNATIVE_SAMPLES = 8;
+
+  private static final Need NOTHING = new Need(0, 0, List.of(), List.of());
 
   private final RandomGenerator chance;
   private Fleet fleet;
@@ -38,6 +42,9 @@ public final class Planner {
 
   /** Likewise for the last task that found no place. Any change of the fleet discards it. */
   private @Nullable Failure failure;
+
+  /** Only if the fleet's cache lends none. */
+  private @Nullable Packer packer;
 
   private record Failure(Ranking.Criteria criteria, Decision.Nowhere decision) {}
 
@@ -55,6 +62,7 @@ public final class Planner {
   public Planner copy() {
     Planner copy = new Planner(fleet, chance);
     copy.ranking = ranking;
+    copy.packer = packer;
     return copy;
   }
 
@@ -96,19 +104,34 @@ public final class Planner {
           Scoring.deciding(rules).isEmpty()
               ? fitting
               : Scoring.lowest(fitting, Scoring.of(planner.fleet, rules)::score);
+      if (Scoring.last(rules) instanceof Strategy.Packing packing) {
+        Fleet tied = Fleet.of(best);
+        return new Planner(tied, planner.chance)
+            .pack(packing, new Candidates(tied, NOTHING, _ -> true, planner.chance), 0);
+      }
       return Optional.of(best.get(planner.chance.nextInt(best.size())));
     }
   }
 
   /** The same, but {@code choice} chooses, not the strategies of {@code rules}. */
   public Decision place(Need need, Rules rules, Choice choice) {
+    return tryPlace(need, rules, choice)
+        .<Decision>map(Decision.Placed::new)
+        .orElseGet(() -> nowhere(need, rules));
+  }
+
+  /**
+   * The same, but faster if there is no place, because it does not find out why.
+   *
+   * @return the instance as it was before
+   */
+  public Optional<Instance> tryPlace(Need need, Rules rules, Choice choice) {
     Optional<Instance> chosen = choose(need, rules, choice, List.of());
-    if (chosen.isEmpty()) {
-      return nowhere(need, rules);
-    } else if (!isCandidate(chosen.get(), need, rules)) {
+    if (chosen.isPresent() && !isCandidate(chosen.get(), need, rules)) {
       throw new IllegalArgumentException("the task does not fit on " + chosen.get().id());
     }
-    return placed(chosen.get(), need, rules);
+    chosen.ifPresent(instance -> know(instance.with(need, rules.group())));
+    return chosen;
   }
 
   /**
@@ -116,10 +139,8 @@ public final class Planner {
    * fits on one. It examines all instances only if few are preferred.
    */
   public Decision placePreferring(Need need, Rules rules, Predicate<Instance> preferred) {
-    Ranking ranked = ranking(Ranking.Criteria.of(need, rules));
-    return ranked
-        .best(preferred, chance)
-        .or(() -> ranked.best(chance))
+    return best(need, rules, preferred, 0)
+        .or(() -> best(need, rules, _ -> true, 0))
         .map(chosen -> placed(chosen, need, rules))
         .orElseGet(() -> nowhere(need, rules));
   }
@@ -147,30 +168,87 @@ public final class Planner {
     return others;
   }
 
-  private Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
-    if (!choice.equals(choice(rules))) {
-      Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
-      List<Instance> fitting = ranking(criteria).without(taken).fitting();
-      return fitting.isEmpty()
-          ? Optional.empty()
-          : choice.among(Collections.unmodifiableList(fitting));
+  /**
+   * Chooses an instance and reserves nothing.
+   *
+   * @param taken the instances that the task has already, if this is to be an alternative
+   */
+  @Internal
+  public Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
+    if (choice instanceof StrategyChoice(List<Strategy> strategies)) {
+      return best(need, rules.with(strategies), noneOf(taken), taken.size());
+    } else if (choice.equals(choice(rules))) {
+      return best(need, rules, noneOf(taken), taken.size());
     }
-    Optional<Instance> drawn =
-        Scoring.deciding(rules).isEmpty() ? draw(need, rules, taken) : Optional.empty();
-    return drawn.or(() -> ranking(Ranking.Criteria.of(need, rules)).without(taken).best(chance));
+    Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
+    List<Instance> fitting = ranking(criteria).without(taken).fitting();
+    return fitting.isEmpty()
+        ? Optional.empty()
+        : choice.among(Collections.unmodifiableList(fitting));
   }
 
-  /** Every instance that fits is drawn with equal chance. Empty: none was found. */
-  private Optional<Instance> draw(Need need, Rules rules, List<Instance> taken) {
-    List<Instance> all = fleet.instances();
-    for (int draws = Math.min(DRAWS_MAX, all.size()); draws > 0; draws--) {
-      Instance instance = all.get(chance.nextInt(all.size()));
-      if (obstacle(instance, need, rules) == null
-          && taken.stream().noneMatch(each -> each.id().equals(instance.id()))) {
-        return Optional.of(instance);
+  private static Predicate<Instance> noneOf(List<Instance> taken) {
+    if (taken.isEmpty()) {
+      return _ -> true;
+    }
+    List<String> ids = taken.stream().map(Instance::id).toList();
+    return instance -> !ids.contains(instance.id());
+  }
+
+  /**
+   * Applies the strategies to the {@code wanted} instances.
+   *
+   * @param rank 0 for a task's first choice, then 1 and so on for its alternatives
+   */
+  private Optional<Instance> best(Need need, Rules rules, Predicate<Instance> wanted, int rank) {
+    Predicate<Instance> allowed = each -> obstacle(each, need, rules) == null && wanted.test(each);
+    Strategy last = Scoring.last(rules);
+    if (Scoring.deciding(rules).isEmpty()) {
+      Candidates all = new Candidates(fleet, need, allowed, chance);
+      if (last instanceof Strategy.Packing packing) {
+        return pack(packing, all, rank);
+      }
+      Optional<Instance> drawn = all.draw();
+      if (drawn.isPresent()) {
+        return drawn;
       }
     }
-    return Optional.empty();
+    Ranking ranked = ranking(Ranking.Criteria.of(need.withoutAmounts(), rules));
+    Optional<Instance> best = ranked.best(Dimensions.of(need), wanted, chance);
+    if (best.isPresent() && last instanceof Strategy.Packing packing) {
+      Predicate<Instance> tied = allowed.and(ranked.tiedWith(best.get()));
+      return pack(packing, new Candidates(fleet, need, tied, chance), rank);
+    }
+    return best;
+  }
+
+  /**
+   * Rivals that agree on the first or best fit would agree on the next ones too. So an alternative
+   * is a full instance of a sample, and then any instance.
+   */
+  private Optional<Instance> pack(Strategy.Packing strategy, Candidates among, int rank) {
+    return switch (strategy) {
+      case Strategy.LeastFragmented() -> leastFragmented(among);
+      case Strategy.FirstFit() when rank == 0 -> among.first();
+      case Strategy.BestFit(Strategy.Scale scale) when rank == 0 -> among.fullest(scale);
+      case Strategy.BestFit(Strategy.Scale scale) when rank == 1 ->
+          among.fullestOf(ALTERNATIVE_SAMPLES, scale);
+      case Strategy.FullestOf(int samples, Strategy.Scale scale) when rank <= 1 ->
+          among.fullestOf(samples, scale);
+      case Strategy.FirstFit _, Strategy.BestFit _, Strategy.FullestOf _ -> among.any();
+    };
+  }
+
+  /** A packer that fails is not returned, because it may be inconsistent. */
+  private Optional<Instance> leastFragmented(Candidates among) {
+    Packer borrowed = fleet.cache().borrowPacker();
+    if (borrowed == null) {
+      packer = Objects.requireNonNullElseGet(packer, Packer::new);
+      return packer.choose(among);
+    }
+    Optional<Instance> chosen = borrowed.choose(among);
+    fleet.cache().returnPacker(borrowed);
+    return chosen;
   }
 
   private Ranking ranking(Ranking.Criteria criteria) {
@@ -227,7 +305,7 @@ public final class Planner {
       return Obstacle.INACTIVE;
     } else if (!instance.isAgentConnected()) {
       return Obstacle.AGENT;
-    } else if (!instance.lacks(need).isEmpty()) {
+    } else if (!instance.hasAttributesFor(need)) {
       return Obstacle.ATTRIBUTE;
     } else if (free.cpu() < need.cpu()) {
       return Obstacle.CPU;
@@ -239,7 +317,7 @@ public final class Planner {
       return Obstacle.MEMBER_OF;
     } else if (rules.distinctInstance() && instance.tasksOf(rules.group()) > 0) {
       return Obstacle.DISTINCT_INSTANCE;
-    } else if (free.gpus() < need.gpus()) {
+    } else if (need.gpus() > 0 && free.largestGpuMilli() < need.gpu().totalMilli()) {
       return Obstacle.GPU;
     }
     return null;

@@ -103,6 +103,10 @@ public final class Pruner {
       case Strategy.SpreadOverInstances _, Strategy.SpreadOverAttribute _ ->
           host.parts.get(strategy).staying;
       case Strategy.Binpack(Strategy.Amount amount) -> left(host, amount);
+      case Strategy.Packing _ ->
+          need.gpus() == 0
+              ? left(host, Strategy.Amount.CPU)
+              : host.instance.free().gpuMilli() + host.givenUp * need.gpu().totalMilli();
       case Strategy.AnyOfThem _ -> 0;
     };
   }

@@ -1,7 +1,6 @@
 package dev.ordinal.scheduler.chain;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.ordinal.scheduler.chain.Scoring.Part;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -24,6 +22,9 @@ import org.pcollections.TreePMap;
  * <p>A task in a zone changes the score of every instance there. So instances with the same values
  * of all spread attributes form a cell, which is sorted by the rest of the score. A choice compares
  * only the first instance of each cell, and a change moves only one instance.
+ *
+ * <p>Tasks of all sizes can share the ranking of a task without amounts: a choice skips the
+ * instances that are too full.
  */
 public final class Ranking {
   /** If more than one instance in so many has changed, sorting them all is faster. */
@@ -32,7 +33,7 @@ public final class Ranking {
   private static final Comparator<Iterable<Part>> CELL_ORDER =
       Comparators.lexicographical(Comparator.<Part>naturalOrder());
   private static final IndexedSet<Entry> EMPTY_CELL =
-      IndexedSet.empty(Entry::compareTo, entry -> entry.instance.id());
+      IndexedSet.empty(Entry::compareTo, entry -> entry.instance);
 
   private final Fleet fleet;
   private final Criteria criteria;
@@ -71,8 +72,7 @@ public final class Ranking {
     }
 
     Criteria withoutStrategies() {
-      return of(
-          need, new Rules(rules.group(), rules.queries(), rules.distinctInstance(), List.of()));
+      return of(need, rules.with(List.of()));
     }
   }
 
@@ -180,35 +180,62 @@ public final class Ranking {
     return Lists.transform(cells.getOrDefault(List.of(), EMPTY_CELL), entry -> entry.instance);
   }
 
-  /** One of the instances with the lowest score, each with equal chance; empty: none fits. */
-  Optional<Instance> best(RandomGenerator chance) {
-    return best(_ -> true, chance);
+  /** Whether an instance has the same score as {@code best}. */
+  Predicate<Instance> tiedWith(Instance best) {
+    long[] score = scoring.score(best);
+    return other -> Arrays.equals(scoring.score(other), score);
   }
 
-  /** The same among the {@code wanted} instances. It is fast if a fair part of all is wanted. */
-  Optional<Instance> best(Predicate<Instance> wanted, RandomGenerator chance) {
-    List<List<Entry>> leading = new ArrayList<>();
+  /** Positions in a cell that have one score. The first is a candidate. */
+  private record Tie(IndexedSet<Entry> cell, int from, int until) {}
+
+  /**
+   * One of the {@code wanted} instances with room for {@code task} that have the lowest score, each
+   * with equal chance. It is fast if a fair part of those with room is wanted.
+   */
+  Optional<Instance> best(Dimensions task, Predicate<Instance> wanted, RandomGenerator chance) {
+    List<Tie> leading = new ArrayList<>();
     for (IndexedSet<Entry> cell : cells.values()) {
-      int first = Iterables.indexOf(cell, entry -> wanted.test(entry.instance));
-      if (first >= 0) {
-        long[] score = cell.get(first).ownScore;
-        int until = cell.countLeading(entry -> Arrays.compare(entry.ownScore, score) <= 0);
-        leading.add(cell.subList(first, until));
+      Entry first = cell.first(task, entry -> wanted.test(entry.instance));
+      if (first != null) {
+        leading.add(
+            new Tie(
+                cell,
+                cell.countLeading(entry -> entry.compareTo(first) < 0),
+                cell.countLeading(entry -> Arrays.compare(entry.ownScore, first.ownScore) <= 0)));
       }
     }
-    List<List<Entry>> tied = Scoring.lowest(leading, run -> scoring.score(run.get(0).instance));
-    // Each run begins with a wanted instance, so the draws end.
-    return tied.isEmpty()
-        ? Optional.empty()
-        : Stream.generate(() -> draw(tied, chance)).filter(wanted).findFirst();
+    if (leading.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Tie> ties = Scoring.lowest(leading, tie -> scoring.score(tie.cell.get(tie.from).instance));
+    for (int draws = 0; draws < Candidates.DRAWS_MAX; draws++) {
+      Instance drawn = draw(ties, chance);
+      if (Dimensions.of(drawn.free()).holds(task) && wanted.test(drawn)) {
+        return Optional.of(drawn);
+      }
+    }
+    List<Instance> few =
+        ties.stream()
+            .flatMap(tie -> tie.cell.withRoom(task, tie.until).stream())
+            .map(entry -> entry.instance)
+            .filter(wanted)
+            .toList();
+    return Optional.of(few.get(chance.nextInt(few.size())));
   }
 
-  private static Instance draw(List<List<Entry>> runs, RandomGenerator chance) {
-    int drawn = chance.nextInt(runs.stream().mapToInt(List::size).sum());
-    int run = 0;
-    while (drawn >= runs.get(run).size()) {
-      drawn -= runs.get(run++).size();
+  private static Instance draw(List<Tie> ties, RandomGenerator chance) {
+    int all = 0;
+    for (Tie tie : ties) {
+      all += tie.until - tie.from;
     }
-    return runs.get(run).get(drawn).instance;
+    int drawn = chance.nextInt(all);
+    for (Tie tie : ties) {
+      if (tie.from + drawn < tie.until) {
+        return tie.cell.get(tie.from + drawn).instance;
+      }
+      drawn -= tie.until - tie.from;
+    }
+    throw new AssertionError("the draw is beyond all " + all + " instances");
   }
 }

@@ -1,10 +1,11 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps rankings from one plan to the next, so that a plan ranks only the instances that have
- * changed. It affects the cost of a plan, never its result, and may drop any entry.
+ * changed. It may drop any entry. A ranking affects the cost of a plan, never its result.
  */
 public interface RankingCache {
   /** Keeps nothing. */
@@ -23,4 +24,14 @@ public interface RankingCache {
   @Nullable Ranking get(Ranking.Criteria criteria);
 
   void put(Ranking.Criteria criteria, Ranking ranking);
+
+  /** Lends a packer to one caller; null if this cache keeps none. */
+  @Internal
+  default @Nullable Packer borrowPacker() {
+    return null;
+  }
+
+  /** Ends the loan. */
+  @Internal
+  default void returnPacker(Packer packer) {}
 }

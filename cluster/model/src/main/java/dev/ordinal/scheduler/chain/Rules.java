@@ -21,6 +21,10 @@ public record Rules(
     strategies = List.copyOf(strategies);
   }
 
+  Rules with(List<Strategy> others) {
+    return new Rules(group, queries, distinctInstance, others);
+  }
+
   /** Whether the rules depend on the tasks that an instance already has. */
   public boolean lookAtTasks() {
     return distinctInstance || queriesLookAtTasks();

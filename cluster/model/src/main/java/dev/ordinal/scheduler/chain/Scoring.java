@@ -44,10 +44,24 @@ final class Scoring {
     return scoring;
   }
 
-  /** The strategies before the first random one, which leaves nothing to decide. */
+  /** The strategies before the first that chooses one instance. */
   static List<Strategy> deciding(Rules rules) {
-    int random = rules.strategies().indexOf(new Strategy.AnyOfThem());
-    return random < 0 ? rules.strategies() : rules.strategies().subList(0, random);
+    List<Strategy> all = rules.strategies();
+    for (int index = 0; index < all.size(); index++) {
+      if (all.get(index) instanceof Strategy.AnyOfThem
+          || all.get(index) instanceof Strategy.Packing) {
+        return all.subList(0, index);
+      }
+    }
+    return all;
+  }
+
+  /** The strategy that chooses among the instances with the lowest score. */
+  static Strategy last(Rules rules) {
+    int index = deciding(rules).size();
+    return index < rules.strategies().size()
+        ? rules.strategies().get(index)
+        : new Strategy.AnyOfThem();
   }
 
   /** Adds the tasks of {@code instance} to its parts ({@code sign} 1), or subtracts them (-1). */
@@ -89,7 +103,8 @@ final class Scoring {
             case Strategy.SpreadOverInstances() -> instance.tasksOf(group);
             case Strategy.Binpack(Strategy.Amount amount) -> instance.free().of(amount);
             // Instances without the attribute come last.
-            case Strategy.SpreadOverAttribute _, Strategy.AnyOfThem _ -> Long.MAX_VALUE;
+            case Strategy.SpreadOverAttribute _, Strategy.AnyOfThem _, Strategy.Packing _ ->
+                Long.MAX_VALUE;
           };
     }
     return score;

@@ -19,6 +19,9 @@ record PlainPlanner(Collection<Instance> instances, Need need, Rules rules) {
         case Strategy.AnyOfThem() -> {
           return left;
         }
+        case Strategy.Packing _ -> {
+          return left; // PackingTest checks which of them it takes.
+        }
         case Strategy.SpreadOverInstances() -> left = least(left, this::tasks);
         case Strategy.SpreadOverAttribute(String name) -> left = emptiestPart(left, name);
         case Strategy.Binpack(Strategy.Amount amount) ->

@@ -33,6 +33,10 @@ class PlannerPropertiesTest {
           new Strategy.SpreadOverInstances(),
           new Strategy.Binpack(Amount.CPU),
           new Strategy.Binpack(Amount.MEMORY),
+          new Strategy.LeastFragmented(),
+          new Strategy.FirstFit(),
+          new Strategy.BestFit(new Strategy.Scale(8, 8, 2_000)),
+          new Strategy.FullestOf(3, new Strategy.Scale(8, 8, 2_000)),
           new Strategy.AnyOfThem());
   private static final List<String> QUERIES =
       List.of(
@@ -43,8 +47,14 @@ class PlannerPropertiesTest {
           "attribute:zone == c or agentVersion > 1");
 
   private final Map<Ranking.Criteria, Ranking> rankings = new HashMap<>();
+  private Packer packer = new Packer();
   private final RankingCache cache =
       new RankingCache() {
+        @Override
+        public Packer borrowPacker() {
+          return packer;
+        }
+
         @Override
         public @Nullable Ranking get(Ranking.Criteria criteria) {
           return rankings.get(criteria);
@@ -62,6 +72,7 @@ class PlannerPropertiesTest {
     for (long seed : only == null ? LongStream.range(0, SEEDS).toArray() : new long[] {only}) {
       try {
         rankings.clear();
+        packer = new Packer();
         new Run(new Random(seed)).run();
       } catch (AssertionError | RuntimeException failure) {
         throw new AssertionError(
@@ -171,6 +182,9 @@ class PlannerPropertiesTest {
       if (random.nextBoolean()) {
         attributes.put("rack", any(List.of("", "1", "2", "a")));
       }
+      if (random.nextBoolean()) {
+        attributes.put(Gpu.MODEL, any(List.of("T4", "A10")));
+      }
       if (random.nextInt(3) == 0) {
         groups.put(any(GROUPS.subList(0, 3)), 1 + random.nextInt(2));
       }
@@ -191,7 +205,8 @@ class PlannerPropertiesTest {
               random.nextInt(4),
               seldom(HTTP),
               seldom("zone"),
-              seldom(1).size(),
+              any(List.of(GpuNeed.NONE, GpuNeed.NONE, GpuNeed.whole(1), GpuNeed.share(400)))
+                  .ofModels(seldom("T4")),
               seldom("rack=1"));
       List<Strategy> chain =
           Stream.generate(() -> any(STRATEGIES)).limit(random.nextInt(5)).toList();

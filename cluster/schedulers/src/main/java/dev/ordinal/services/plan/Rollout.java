@@ -128,7 +128,7 @@ public final class Rollout {
     Free free = instance.free();
     return free.cpu() + before.cpu() >= need.cpu()
         && free.memory() + before.memory() >= need.memory()
-        && free.gpus() + before.gpus() >= need.gpus()
+        && instance.without(before, "").free().largestGpuMilli() >= need.gpu().totalMilli()
         && need.ports().stream()
             .allMatch(port -> before.ports().contains(port) || !free.takenPorts().contains(port))
         && instance.lacks(need).isEmpty();

@@ -1,0 +1,88 @@
+package dev.ordinal.scheduler.chain;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * Searches a fleet without a ranking.
+ *
+ * @param allowed whether the task fits on an instance and may go there
+ */
+record Candidates(Fleet fleet, Need need, Predicate<Instance> allowed, RandomGenerator chance) {
+  /** If a quarter of the instances fit, one search in 10,000 needs more draws. */
+  static final int DRAWS_MAX = 32;
+
+  /** Every candidate is drawn with equal chance. Empty: there are few or none. */
+  Optional<Instance> draw() {
+    List<Instance> all = fleet.instances();
+    for (int draws = Math.min(DRAWS_MAX, all.size()); draws > 0; draws--) {
+      Instance instance = all.get(chance.nextInt(all.size()));
+      if (allowed.test(instance)) {
+        return Optional.of(instance);
+      }
+    }
+    return Optional.empty();
+  }
+
+  Optional<Instance> first() {
+    return Optional.ofNullable(fleet.indexed().first(Dimensions.of(need), allowed));
+  }
+
+  /** The candidate that has least left afterwards; among equals, the first. */
+  Optional<Instance> fullest(Strategy.Scale scale) {
+    return fullest(withRoom(), scale);
+  }
+
+  /** The same among so many random candidates. */
+  Optional<Instance> fullestOf(int samples, Strategy.Scale scale) {
+    return fullest(sample(samples), scale);
+  }
+
+  /** Any candidate, each with equal chance. */
+  Optional<Instance> any() {
+    return sample(1).stream().findFirst();
+  }
+
+  private Optional<Instance> fullest(Collection<Instance> instances, Strategy.Scale scale) {
+    Instance fullest = null;
+    long least = Long.MAX_VALUE;
+    for (Instance instance : instances) {
+      long left = scale.left(instance.free(), need);
+      if (left < least && allowed.test(instance)) {
+        least = left;
+        fullest = instance;
+      }
+    }
+    return Optional.ofNullable(fullest);
+  }
+
+  /** Distinct random candidates, by ID; fewer only if there are no more. */
+  private Collection<Instance> sample(int count) {
+    Set<Instance> sample = new TreeSet<>(Comparator.comparing(Instance::id));
+    boolean arePlenty = true;
+    while (arePlenty && sample.size() < count) {
+      arePlenty = draw().filter(sample::add).isPresent();
+    }
+    List<Instance> rest = arePlenty ? new ArrayList<>() : withRoom();
+    while (!rest.isEmpty() && sample.size() < count) {
+      Collections.swap(rest, chance.nextInt(rest.size()), rest.size() - 1);
+      Instance drawn = rest.removeLast();
+      if (allowed.test(drawn)) {
+        sample.add(drawn);
+      }
+    }
+    return sample;
+  }
+
+  private List<Instance> withRoom() {
+    return fleet.indexed().withRoom(Dimensions.of(need), fleet.instances().size());
+  }
+}
