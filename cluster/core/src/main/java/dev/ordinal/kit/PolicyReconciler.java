@@ -4,7 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +24,7 @@ final class PolicyReconciler implements Reconciler {
   private final ClusterStore store;
   private final Scheduler.Identity self;
   private final Policy policy;
-  private final TaskLauncher launcher;
+  private final Engine engine;
   private final Name group;
   private volatile SortedMap<String, String> waiting = Collections.emptySortedMap();
 
@@ -39,7 +38,7 @@ final class PolicyReconciler implements Reconciler {
     this.store = store;
     this.self = self;
     this.policy = policy;
-    this.launcher = new TaskLauncher(store, self.realm());
+    this.engine = new Engine(store, self.realm());
     this.group = new Name(self.cluster(), self.group());
   }
 
@@ -72,27 +71,22 @@ final class PolicyReconciler implements Reconciler {
   @Override
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
     List<Task> unwanted = new ArrayList<>();
-    List<Wish.Run> batch = new ArrayList<>();
-    SortedMap<String, String> reasons = new TreeMap<>();
+    List<Wish.Run> open = new ArrayList<>();
     Set<Tasks> done = new HashSet<>();
-    boolean hasActed = false;
+
     for (Wish wish : policy.wishes(seen)) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
         case Wish.Run run when isFulfilled(seen, run) ->
             done.add(new Tasks(run.name(), run.count()));
-        case Wish.Run run when run.together() -> {
-          hasActed |= submit(batch, shares, reasons);
-          batch.clear();
-          hasActed |= submit(List.of(run), shares, reasons);
-        }
-        case Wish.Run run -> batch.add(run);
+        case Wish.Run run -> open.add(run);
       }
     }
     fulfilled = done;
-    hasActed |= submit(batch, shares, reasons);
+    WishRound round = new WishRound(engine, seen, self, shares);
+    boolean hasActed = round.start(open);
     hasActed |= stop(unwanted);
-    tell(reasons);
+    tell(round.waiting());
     return hasActed ? Revisit.NEXT : Revisit.SOON;
   }
 
@@ -100,28 +94,6 @@ final class PolicyReconciler implements Reconciler {
     return fulfilled.contains(new Tasks(wish.name(), wish.count()))
         || IntStream.range(0, wish.count())
             .allMatch(index -> seen.hasTask(self.cluster(), self.taskId(wish.name(), index)));
-  }
-
-  /**
-   * Commits the wishes in one transaction. What is refused is planned again in the next pass.
-   *
-   * @param wishes one that starts all of its tasks or none, or others
-   * @return whether there was anything to commit
-   */
-  private boolean submit(List<Wish.Run> wishes, Shares shares, SortedMap<String, String> reasons) {
-    if (wishes.isEmpty()) {
-      return false;
-    }
-    Catalog seen = store.latest();
-    Plan plan = new Plan(seen, self, launcher.plan(seen, self.cluster()), shares);
-    wishes.forEach(plan::place);
-    reasons.putAll(plan.waiting());
-    boolean together = wishes.getFirst().together();
-    if (plan.launches().isEmpty() || (together && !plan.waiting().isEmpty())) {
-      return false;
-    }
-    boolean _ = store.launch(seen, plan.launches(), together);
-    return true;
   }
 
   /** Returns whether there was anything to stop. */

@@ -3,7 +3,7 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import java.util.List;
 
@@ -18,8 +18,7 @@ public final class BatchScheduler implements AutoCloseable {
   private BatchScheduler(ClusterStore store, Realm realm) {
     this.store = store;
     this.loop =
-        new ReconcileLoop(
-            store, Job.SCHEDULER, null, new JobReconciler(new TaskLauncher(store, realm)));
+        new ReconcileLoop(store, Job.SCHEDULER, null, new JobReconciler(new Engine(store, realm)));
   }
 
   /**

@@ -16,7 +16,7 @@ import dev.ordinal.manager.catalog.RecordUpdate;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -56,14 +56,14 @@ public final class JobReconciler implements Reconciler {
 
   private final ClusterStore store;
   private final Jobs jobs;
-  private final TaskLauncher launcher;
+  private final Engine engine;
   private long nextExpiryMillis;
 
-  /** Uses the store and the clock of {@code launcher}. */
-  public JobReconciler(TaskLauncher launcher) {
-    this.store = launcher.store();
-    this.jobs = new Jobs(store, launcher.clock());
-    this.launcher = launcher;
+  /** Uses the store and the clock of {@code engine}. */
+  public JobReconciler(Engine engine) {
+    this.store = engine.store();
+    this.jobs = new Jobs(store, engine.clock());
+    this.engine = engine;
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class JobReconciler implements Reconciler {
 
   @Override
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
-    Moment now = new Moment(launcher.clock().millis());
+    Moment now = new Moment(engine.clock().millis());
     if (item.equals(EXPIRY)) {
       expire(seen, now);
       return Revisit.SOON;
@@ -211,8 +211,7 @@ public final class JobReconciler implements Reconciler {
           ids.put(number, id);
           List<String> instances = new ArrayList<>(List.of(instance));
           instances.addAll(turn.others().getOrDefault(number, List.of()));
-          launches.add(
-              launcher.launch(tasks.with(job.overrides(number, definition)), id, instances));
+          launches.add(engine.launch(tasks.with(job.overrides(number, definition)), id, instances));
         });
     boolean started =
         store.launch(

@@ -4,7 +4,7 @@ import dev.ordinal.http.HttpListener;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class Blox implements AutoCloseable {
             site.store(),
             "daemons",
             null,
-            new DaemonReconciler(new TaskLauncher(site.store(), site.realm()), healthyAfter));
+            new DaemonReconciler(new Engine(site.store(), site.realm()), healthyAfter));
   }
 
   /**

@@ -1,20 +1,24 @@
 package dev.ordinal.blox;
 
-import com.google.common.collect.Lists;
 import dev.ordinal.blox.model.DaemonDeployment;
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.blox.plan.DaemonPlan;
-import dev.ordinal.blox.plan.DaemonPlanner;
+import dev.ordinal.blox.plan.EnvironmentReview;
+import dev.ordinal.blox.plan.EnvironmentService;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.NewTask;
+import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -22,6 +26,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
+import dev.ordinal.services.plan.ServicePlan;
 import dev.ordinal.services.plan.Situation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,20 +42,18 @@ import java.util.stream.Stream;
  * Any number can run at the same time: if another copy was faster, a decision is refused.
  */
 public final class DaemonReconciler implements Reconciler {
-  /** In one transaction. */
-  private static final int TASKS_MAX = 100;
 
   /** The limit of starts for one environment in one pass, so that others get their turn. */
   private static final int STARTS_MAX = 500;
 
-  private final TaskLauncher launcher;
+  private final Engine engine;
   private final ClusterStore store;
   private final Duration healthyAfter;
 
-  /** Uses the store and the clock of {@code launcher}. */
-  public DaemonReconciler(TaskLauncher launcher, Duration healthyAfter) {
-    this.launcher = launcher;
-    this.store = launcher.store();
+  /** Uses the store and the clock of {@code engine}. */
+  public DaemonReconciler(Engine engine, Duration healthyAfter) {
+    this.engine = engine;
+    this.store = engine.store();
     this.healthyAfter = healthyAfter;
   }
 
@@ -86,22 +89,21 @@ public final class DaemonReconciler implements Reconciler {
 
   private Revisit reconcile(Catalog seen, Environment environment, Shares shares) {
     String cluster = environment.clusterName();
-    TaskFacts facts = new TaskFacts(seen, new Moment(launcher.clock().millis()));
+    TaskFacts facts = new TaskFacts(seen, new Moment(engine.clock().millis()));
     Map<String, TaskDefinition> definitions = new HashMap<>();
     DaemonPlan plan =
-        DaemonPlanner.plan(
+        EnvironmentReview.plan(
             environment,
             arn -> definitions.computeIfAbsent(arn, _ -> seen.definition(arn).orElseThrow()),
             seen.forPlacement(cluster),
             seen.tasks(cluster, environment.group()),
             new Health(facts.now(), healthyAfter, facts::checkTime));
-    List<Launch> launches = launches(seen, environment, plan, shares);
-    boolean areStarted =
-        Lists.partition(launches, TASKS_MAX).stream()
-            .allMatch(
-                batch -> isAsSeen(store.latest(), environment) && store.launch(seen, batch, false));
+    List<ItemResult> starts = start(seen, environment, plan, shares);
+    boolean areStarted = starts.stream().allMatch(ItemResult.Committed.class::isInstance);
     settle(seen, environment, plan);
-    if (!areStarted || launches.size() == STARTS_MAX || plan.stops().size() > TASKS_MAX) {
+    if (!areStarted
+        || starts.size() == STARTS_MAX
+        || plan.stops().size() == ServicePlan.STOPS_MAX) {
       return Revisit.NEXT;
     }
     // The daemon of a draining instance waits for the tasks of others.
@@ -111,7 +113,7 @@ public final class DaemonReconciler implements Reconciler {
             && !plan.isUnderway()
             && plan.failed().isEmpty()
             && definitions.values().stream()
-                .noneMatch(each -> DaemonPlanner.rules(environment, each).queriesLookAtTasks())
+                .noneMatch(each -> EnvironmentService.rules(environment, each).queriesLookAtTasks())
             && seen.fleet(cluster).hosting(environment.group()).stream()
                 .allMatch(Instance::takesTasks);
     return isSettled ? Revisit.WITH_INSTANCES : Revisit.SOON;
@@ -121,33 +123,38 @@ public final class DaemonReconciler implements Reconciler {
     return now.on(Environment.SHELF, seen.name()).equals(Optional.of(seen));
   }
 
-  private List<Launch> launches(
+  private List<ItemResult> start(
       Catalog seen, Environment environment, DaemonPlan plan, Shares shares) {
-    List<Launch> launches = new ArrayList<>();
+    List<NewTask> tasks = new ArrayList<>();
     for (DaemonDeployment deployment : environment.deployments()) {
       TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
       TaskTemplate daemon =
           TaskTemplate.of(
               environment.clusterName(),
               definition,
-              DaemonPlanner.rules(environment, definition),
+              EnvironmentService.rules(environment, definition),
               deployment.id());
       plan.starts()
           .getOrDefault(deployment.id(), new TreeMap<>())
           .forEach((instance, origin) -> {
-            if (launches.size() < STARTS_MAX && shares.has(environment.name() + "/" + instance)) {
-              launches.add(launcher.launch(daemon, TaskTemplate.id(origin, 0), List.of(instance)));
+            if (tasks.size() < STARTS_MAX && shares.has(environment.name() + "/" + instance)) {
+              tasks.add(
+                  new NewTask(daemon, TaskTemplate.id(origin, 0), new Where.On(List.of(instance))));
             }
           });
     }
-    return launches;
+    Round round = engine.round(environment.clusterName());
+    for (NewTask task : tasks) {
+      var _ = round.offer(WorkItem.of(task).onlyIf(now -> isAsSeen(now, environment)));
+    }
+    return round.finish();
   }
 
   /** Stores the result unless the environment has changed, as another deployment may count now. */
   private void settle(Catalog catalog, Environment seen, DaemonPlan plan) {
     List<String> failed =
         plan.failed().stream()
-            .map(instance -> catalog.instanceArn(launcher.realm(), seen.clusterName(), instance))
+            .map(instance -> catalog.instanceArn(engine.realm(), seen.clusterName(), instance))
             .toList();
     Environment found = seen.found(plan.isUnderway(), failed);
     if (plan.stops().isEmpty() && found.equals(seen)) {
@@ -157,7 +164,7 @@ public final class DaemonReconciler implements Reconciler {
         store.changeIf(
             now -> isAsSeen(now, seen),
             draft -> {
-              plan.stops().stream().limit(TASKS_MAX).forEach(task -> stop(draft, task));
+              plan.stops().forEach(task -> stop(draft, task));
               if (!found.equals(seen)) {
                 draft.put(Environment.SHELF, seen.name(), found);
               }

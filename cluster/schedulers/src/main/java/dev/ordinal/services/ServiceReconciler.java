@@ -7,7 +7,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
@@ -51,11 +51,11 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
   private final LostInstances lost = new LostInstances();
   private final PortCheck ports = new PortCheck();
 
-  /** Uses the store and the clock of {@code launcher}. */
-  public ServiceReconciler(TaskLauncher launcher, ServiceScheduler.Pace pace) {
-    this.store = launcher.store();
-    this.clock = launcher.clock();
-    this.tasks = new ServiceTasks(launcher, clock);
+  /** Uses the store and the clock of {@code engine}. */
+  public ServiceReconciler(Engine engine, ServiceScheduler.Pace pace) {
+    this.store = engine.store();
+    this.clock = engine.clock();
+    this.tasks = new ServiceTasks(engine, clock);
     this.pace = pace;
   }
 

@@ -3,7 +3,7 @@ package dev.ordinal.services;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.services.plan.Health;
@@ -21,7 +21,7 @@ public final class ServiceScheduler implements AutoCloseable {
 
   private ServiceScheduler(ClusterStore store, Realm realm, Pace pace) {
     this.store = store;
-    this.services = new ServiceReconciler(new TaskLauncher(store, realm), pace);
+    this.services = new ServiceReconciler(new Engine(store, realm), pace);
     this.loop = new ReconcileLoop(store, Service.SCHEDULER, null, services);
   }
 

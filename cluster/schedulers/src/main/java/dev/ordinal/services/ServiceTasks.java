@@ -1,12 +1,15 @@
 package dev.ordinal.services;
 
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.NewTask;
+import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
@@ -18,10 +21,9 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,13 +32,10 @@ import java.util.stream.Stream;
  * Starts the tasks of services. Several schedulers may do so at the same time: each task has a
  * number in its deployment and is started once.
  */
-public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
+public record ServiceTasks(Engine engine, InstantSource clock) {
 
   /** The limit of starts for one service in one pass, so that others get their turn. */
   static final int STARTS_MAX = 500;
-
-  /** In one transaction. */
-  private static final int BATCH = 100;
 
   private static final long HOUR_MILLIS = 3_600_000;
 
@@ -51,58 +50,47 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
       Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
     Service service = managed.service();
     TaskTemplate tasks = template(seen, managed, starts.deployment());
-    return switch (starts) {
-      case Starts.Anywhere(_, int count) -> {
-        List<String> ids =
-            free(seen, service, "")
-                .skip(others)
-                .limit(count)
-                .filter(shares::has)
-                .limit(STARTS_MAX)
-                .toList();
-        yield inBatches(service, ids, some -> launcher.start(tasks, some, false));
-      }
-      case Starts.OneOnEach(_, List<String> instances) -> {
-        SequencedMap<String, String> places = new LinkedHashMap<>();
-        instances.stream()
-            .filter(instance -> shares.has(service.serviceArn() + instance))
-            .limit(STARTS_MAX)
-            .forEach(instance ->
-                places.put(
-                    free(seen, service, instance + "/").findFirst().orElseThrow(), instance));
-        yield inBatches(
-            service,
-            List.copyOf(places.keySet()),
-            some ->
-                launcher.startOn(
-                    tasks, new LinkedHashMap<>(Maps.filterKeys(places, some::contains))));
-      }
-    };
-  }
-
-  /** Starts one batch after the other, until none of a batch has room or the service changes. */
-  private List<String> inBatches(
-      Service service, List<String> ids, Function<List<String>, TaskLauncher.Started> start) {
-    List<String> started = new ArrayList<>();
-
-    for (List<String> batch : Lists.partition(ids, BATCH)) {
-      List<String> some = start.apply(batch).tasks();
-      started.addAll(some);
-      if (some.isEmpty() || !isAsSeen(service)) {
+    Stream<NewTask> wanted =
+        switch (starts) {
+          case Starts.Anywhere(_, int count) ->
+              free(seen, service, "")
+                  .skip(others)
+                  .limit(count)
+                  .filter(shares::has)
+                  .map(id -> new NewTask(tasks, id));
+          case Starts.OneOnEach(_, List<String> instances) ->
+              instances.stream()
+                  .filter(instance -> shares.has(service.serviceArn() + instance))
+                  .map(instance ->
+                      new NewTask(
+                          tasks,
+                          free(seen, service, instance + "/").findFirst().orElseThrow(),
+                          new Where.On(List.of(instance))));
+        };
+    Round round = engine.round(service.clusterName());
+    int placed = 0;
+    for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
+      boolean isBlocked =
+          round.offer(WorkItem.of(rest.next())).orElse(null) instanceof ItemResult.Blocked;
+      placed += isBlocked ? 0 : 1;
+      if ((isBlocked && starts instanceof Starts.Anywhere) || hasChanged(seen, service)) {
         break;
       }
     }
-    return started;
+    return round.finish().stream()
+        .filter(each -> each instanceof ItemResult.Committed || each instanceof ItemResult.Obsolete)
+        .map(each -> each.item().name())
+        .toList();
   }
 
-  private boolean isAsSeen(Service seen) {
-    return launcher
-        .store()
-        .latest()
-        .service(seen.clusterName(), seen.serviceName())
-        .filter(now -> now.isActive() && now.deployments().equals(seen.deployments()))
-        .filter(now -> now.desiredCount() == seen.desiredCount())
-        .isPresent();
+  /** This is no premise of the items, because the events of other copies change the same record. */
+  private boolean hasChanged(Catalog seen, Service service) {
+    Function<Catalog, Optional<List<?>>> goal =
+        catalog ->
+            catalog
+                .service(service.clusterName(), service.serviceName())
+                .map(each -> List.of(each.isActive(), each.deployments(), each.desiredCount()));
+    return !goal.apply(engine.store().latest()).equals(goal.apply(seen));
   }
 
   /**

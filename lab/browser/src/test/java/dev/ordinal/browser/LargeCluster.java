@@ -15,7 +15,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -198,7 +198,7 @@ final class LargeCluster implements AutoCloseable {
             definition,
             PlacementRules.of(service.group(), definition),
             service.deployments().getFirst().id());
-    return new TaskLauncher(store, RunningCloud.REALM)
+    return new Engine(store, RunningCloud.REALM)
         .launch(tasks, UUID.randomUUID().toString(), List.of(place.instance()));
   }
 

@@ -3,7 +3,8 @@ package dev.ordinal.browser;
 import com.google.common.collect.Lists;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -24,10 +25,10 @@ final class Rivals implements AutoCloseable {
           PlacementRules.of(
               name, definition, List.of(), List.of(new PlacementStrategy("binpack", "cpu")));
       TaskTemplate tasks = TaskTemplate.of("default", definition, rules, name);
-      TaskLauncher launcher = new TaskLauncher(store, RunningCloud.REALM);
+      TaskRequests requests = new TaskRequests(new Engine(store, RunningCloud.REALM));
       for (List<Integer> some : Lists.partition(IntStream.range(0, count).boxed().toList(), 5)) {
         var _ =
-            launcher.start(tasks, some.stream().map(i -> TaskTemplate.id(name, i)).toList(), false);
+            requests.start(tasks, some.stream().map(i -> TaskTemplate.id(name, i)).toList(), false);
       }
       announcement.tell(store.figures(name, null), store.latest());
     }

@@ -8,7 +8,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -202,8 +202,7 @@ class ServiceLifeIT {
   }
 
   private ServiceTasks tasks(ClusterStore store, InstantSource clock, int seed) {
-    return new ServiceTasks(
-        new TaskLauncher(store, manager.realm(), clock, new Random(seed)), clock);
+    return new ServiceTasks(new Engine(store, manager.realm(), clock, new Random(seed)), clock);
   }
 
   private static List<String> start(

@@ -12,7 +12,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.server.testing.TestCluster;
@@ -64,10 +64,9 @@ class IncrementalPassesIT {
       store.watch(changes::add);
       var _ = taken(store);
       Random random = new Random(seed);
-      TaskLauncher launcher = new TaskLauncher(store, REALM, () -> now, new Random(seed));
-      List<WorkQueue> queues =
-          reconcilers(launcher).stream().map(one -> queue(one, store)).toList();
-      List<Reconciler> full = reconcilers(launcher);
+      Engine engine = new Engine(store, REALM, () -> now, new Random(seed));
+      List<WorkQueue> queues = reconcilers(engine).stream().map(one -> queue(one, store)).toList();
+      List<Reconciler> full = reconcilers(engine);
       RandomChanges world =
           new RandomChanges(new ApiContext(store, REALM, () -> now, 100), presence, random);
 
@@ -110,9 +109,8 @@ class IncrementalPassesIT {
         Presence presence = new Presence(client)) {
       store.watch(changes::add);
       var _ = taken(store);
-      TaskLauncher launcher = new TaskLauncher(store, REALM, () -> now, new Random(1));
-      List<WorkQueue> queues =
-          reconcilers(launcher).stream().map(one -> queue(one, store)).toList();
+      Engine engine = new Engine(store, REALM, () -> now, new Random(1));
+      List<WorkQueue> queues = reconcilers(engine).stream().map(one -> queue(one, store)).toList();
       RandomChanges world =
           new RandomChanges(new ApiContext(store, REALM, () -> now, 100), presence, new Random(1));
       world.addFollowers();
@@ -130,11 +128,11 @@ class IncrementalPassesIT {
     }
   }
 
-  private static List<Reconciler> reconcilers(TaskLauncher launcher) {
+  private static List<Reconciler> reconcilers(Engine engine) {
     return List.of(
-        new ServiceReconciler(launcher, new ServiceScheduler.Pace(HEALTHY_AFTER, Duration.ZERO)),
-        new DaemonReconciler(launcher, HEALTHY_AFTER),
-        new JobReconciler(launcher));
+        new ServiceReconciler(engine, new ServiceScheduler.Pace(HEALTHY_AFTER, Duration.ZERO)),
+        new DaemonReconciler(engine, HEALTHY_AFTER),
+        new JobReconciler(engine));
   }
 
   private WorkQueue queue(Reconciler reconciler, ClusterStore store) {

@@ -9,7 +9,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.SchedulerFigures;
@@ -110,15 +110,14 @@ class SchedulerIT {
   }
 
   private Launch launch(String name) {
-    TaskLauncher launcher =
-        new TaskLauncher(store, manager.realm(), InstantSource.system(), new Random(0));
+    Engine engine = new Engine(store, manager.realm(), InstantSource.system(), new Random(0));
     TaskTemplate tasks =
         TaskTemplate.of(
             "default",
             store.current().definition("hello").orElseThrow(),
             new Rules("test", List.of(), false, List.of()),
             "test");
-    return launcher.launch(tasks, name, List.of(instance()));
+    return engine.launch(tasks, name, List.of(instance()));
   }
 
   private String instance() {

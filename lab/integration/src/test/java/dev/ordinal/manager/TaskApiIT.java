@@ -3,7 +3,8 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -150,7 +151,7 @@ class TaskApiIT {
     try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "scheduler")) {
       TaskDefinition job = store.current().usableDefinition("job");
       TaskTemplate tasks = TaskTemplate.of("default", job, PlacementRules.of("g", job), null);
-      var _ = new TaskLauncher(store, other).start(tasks, List.of("far"), false);
+      var _ = new TaskRequests(new Engine(store, other)).start(tasks, List.of("far"), false);
     }
     JsonNode task = task("far");
     assertThat(task.path("taskArn").asString()).contains("ap-south-1");
@@ -300,7 +301,9 @@ class TaskApiIT {
           TaskTemplate.of(
               "default", job, PlacementRules.of("service:s", job, List.of(), List.of()), null);
       assertThat(
-              new TaskLauncher(store, manager.realm()).start(tasks, List.of("busy"), false).tasks())
+              new TaskRequests(new Engine(store, manager.realm()))
+                  .start(tasks, List.of("busy"), false)
+                  .tasks())
           .hasSize(1);
       ecs.call("UpdateTaskProtection", update.formatted("busy", true));
       String get = "{'cluster': 'default', 'tasks': ['busy']}";

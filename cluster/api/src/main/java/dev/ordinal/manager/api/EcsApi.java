@@ -1,7 +1,8 @@
 package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.fields.RequestCheck;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.model.EcsException;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,7 +25,7 @@ public final class EcsApi {
     addDefinitions(new DefinitionCalls(site));
     ServiceOperations.addTo(this, site);
     addTasks(
-        new LaunchCalls(site, new TaskLauncher(site.store(), site.realm())),
+        new LaunchCalls(site, new TaskRequests(new Engine(site.store(), site.realm()))),
         new TaskCalls(site),
         new ProtectionCalls(site));
     addReports(new ReportCalls(site));

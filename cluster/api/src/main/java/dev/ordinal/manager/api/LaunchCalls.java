@@ -4,8 +4,9 @@ import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
@@ -30,7 +31,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that start tasks. */
-record LaunchCalls(ApiContext site, TaskLauncher launcher) {
+record LaunchCalls(ApiContext site, TaskRequests requests) {
   private static final int STARTED_MAX = 10;
   private static final int TEXT_MAX = 255;
   private static final int NETWORK_LENGTH_MAX = 4_096;
@@ -87,7 +88,7 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
       return Optional.empty();
     }
     List<Tag> tags = tasks.options().tags();
-    return launcher
+    return requests
         .tryStart(premises, tasks, ids)
         .map(started -> started.stream().map(task -> DescribedTask.of(task, tags)).toList())
         .map(described -> new TaskCalls.Tasks(described, List.of()));
@@ -98,8 +99,9 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
     TaskTemplate tasks = template(asked, seen);
     List<String> ids = ids(asked, count, request, seen);
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(TOGETHER);
-    TaskLauncher.Started started = launcher.start(tasks, ids, together);
-    if (started.tasks().isEmpty() && started.reasons().isEmpty()) {
+    TaskRequests.Started started = requests.start(tasks, ids, together);
+    if (started.tasks().isEmpty()
+        && started.unplaced().stream().allMatch(each -> each.instances().isEmpty())) {
       throw EcsException.invalid("No Container Instances were found in your cluster.");
     }
     return answer(asked, started);
@@ -114,7 +116,7 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
     for (String id : ids(asked, instances.size(), request, seen)) {
       places.put(id, InstanceCalls.id(asked.cluster(), instances.get(places.size())));
     }
-    return answer(asked, launcher.startOn(tasks, places));
+    return answer(asked, requests.startOn(tasks, places));
   }
 
   /** The IDs of the tasks. Requests with the same token start the same tasks. */
@@ -137,19 +139,20 @@ record LaunchCalls(ApiContext site, TaskLauncher launcher) {
     return possible.subList(0, count);
   }
 
-  private TaskCalls.Tasks answer(Run asked, TaskLauncher.Started started) {
+  private TaskCalls.Tasks answer(Run asked, TaskRequests.Started started) {
     String cluster = Cluster.nameIn(asked.cluster());
     Catalog now = site.store().latest();
     List<Versioned<Task>> tasks =
         started.tasks().stream().flatMap(id -> now.task(cluster, id).stream()).toList();
+    PlacementExplanation why = PlacementExplanation.of(now, started.unplaced());
     return new TaskCalls.Tasks(
         tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
-        started.reasons().entrySet().stream()
+        why.reasons().entrySet().stream()
             .map(each ->
                 new Failure(
                     now.instanceArn(site.realm(), cluster, each.getKey()),
                     each.getValue(),
-                    started.details().get(each.getKey())))
+                    why.details().get(each.getKey())))
             .toList());
   }
 

@@ -2,7 +2,6 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
-import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lease;
@@ -12,7 +11,6 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.Policy;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RetainedRange;
@@ -154,9 +152,13 @@ public final class ClusterStore implements AutoCloseable {
 
   /** Waits until {@link #latest} includes {@code order}. */
   void await(OrderId order) {
-    if (latest().order() < order.value()) {
-      Catalog _ = heard(mirror.awaitOrder(order));
-    }
+    Catalog _ = reach(order);
+  }
+
+  /** The same, and returns a state at {@code order} or later. */
+  Catalog reach(OrderId order) {
+    Catalog here = latest();
+    return here.order() < order.value() ? heard(mirror.awaitOrder(order)) : here;
   }
 
   private Catalog heard(CompletableFuture<Mirror.View> view) {
@@ -373,8 +375,7 @@ public final class ClusterStore implements AutoCloseable {
    * @return whether all were placed
    */
   public boolean launch(Catalog seen, List<Launch> launches, boolean together) {
-    Policy policy = together ? Policy.all() : Policy.incremental();
-    return isDone(commit(LaunchTransaction.of(seen, List.of(), launches, List.of(), policy)));
+    return launches().commit(seen, launches, together, null);
   }
 
   /**
@@ -384,15 +385,7 @@ public final class ClusterStore implements AutoCloseable {
    * @return the tasks as they are stored; empty: none was placed
    */
   public Optional<List<Versioned<Task>>> launchAll(Premises premises, List<Launch> launches) {
-    List<Group> before = List.of(premises.group());
-    LaunchTransaction all =
-        LaunchTransaction.of(premises.unrecorded(), before, launches, List.of(), Policy.all());
-    return switch (commit(all)) {
-      case Outcome.Committed committed -> Optional.of(all.placed(committed));
-      case Outcome.Refused _, Outcome.TooOld _, Outcome.OutOfRange _ -> Optional.empty();
-      case Outcome.Invalid(String why) -> throw StoreErrors.refused(why);
-      case Outcome other -> throw StoreErrors.unavailable(other.toString());
-    };
+    return launches().commitAll(premises, launches);
   }
 
   /**
@@ -403,10 +396,15 @@ public final class ClusterStore implements AutoCloseable {
    */
   public boolean launch(Catalog seen, List<Launch> launches, RecordUpdate<?> kept) {
     Task first = launches.getFirst().task();
-    RoomReservation held = RoomReservation.of(seen, first.clusterName(), first.group());
-    List<Group> before = held.isEmpty() ? List.of() : List.of(held.end());
-    List<Group> after = List.of(kept.group());
-    return isDone(commit(LaunchTransaction.of(seen, before, launches, after, Policy.all())));
+    return launches()
+        .commit(
+            seen,
+            launches,
+            true,
+            draft -> {
+              draft.giveBack(seen, first.clusterName(), first.group());
+              kept.writeTo(draft);
+            });
   }
 
   /**
@@ -444,10 +442,10 @@ public final class ClusterStore implements AutoCloseable {
     }
   }
 
-  private Outcome commit(LaunchTransaction launch) {
-    Outcome outcome = client.commit(launch.transaction(labels));
-    tally.count(launch.seen().order(), launch.before().size(), launch.launches(), outcome);
-    return outcome;
+  /** The way into the store for all launches. */
+  @Internal
+  public LaunchSender launches() {
+    return new LaunchSender(this, client, tally, labels);
   }
 
   /** Waits until the local copy includes the commit. Returns whether all groups were accepted. */

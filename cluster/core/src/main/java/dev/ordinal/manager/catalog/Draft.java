@@ -6,6 +6,7 @@ import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
@@ -200,6 +201,17 @@ public final class Draft extends Catalog {
   public void deleteWebhook(String name) {
     view.delete(Keys.WEBHOOKS.key(name));
     view.delete(Keys.POSTED.key(name));
+  }
+
+  /** Gives back the room that {@code holder} has in {@code seen}. Later writes can use it. */
+  @Internal
+  public void giveBack(Catalog seen, String cluster, String holder) {
+    RoomReservation.of(seen, cluster, holder)
+        .end()
+        .alternatives()
+        .getFirst()
+        .operations()
+        .forEach(view::operation);
   }
 
   /** Stops a task for a scheduler, unless it is stopping or no longer known. */

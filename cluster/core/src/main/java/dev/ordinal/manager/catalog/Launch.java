@@ -4,6 +4,7 @@ import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Value;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param places the task on each of them, the best first; the store takes the first that has room
  * @param isAlone whether no other task of its group may run on the instance
- * @param looksAtTasks whether the choice depends on all tasks of the first instance
+ * @param looksAtTasks whether the choice depends on all tasks of these instances
  * @param tags of the task
  * @param rooms what was free on each instance when its GPUs were chosen; empty: none are chosen
  */
@@ -97,7 +98,8 @@ public record Launch(
     Group.Builder group =
         Group.builder().require(Guard.absent(Keys.TASKS.key(first.clusterName(), first.id())));
     if (places.size() == 1) {
-      group.read(Keys.INSTANCES.key(first.clusterName(), first.instanceId()));
+      Key record = Keys.INSTANCES.key(first.clusterName(), first.instanceId());
+      group.read(new Group.ReadKey(record, seen.view().order()));
     }
     // The store mostly takes the first, so that one is written last and stays in the cache.
     places.reversed().stream()
@@ -106,7 +108,10 @@ public record Launch(
         .reversed()
         .forEach(group::alternative);
     if (looksAtTasks) {
-      group.read(Keys.PLACED.under(first.clusterName(), first.instanceId()));
+      for (Task place : places) {
+        KeyRange tasks = Keys.PLACED.under(place.clusterName(), place.instanceId());
+        group.read(new Group.ReadRange(tasks, seen.view().order()));
+      }
     }
     return group.build();
   }

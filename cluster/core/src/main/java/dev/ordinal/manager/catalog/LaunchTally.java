@@ -48,11 +48,13 @@ final class LaunchTally {
   private long ageSum;
   private long ageMax;
 
-  /**
-   * @param seen the order ID of the state that the decision is based on
-   * @param before the number of groups in the transaction before these launches; others may follow
-   */
-  synchronized void count(long seen, int before, List<Launch> launches, Outcome outcome) {
+  synchronized void count(LaunchTransaction transaction, Outcome outcome) {
+    List<Launch> launches = transaction.launches();
+    if (launches.isEmpty()) {
+      return;
+    }
+    long seen = transaction.seen().order();
+    List<ItemWrites.Part> parts = transaction.parts();
     attempts += launches.size();
     for (Launch launch : launches) {
       if (refused.asMap().remove(launch.task().taskArn()) != null) {
@@ -62,17 +64,14 @@ final class LaunchTally {
     switch (outcome) {
       case Outcome.Committed committed -> {
         judged(committed.order().value() - 1 - seen);
-        placed +=
-            committed.groups().stream()
-                .skip(before)
-                .limit(launches.size())
-                .filter(GroupOutcome::isAccepted)
-                .count();
-        refused(launches, before, committed.groups(), committed.order().value() - 1);
+        for (int i = 0; i < parts.size(); i++) {
+          placed += committed.groups().get(i).isAccepted() ? parts.get(i).launches().size() : 0;
+        }
+        refused(parts, committed.groups(), committed.order().value() - 1);
       }
       case Outcome.Refused(List<GroupOutcome> groups, var current) -> {
         judged(current.value() - seen);
-        refused(launches, before, groups, current.value());
+        refused(parts, groups, current.value());
       }
       case Outcome.TooOld(_, var current) -> {
         judged(current.value() - seen);
@@ -91,14 +90,31 @@ final class LaunchTally {
     ageMax = Math.max(ageMax, age);
   }
 
-  private void refused(
-      List<Launch> launches, int before, List<GroupOutcome> groups, long validatedAt) {
-    for (int i = 0; i < Math.min(groups.size() - before, launches.size()); i++) {
-      if (groups.get(before + i) instanceof GroupOutcome.Refused(var refusal)) {
-        refused(launches.get(i), Launch.conflict(refusal));
+  private void refused(List<ItemWrites.Part> parts, List<GroupOutcome> groups, long validatedAt) {
+    for (int i = 0; i < groups.size(); i++) {
+      List<Launch> launches = parts.get(i).launches();
+      if (groups.get(i) instanceof GroupOutcome.Refused(var refusal)
+          && !launches.isEmpty()
+          && !isOfPremise(refusal)) {
+        refused(culprit(launches, refusal), Launch.conflict(refusal));
         lost(refusal, validatedAt);
       }
     }
+  }
+
+  /** A scheduler's own reads are no conflict about an instance. */
+  private static boolean isOfPremise(Refusal refusal) {
+    Key key = refusal.range() == null ? refusal.key() : refusal.range().start();
+    return refusal.isConflict() && key != null && !Keys.INSTANCES.has(key) && !Keys.PLACED.has(key);
+  }
+
+  /** The launch of a group whose instance the refusal names, or else the first. */
+  private static Launch culprit(List<Launch> launches, Refusal refusal) {
+    List<String> names = refusal.key() == null ? List.of() : Keys.parts(refusal.key());
+    return launches.stream()
+        .filter(launch -> names.contains(launch.task().instanceId()))
+        .findFirst()
+        .orElse(launches.getFirst());
   }
 
   private void lost(Refusal refusal, long validatedAt) {

@@ -1,6 +1,10 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Group;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
+import java.util.stream.Stream;
 
 /**
  * A state that may be outdated, and what a launch has read of it. The store refuses the launch if
@@ -23,6 +27,26 @@ public final class Premises extends Catalog {
   /** The same state, whose reads are not recorded. */
   public Catalog unrecorded() {
     return seen;
+  }
+
+  /** Reads the same rows in {@code later}, and returns whether they are unchanged. */
+  @Internal
+  public boolean holdIn(Catalog later) {
+    Group read = group();
+    ReadView before = seen.view();
+    ReadView now = later.view();
+    for (Group.ReadKey each : read.readKeys()) {
+      if (!now.get(each.key()).equals(before.get(each.key()))) {
+        return false;
+      }
+    }
+    for (Group.ReadRange each : read.readRanges()) {
+      Stream<Row> rows = now.scan(each.range());
+      if (later.order() != order() && !rows.toList().equals(before.scan(each.range()).toList())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   Group group() {

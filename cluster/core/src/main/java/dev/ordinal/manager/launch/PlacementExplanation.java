@@ -11,7 +11,9 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,6 +61,31 @@ public record PlacementExplanation(
               ? NoEffect.on(state.instance(), known).map(fields -> "no effect there: " + fields)
               : ObstacleDetail.of(obstacle, need, state);
       detail.ifPresent(text -> details.put(state.id(), text));
+    }
+    return new PlacementExplanation(reasons, details);
+  }
+
+  /**
+   * Explains why these tasks of one request have no place. Of those with the same candidates, the
+   * last counts.
+   */
+  public static PlacementExplanation of(Catalog seen, List<NoPlace> unplaced) {
+    Map<Where, NoPlace> distinct = new LinkedHashMap<>();
+    unplaced.forEach(each -> distinct.put(each.task().where(), each));
+    SortedMap<String, String> reasons = new TreeMap<>();
+    SortedMap<String, String> details = new TreeMap<>();
+    for (NoPlace each : distinct.values()) {
+      if (each.task().where() instanceof Where.On(List<String> ids)) {
+        ids.forEach(id -> reasons.put(id, MISSING));
+      }
+      each.instances().forEach(instance -> reasons.put(instance.id(), FITS));
+      each.obstacles()
+          .forEach((id, obstacle) -> {
+            reasons.put(id, reason(obstacle));
+            seen.instanceState(each.task().template().cluster(), id)
+                .flatMap(state -> ObstacleDetail.of(obstacle, each.need(), state))
+                .ifPresent(text -> details.put(id, text));
+          });
     }
     return new PlacementExplanation(reasons, details);
   }

@@ -1,4 +1,4 @@
-/** Starts tasks: chooses instances for them, and commits the choice. */
+/** The scheduling engine: it chooses instances for new tasks, and commits the choices. */
 @NullMarked
 package dev.ordinal.manager.launch;
 

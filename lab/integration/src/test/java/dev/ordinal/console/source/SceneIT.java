@@ -17,7 +17,8 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.inspect.Inspector;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -221,7 +222,7 @@ class SceneIT {
   private Scene reconcileBlog() {
     ServiceScheduler.Pace pace = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
     try (ServiceReconciler services =
-        new ServiceReconciler(new TaskLauncher(mirror.store(), manager.realm()), pace)) {
+        new ServiceReconciler(new Engine(mirror.store(), manager.realm()), pace)) {
       var _ =
           services.reconcile(
               mirror.store().current(), new Touched.Name(CLUSTER, "blog"), Shares.ALL);
@@ -371,7 +372,10 @@ class SceneIT {
         TaskTemplate.of(CLUSTER, web, PlacementRules.of("service:" + service, web), deployment);
     List<String> ids =
         Stream.generate(() -> new UUID(chance.nextLong(), 0).toString()).limit(count).toList();
-    live.addAll(new TaskLauncher(mirror.store(), manager.realm()).start(tasks, ids, true).tasks());
+    live.addAll(
+        new TaskRequests(new Engine(mirror.store(), manager.realm()))
+            .start(tasks, ids, true)
+            .tasks());
   }
 
   private void report(String task, String status) {

@@ -8,9 +8,10 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.PlacementExplanation;
-import dev.ordinal.manager.launch.TaskLauncher;
 import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -241,8 +242,7 @@ class DefinitionPlacementIT {
   void aTaskThatAnOldSchedulerPlacedWithoutItsGpusIsStopped() {
     String id = cluster("blind", List.of());
     register("blind", "'memory': '8'", ONE_GPU);
-    Launch launch =
-        new TaskLauncher(store, manager.realm()).launch(template("blind"), "t", List.of(id));
+    Launch launch = new Engine(store, manager.realm()).launch(template("blind"), "t", List.of(id));
     Launch old = new Launch(launch.places(), new Need(0, 8, List.of(), List.of()), false, false);
     assertThat(store.launch(store.current(), List.of(old), true)).isTrue();
     TaskMessages messages =
@@ -271,14 +271,15 @@ class DefinitionPlacementIT {
                         List.of(),
                         List.of(),
                         new TaskRequest(new ClientToken("t", digest), null, null)));
-    TaskLauncher rival = new TaskLauncher(store, manager.realm());
-    // A launcher reads its clock after it has looked for existing tasks, and before it commits.
+    TaskRequests rival = new TaskRequests(new Engine(store, manager.realm()));
+    // An engine reads its clock after it has looked for existing tasks, and before it commits.
     InstantSource overtaking =
         () -> {
           var _ = rival.start(request.apply("one"), List.of("0"), false);
           return Instant.EPOCH;
         };
-    TaskLauncher slow = new TaskLauncher(store, manager.realm(), overtaking, new Random(1));
+    TaskRequests slow =
+        new TaskRequests(new Engine(store, manager.realm(), overtaking, new Random(1)));
     assertThatThrownBy(() -> slow.start(request.apply("three"), List.of("0", "1", "2"), false))
         .hasMessageContaining("was used by a different request");
     assertThat(store.current().tasksOn("token", id)).hasSize(1);
@@ -325,10 +326,10 @@ class DefinitionPlacementIT {
     register("race", "'memory': '8'", ONE_GPU);
     Catalog seen = store.current();
     TaskTemplate tasks = template("race");
-    TaskLauncher launcher = new TaskLauncher(store, manager.realm());
+    Engine engine = new Engine(store, manager.realm());
     List<Launch> launches =
         List.of("a", "b", "c", "d").stream()
-            .map(task -> launcher.launch(tasks, task, List.of(id)))
+            .map(task -> engine.launch(tasks, task, List.of(id)))
             .toList();
     assertThat(store.launch(seen, launches, true)).as("four tasks on three GPUs").isFalse();
     assertThat(store.launch(seen, launches.subList(0, 1), true)).isTrue();

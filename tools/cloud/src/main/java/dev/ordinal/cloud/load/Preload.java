@@ -6,7 +6,7 @@ import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Launch;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -42,7 +42,7 @@ final class Preload implements AutoCloseable {
                   LoadFleet.APP, TaskStatus.RUNNING, null, null, List.of())));
 
   private final ClusterStore store;
-  private final TaskLauncher launcher;
+  private final Engine engine;
   private final TaskDefinition definition;
   private final List<String> instances;
   private final Moment longAgo =
@@ -56,7 +56,7 @@ final class Preload implements AutoCloseable {
     Catalog seen = store.latest();
     this.definition = seen.usableDefinition(LoadFleet.APP);
     List<String> arn = List.of(definition.taskDefinitionArn().split(":", -1));
-    this.launcher = new TaskLauncher(store, new Realm(arn.get(3), arn.get(4)));
+    this.engine = new Engine(store, new Realm(arn.get(3), arn.get(4)));
     this.instances =
         seen.instanceStates(LoadFleet.CLUSTER).stream().map(InstanceState::id).toList();
   }
@@ -102,7 +102,7 @@ final class Preload implements AutoCloseable {
 
   private Launch running(TaskTemplate tasks, int number) {
     String instance = instances.get(number % instances.size());
-    Launch pending = launcher.launch(tasks, TaskTemplate.id("preload", number), List.of(instance));
+    Launch pending = engine.launch(tasks, TaskTemplate.id("preload", number), List.of(instance));
     Task task = pending.places().getFirst();
     Task.Progress started = new ReportReading(definition).after(task.progress(), RUNNING, longAgo);
     return new Launch(List.of(task.with(started)), pending.need(), false, false);

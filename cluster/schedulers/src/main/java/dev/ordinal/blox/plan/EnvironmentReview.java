@@ -4,17 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 
 import dev.ordinal.blox.model.DaemonDeployment;
 import dev.ordinal.blox.model.Environment;
-import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
-import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.Rollout;
 import dev.ordinal.services.plan.ServicePlan;
@@ -33,10 +29,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Runs the daemon of an environment as a service with the strategy {@code DAEMON}: once on each
- * instance, never twice. Only a drained instance differs: it loses its daemons last.
+ * Asks {@link ServicePlanner} for the next step of an environment, and reports it in the terms of
+ * Blox: whether the deployment is under way, and where it has failed.
  */
-public final class DaemonPlanner {
+public final class EnvironmentReview {
   private final Environment environment;
   private final DaemonDeployment newest;
   private final Function<String, TaskDefinition> definitions;
@@ -44,26 +40,29 @@ public final class DaemonPlanner {
   private final Map<String, List<Task>> tasks;
   private final Rollout rollout;
   private final ServiceDemand demand;
+  private final ManagedService service;
 
-  private DaemonPlanner(
+  /** The instances that should run the daemon. */
+  private final SortedSet<String> wanted;
+
+  private EnvironmentReview(
       Environment environment,
       Function<String, TaskDefinition> definitions,
-      Situation situation,
-      List<Task> tasks) {
+      List<Instance> instances,
+      List<Task> tasks,
+      Health health) {
     this.environment = environment;
     this.newest = environment.present().orElseThrow();
     this.definitions = definitions;
-    this.situation = situation;
+    this.service = EnvironmentService.of(environment);
     this.tasks = tasks.stream().collect(groupingBy(Task::instanceId));
-    this.rollout = new Rollout(service(), tasks, situation);
-    TaskDefinition definition = definitions.apply(newest.taskDefinition());
-    this.demand = new ServiceDemand(Needs.of(definition), rules(environment, definition));
-  }
 
-  /** The placement rules: one on each instance that meets the constraints of the definition. */
-  public static Rules rules(Environment environment, TaskDefinition definition) {
-    Rules asked = PlacementRules.of(environment.group(), definition);
-    return new Rules(asked.group(), asked.queries(), true, asked.strategies());
+    TaskDefinition definition = definitions.apply(newest.taskDefinition());
+    this.demand =
+        new ServiceDemand(Needs.of(definition), EnvironmentService.rules(environment, definition));
+    this.wanted = demand.daemonPlaces(instances);
+    this.situation = EnvironmentService.situation(instances, wanted, health);
+    this.rollout = new Rollout(service, tasks, situation);
   }
 
   /**
@@ -79,16 +78,13 @@ public final class DaemonPlanner {
       List<Instance> instances,
       List<Task> tasks,
       Health health) {
-    SortedMap<String, Instance> places = new TreeMap<>();
-    instances.forEach(instance -> places.put(instance.id(), instance));
-    Situation situation = new Situation(places, new TreeSet<>(), health);
-    return new DaemonPlanner(environment, definitions, situation, tasks).plan(tasks);
+    return new EnvironmentReview(environment, definitions, instances, tasks, health).plan(tasks);
   }
 
   private DaemonPlan plan(List<Task> all) {
     ServicePlan plan =
         ServicePlanner.plan(
-            service(),
+            service,
             demand,
             all,
             task -> Needs.of(task, definitions.apply(task.taskDefinitionArn())),
@@ -107,57 +103,13 @@ public final class DaemonPlanner {
         }
       }
     }
-    SortedSet<String> places = demand.daemonPlaces(situation.instances().values());
-    SortedSet<String> missed = new TreeSet<>(places);
+    SortedSet<String> missed = new TreeSet<>(wanted);
     missed.removeIf(this::isUp);
     return new DaemonPlan(
         starts,
-        plan.stops().stream().filter(task -> isDue(task.instanceId(), places)).toList(),
+        plan.stops(),
         missed.stream().anyMatch(place -> isAwaited(place, started.contains(place))),
         missed.stream().filter(place -> !hasRoom(place) || hasFailed(place)).toList());
-  }
-
-  /** The daemon as a service. A completed deployment needs no older one to fall back on. */
-  private ManagedService service() {
-    boolean isDeployed = newest.status() == DaemonDeployment.Status.COMPLETED;
-    return ManagedService.of(
-        new Service(
-            environment.name(),
-            environment.name(),
-            environment.cluster(),
-            Service.Status.ACTIVE,
-            0,
-            newest.taskDefinition(),
-            new Service.DeploymentConfiguration(100, 0),
-            environment.deployments().stream()
-                .limit(isDeployed ? 1 : Long.MAX_VALUE)
-                .map(each ->
-                    new Deployment(
-                        each.id(),
-                        Deployment.Status.PRIMARY,
-                        each.taskDefinition(),
-                        0,
-                        each.createdAt(),
-                        each.createdAt()))
-                .toList(),
-            List.of(),
-            List.of(),
-            null,
-            newest.createdAt(),
-            List.of(),
-            List.of(),
-            Service.DAEMON));
-  }
-
-  /**
-   * Whether a daemon may stop: on a drained instance they do so last, as they serve other tasks.
-   */
-  private boolean isDue(String place, SortedSet<String> places) {
-    Instance instance = situation.instances().get(place);
-    return places.contains(place)
-        || (instance != null
-            && !instance.takesTasks()
-            && instance.taskGroups().stream().allMatch(Environment::isDaemon));
   }
 
   private Instance at(String place) {
@@ -220,7 +172,8 @@ public final class DaemonPlanner {
             .map(each -> definitions.apply(each.taskDefinition()))
             .findFirst()
             .orElseThrow();
-    return Planner.obstacle(at(place), Needs.of(definition), rules(environment, definition))
+    return Planner.obstacle(
+            at(place), Needs.of(definition), EnvironmentService.rules(environment, definition))
         == null;
   }
 

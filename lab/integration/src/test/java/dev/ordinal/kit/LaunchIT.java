@@ -8,7 +8,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Launch;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Moment;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What several schedulers start that have seen the same two instances, each with room for one task.
  */
-class TaskLauncherIT {
+class LaunchIT {
   @TempDir private Path folder;
 
   private TestManager manager;
@@ -80,11 +80,11 @@ class TaskLauncherIT {
 
   private boolean launch(String id, String family, boolean isAlone, String... instances) {
     return store.launch(
-        seen, List.of(launcher().launch(template(family, isAlone), id, List.of(instances))), false);
+        seen, List.of(engine().launch(template(family, isAlone), id, List.of(instances))), false);
   }
 
-  private TaskLauncher launcher() {
-    return new TaskLauncher(store, manager.realm(), InstantSource.system(), new Random(0));
+  private Engine engine() {
+    return new Engine(store, manager.realm(), InstantSource.system(), new Random(0));
   }
 
   private TaskTemplate template(String family, boolean isAlone) {
@@ -146,7 +146,7 @@ class TaskLauncherIT {
     TaskTemplate tasks = template("tiny", false).with(new Task.Overrides(List.of(large), null));
     List<Launch> launches =
         IntStream.range(0, 100)
-            .mapToObj(number -> launcher().launch(tasks, "task-" + number, List.of(first, second)))
+            .mapToObj(number -> engine().launch(tasks, "task-" + number, List.of(first, second)))
             .toList();
     assertThat(store.launch(seen, launches, true)).isTrue();
     assertThat(store.latest().tasksOn("default", first)).hasSize(100);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-class DaemonPlannerTest {
+class EnvironmentReviewTest {
   private static final Moment NOW = new Moment(1_000_000);
   private static final String OLD = "old";
   private static final String NEW = "new";
@@ -111,9 +111,9 @@ class DaemonPlannerTest {
   }
 
   private DaemonPlan plan(Environment environment, Moment now) {
-    return DaemonPlanner.plan(
+    return EnvironmentReview.plan(
         environment,
-        DaemonPlannerTest::definition,
+        EnvironmentReviewTest::definition,
         instances,
         tasks,
         new Health(now, Duration.ofSeconds(40)));

@@ -1,0 +1,185 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Alternative;
+import dev.ordinal.client.Group;
+import dev.ordinal.client.Guard;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
+import dev.ordinal.manager.model.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reads and writes of launches and row changes that commit together.
+ *
+ * <p>They form one group if possible, which the store accepts or refuses apart from the rest of its
+ * transaction. A group has only one list of alternatives. So several tasks with alternatives have a
+ * group each, and need a transaction that commits all groups or none.
+ *
+ * <p>Every read names the order ID of its catalog, so items of different catalogs can share a
+ * transaction.
+ */
+public final class ItemWrites {
+  private final Catalog seen;
+  private final List<Launch> launches;
+  private final List<Part> parts = new ArrayList<>();
+  private final RowSet read = new RowSet();
+  private final RowSet written = new RowSet();
+  private TransactionSize size = TransactionSize.ZERO;
+
+  /**
+   * A group, and the launches in it.
+   *
+   * @param tasks the tasks that each alternative starts
+   */
+  record Part(Group group, List<Launch> launches, List<List<Task>> tasks) {}
+
+  private ItemWrites(Catalog seen, List<Launch> launches) {
+    this.seen = seen;
+    this.launches = List.copyOf(launches);
+  }
+
+  /** The reads of an item that writes nothing. */
+  public static ItemWrites of(Premises premises) {
+    return of(premises, List.of(), null);
+  }
+
+  /**
+   * Encodes an item. It leaves out further instances if the item would be too large with them.
+   *
+   * @param changes writes other rows, before the launches. It gets the task of each alternative, or
+   *     the first places if there are several tasks
+   */
+  public static ItemWrites of(
+      Premises premises, List<Launch> launches, @Nullable BiConsumer<Draft, List<Task>> changes) {
+    ItemWrites writes = new ItemWrites(premises.unrecorded(), launches);
+    writes.encode(premises.group(), changes);
+    return writes.size.isAllowed() || launches.stream().allMatch(each -> each.places().size() == 1)
+        ? writes
+        : of(premises, launches.stream().map(Launch::onFirst).toList(), changes);
+  }
+
+  private void encode(Group premises, @Nullable BiConsumer<Draft, List<Task>> changes) {
+    List<Part> each = new ArrayList<>();
+    for (Launch launch : launches) {
+      each.add(
+          new Part(
+              launch.group(seen),
+              List.of(launch),
+              launch.places().stream().map(List::of).toList()));
+      Key key = Keys.TASKS.key(launch.task().clusterName(), launch.task().id());
+      read.add(key);
+      written.add(key);
+    }
+    if (each.size() == 1) {
+      add(withOwnRows(each.getFirst(), premises, changes));
+    } else if (each.stream().allMatch(part -> part.tasks().size() == 1)) {
+      add(withOwnRows(merged(each), premises, changes));
+    } else {
+      List<Task> tasks = launches.stream().map(Launch::task).toList();
+      add(
+          withOwnRows(
+              merged(List.of()),
+              premises,
+              changes == null ? null : (draft, _) -> changes.accept(draft, tasks)));
+      each.forEach(this::add);
+    }
+  }
+
+  private void add(Part part) {
+    parts.add(part);
+    size = size.plus(TransactionSize.of(part.group()));
+  }
+
+  /** Joins parts that have one alternative each. */
+  private static Part merged(List<Part> parts) {
+    Group.Builder group = Group.builder();
+    List<Launch> launches = new ArrayList<>();
+    for (Part part : parts) {
+      copyConditions(part.group(), group);
+      Alternative only = part.group().alternatives().getFirst();
+      only.guards().forEach(group::require);
+      only.operations().forEach(group::operation);
+      launches.addAll(part.launches());
+    }
+    return new Part(group.build(), launches, List.of(launches.stream().map(Launch::task).toList()));
+  }
+
+  private static void copyConditions(Group from, Group.Builder to) {
+    from.readKeys().forEach(to::read);
+    from.readRanges().forEach(to::read);
+    from.guards().forEach(to::require);
+  }
+
+  private Part withOwnRows(
+      Part part, Group premises, @Nullable BiConsumer<Draft, List<Task>> changes) {
+    Group.Builder group = Group.builder();
+    copyConditions(part.group(), group);
+    RowSet own = new RowSet();
+    noteReads(premises, own);
+    for (int index = 0; index < part.tasks().size(); index++) {
+      Alternative launch = part.group().alternatives().get(index);
+      if (changes == null) {
+        group.alternative(launch);
+      } else {
+        GroupView view = new GroupView(seen.view());
+        changes.accept(new Draft(view, seen.documents()), part.tasks().get(index));
+        group.alternative(joined(view.group(), launch, own));
+      }
+    }
+    own.readAt(seen.view().order(), group);
+    read.addAll(own);
+    return new Part(group.build(), part.launches(), part.tasks());
+  }
+
+  /** A write that counts as read becomes a blind write and a read, which can name its order ID. */
+  private Alternative joined(Group changes, Alternative launch, RowSet reads) {
+    noteReads(changes, reads);
+    List<Operation> operations = new ArrayList<>();
+    for (Operation operation : changes.alternatives().getFirst().operations()) {
+      Operation blind = operation.asBlind();
+      operations.add(blind);
+      written.add(operation);
+      if (!blind.equals(operation)) {
+        reads.add(operation);
+      }
+    }
+    operations.addAll(launch.operations());
+    List<Guard> guards = new ArrayList<>(changes.guards());
+    guards.addAll(launch.guards());
+    return new Alternative(guards, operations);
+  }
+
+  private static void noteReads(Group group, RowSet reads) {
+    group.readKeys().forEach(each -> reads.add(each.key()));
+    group.readRanges().forEach(each -> reads.add(each.range()));
+  }
+
+  public List<Launch> launches() {
+    return launches;
+  }
+
+  Catalog seen() {
+    return seen;
+  }
+
+  List<Part> parts() {
+    return parts;
+  }
+
+  /** The records of its tasks, and the rows that its premises and changes depend on. */
+  RowSet read() {
+    return read;
+  }
+
+  /** The records of its tasks, and the rows that its changes write. */
+  RowSet written() {
+    return written;
+  }
+
+  TransactionSize size() {
+    return size;
+  }
+}

@@ -1,0 +1,222 @@
+package dev.ordinal.manager.launch;
+
+import dev.ordinal.client.Mode;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ItemWrites;
+import dev.ordinal.manager.catalog.LaunchTransaction;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.scheduler.chain.Fleet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * The core of the engine: a state machine that turns work items into transactions. It has no thread
+ * and does no I/O. Its caller gives it catalogs and outcomes, and sends its transactions. The same
+ * calls give the same transactions, if the planner's clock and random numbers are the same.
+ *
+ * <p>Items are planned in the order of their submission. A refused item is planned again, before
+ * newer ones, once the catalog shows what refused it. An item that uses a row which an item in
+ * flight writes waits for that one, and so do the items behind it.
+ */
+public final class LaunchPipeline {
+  private final EngineSettings settings;
+  private final ItemPlanner planner;
+  private final AssumedFleet assumed;
+  private final Output output;
+  private final Queue<Entry> waiting = new PriorityQueue<>(Comparator.comparingLong(Entry::number));
+
+  /** The transactions whose outcome the catalog does not show yet, the oldest first. */
+  private final Deque<Batch> inFlight = new ArrayDeque<>();
+
+  private Batch open;
+  private long submitted;
+
+  /** Takes the decisions of a pipeline. It must not call the pipeline. */
+  public interface Output {
+    /**
+     * The caller must commit this transaction, and pass its outcome to {@link
+     * LaunchPipeline#answered}.
+     */
+    void send(LaunchTransaction transaction);
+
+    /** The item with this number has its result. */
+    void ended(long number, ItemResult result);
+  }
+
+  private record Entry(long number, WorkItem item, int attempts) {}
+
+  /** A transaction and its items. */
+  private static final class Batch {
+    final LaunchTransaction transaction;
+    final List<Entry> entries = new ArrayList<>();
+    final List<Entry> refused = new ArrayList<>();
+    int tasks;
+
+    /** The order ID at which the store judged it. */
+    long judgedAt = Long.MAX_VALUE;
+
+    Batch(EngineSettings settings) {
+      boolean isJournal = settings.detection() == EngineSettings.Detection.JOURNAL;
+      this.transaction =
+          new LaunchTransaction(isJournal ? Mode.JOURNAL : Mode.KEYS, settings.allOrNone());
+    }
+  }
+
+  public LaunchPipeline(ItemPlanner planner, Catalog seen, Output output) {
+    this.settings = planner.settings();
+    this.planner = planner;
+    this.assumed = new AssumedFleet(seen, planner.cluster());
+    this.output = output;
+    this.open = new Batch(settings);
+  }
+
+  /** Queues an item, and returns its number. Numbers count from 0. */
+  public long submit(WorkItem item) {
+    waiting.add(new Entry(submitted, item, 0));
+    return submitted++;
+  }
+
+  /** Plans queued items until none is left, or the next one must wait. Sends full batches. */
+  public void plan() {
+    while (!waiting.isEmpty() && hasWindow() && plan(waiting.element())) {
+      waiting.remove();
+      if (open.tasks >= settings.batch()) {
+        flush();
+      }
+    }
+  }
+
+  /** Returns false if the item must wait for a transaction in flight. */
+  private boolean plan(Entry entry) {
+    ItemPlanner.Planned planned =
+        planner.plan(entry.item(), entry.attempts(), assumed.seen(), assumed.fleet());
+    ItemWrites writes = planned.writes();
+    int tasks = Math.max(1, writes.launches().size());
+    if (planned.end() == null
+        && (open.tasks + tasks > settings.batch() || !open.transaction.hasRoomFor(writes))) {
+      flush();
+    }
+    if (!hasWindow() || mustWait(writes)) {
+      flush();
+      return false;
+    } else if (planned.end() != null) {
+      output.ended(entry.number(), planned.end());
+      return true;
+    }
+    writes.launches().forEach(assumed::assume);
+    open.transaction.add(writes);
+    open.entries.add(new Entry(entry.number(), entry.item(), entry.attempts() + 1));
+    open.tasks += tasks;
+    return true;
+  }
+
+  private boolean mustWait(ItemWrites writes) {
+    for (Batch batch : inFlight) {
+      if (batch.transaction.changesRowsOf(writes) || batch.transaction.changesTasksReadBy(writes)) {
+        return true;
+      }
+    }
+    return open.transaction.changesRowsOf(writes);
+  }
+
+  private boolean hasWindow() {
+    return inFlight.size() < settings.window();
+  }
+
+  /** Sends the planned items, even if they do not fill a batch. */
+  public void flush() {
+    if (!open.entries.isEmpty()) {
+      Batch batch = open;
+      open = new Batch(settings);
+      inFlight.add(batch);
+      output.send(batch.transaction);
+    }
+  }
+
+  /** See {@link Round#leaveToOthers}. */
+  public Optional<ItemResult> leaveToOthers(WorkItem item) {
+    ItemPlanner.Planned planned = planner.plan(item, 0, assumed.seen(), assumed.fleet());
+    planned.writes().launches().forEach(assumed::assume);
+    return Optional.ofNullable(planned.end());
+  }
+
+  /**
+   * Takes the outcome of a transaction. Outcomes may come in any order.
+   *
+   * @throws dev.ordinal.manager.model.EcsException if the store has not judged it. The pipeline is
+   *     unusable then
+   */
+  public void answered(LaunchTransaction transaction, Outcome outcome) {
+    Batch batch =
+        inFlight.stream()
+            .filter(each -> each.transaction.equals(transaction))
+            .findFirst()
+            .orElseThrow();
+    batch.judgedAt = LaunchTransaction.judgedAt(outcome);
+    List<Optional<List<Task>>> placed = transaction.placed(outcome);
+    for (int index = 0; index < placed.size(); index++) {
+      Entry entry = batch.entries.get(index);
+      Optional<List<Task>> tasks = placed.get(index);
+      if (tasks.isPresent()) {
+        output.ended(
+            entry.number(),
+            new ItemResult.Committed(entry.item(), entry.attempts(), tasks.get(), batch.judgedAt));
+      } else if (entry.attempts() < settings.attemptsMax()) {
+        batch.refused.add(entry);
+      } else {
+        output.ended(entry.number(), new ItemResult.Contended(entry.item(), entry.attempts()));
+      }
+    }
+    retire();
+  }
+
+  /** Plans on {@code seen} from now on, if it is newer than the last catalog. */
+  public void observe(Catalog seen) {
+    if (seen.order() > assumed.seen().order()) {
+      assumed.follow(seen);
+      retire();
+    }
+  }
+
+  private void retire() {
+    while (!inFlight.isEmpty() && inFlight.element().judgedAt <= assumed.seen().order()) {
+      Batch batch = inFlight.remove();
+      batch.transaction.launches().forEach(assumed::forget);
+      waiting.addAll(batch.refused);
+    }
+  }
+
+  /** The instances, with all planned tasks. */
+  public Fleet fleet() {
+    return assumed.fleet();
+  }
+
+  /** Whether an item waits to be planned. */
+  public boolean hasQueue() {
+    return !waiting.isEmpty();
+  }
+
+  /** Whether every item has its result, and the catalog shows them all. */
+  public boolean isIdle() {
+    return waiting.isEmpty() && open.entries.isEmpty() && inFlight.isEmpty();
+  }
+
+  /**
+   * The order ID that the catalog must reach next; empty unless the oldest transaction in flight is
+   * answered.
+   */
+  public OptionalLong awaitedOrder() {
+    Batch oldest = inFlight.peek();
+    return oldest == null || oldest.judgedAt == Long.MAX_VALUE
+        ? OptionalLong.empty()
+        : OptionalLong.of(oldest.judgedAt);
+  }
+}

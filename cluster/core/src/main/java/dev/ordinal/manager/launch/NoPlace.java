@@ -1,0 +1,29 @@
+package dev.ordinal.manager.launch;
+
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Obstacle;
+import dev.ordinal.scheduler.chain.Planner;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Why a task has no place. The instances are examined only on request, so a long queue of tasks
+ * that do not fit is cheap.
+ *
+ * @param instances the candidates as the planner saw them; the list is immutable, and is not copied
+ */
+public record NoPlace(NewTask task, Need need, List<Instance> instances) {
+  /** The obstacles by instance ID. An instance that the scheduler declined has none. */
+  public SortedMap<String, Obstacle> obstacles() {
+    SortedMap<String, Obstacle> obstacles = new TreeMap<>();
+    for (Instance instance : instances) {
+      Obstacle obstacle = Planner.obstacle(instance, need, task.template().rules());
+      if (obstacle != null) {
+        obstacles.put(instance.id(), obstacle);
+      }
+    }
+    return obstacles;
+  }
+}

@@ -1,0 +1,17 @@
+package dev.ordinal.manager.launch;
+
+import dev.ordinal.client.Outcome;
+
+/** Observes a round, on the thread that runs it. The round waits for each call. */
+public interface RoundListener {
+  RoundListener NONE = new RoundListener() {};
+
+  /** A transaction with so many tasks was sent. */
+  default void sent(int tasks, long planningNanos) {}
+
+  /** A transaction was answered. The calls have the order of {@link #sent}. */
+  default void answered(Outcome outcome, long latencyNanos) {}
+
+  /** An item has its result. */
+  default void ended(ItemResult result) {}
+}

@@ -1,0 +1,133 @@
+package dev.ordinal.manager.launch;
+
+import com.google.common.collect.Lists;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns {@code RunTask} and {@code StartTask} into work items. A repeated request starts nothing
+ * twice.
+ */
+public record TaskRequests(Engine engine) {
+  /**
+   * What became of a request.
+   *
+   * @param tasks the IDs of those that exist now, in the requested order
+   * @param unplaced why others do not
+   */
+  public record Started(List<String> tasks, List<NoPlace> unplaced) {
+    public Started {
+      tasks = List.copyOf(tasks);
+      unplaced = List.copyOf(unplaced);
+    }
+  }
+
+  /**
+   * Makes one attempt to start all these tasks, and waits only for its commit. The state may be
+   * outdated, so a failure proves nothing: {@link #start} gives the answer then.
+   *
+   * @param premises what {@code tasks} and {@code ids} were derived from
+   * @return the new tasks; empty: none was started
+   */
+  public Optional<List<Versioned<Task>>> tryStart(
+      Premises premises, TaskTemplate tasks, List<String> ids) {
+    ArnFormat _ = premises.arnFormat(engine.realm()); // The round's ARNs depend on these settings.
+    Round round = engine.round(tasks.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
+    var _ = round.offer(WorkItem.of(ids.getFirst(), anywhere(tasks, ids)).onlyIf(premises::holdIn));
+    return round.awaitResults().getFirst() instanceof ItemResult.Committed done
+        ? Optional.of(
+            done.tasks().stream().map(task -> new Versioned<>(task, done.order())).toList())
+        : Optional.empty();
+  }
+
+  /**
+   * Starts those tasks that do not exist yet, until no instance has room.
+   *
+   * @param together start all or none
+   * @throws EcsException if a different request with the same token has started one of them
+   */
+  public Started start(TaskTemplate tasks, List<String> ids, boolean together) {
+    return run(tasks, anywhere(tasks, ids), together);
+  }
+
+  /** The same on chosen instances, by task ID. */
+  public Started startOn(TaskTemplate tasks, SequencedMap<String, String> places) {
+    List<NewTask> wanted = new ArrayList<>();
+    places.forEach(
+        (id, instance) -> wanted.add(new NewTask(tasks, id, new Where.On(List.of(instance)))));
+    return run(tasks, wanted, false);
+  }
+
+  private static List<NewTask> anywhere(TaskTemplate tasks, List<String> ids) {
+    return ids.stream().map(id -> new NewTask(tasks, id)).toList();
+  }
+
+  /** Each turn of the loop starts a task, finds one started, or gives one up. */
+  private Started run(TaskTemplate template, List<NewTask> wanted, boolean together) {
+    TaskRequest request = template.options().request();
+    ClientToken token = request == null ? null : request.clientToken();
+    Round round = engine.round(template.cluster());
+    Map<String, NoPlace> unplaced = new LinkedHashMap<>();
+    while (true) {
+      Set<String> present = present(wanted, token);
+      List<NewTask> open =
+          wanted.stream()
+              .filter(task -> !present.contains(task.id()) && !unplaced.containsKey(task.id()))
+              .toList();
+      if (open.isEmpty() || (together && !unplaced.isEmpty())) {
+        unplaced.keySet().removeAll(present);
+        return new Started(List.copyOf(present), List.copyOf(unplaced.values()));
+      }
+      // If another request with this token takes the first ID, none of these tasks may start.
+      boolean isAtomic = together || (token != null && present.isEmpty());
+      for (List<NewTask> some : Lists.partition(open, isAtomic ? open.size() : 1)) {
+        var _ = round.offer(WorkItem.of(some.getFirst().id(), some));
+      }
+      round.finish().forEach(result -> note(result, open, unplaced));
+    }
+  }
+
+  private static void note(ItemResult result, List<NewTask> open, Map<String, NoPlace> unplaced) {
+    switch (result) {
+      case ItemResult.Blocked(_, _, NoPlace why) ->
+          // The later tasks that ask for the same have no place either.
+          open.subList(open.indexOf(why.task()), open.size()).stream()
+              .filter(task -> task.where().equals(why.task().where()))
+              .forEach(task -> unplaced.put(task.id(), why));
+      case ItemResult.Contended(_, int attempts) ->
+          throw new EcsException(
+              EcsException.Kind.SERVER,
+              "Other schedulers took the room for these tasks %d times; try again.",
+              attempts);
+      case ItemResult.Committed _, ItemResult.Obsolete _ -> {}
+    }
+  }
+
+  private Set<String> present(List<NewTask> wanted, @Nullable ClientToken token) {
+    Catalog now = engine.store().latest();
+    Set<String> present = new LinkedHashSet<>();
+    for (NewTask task : wanted) {
+      now.task(task.template().cluster(), task.id())
+          .ifPresent(stored -> {
+            stored.value().requireSameRequest(token);
+            present.add(task.id());
+          });
+    }
+    return present;
+  }
+}
