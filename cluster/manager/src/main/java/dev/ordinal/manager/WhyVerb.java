@@ -30,7 +30,9 @@ final class WhyVerb extends Verb {
 
   @Parameters(
       paramLabel = "SERVICE|TASK",
-      description = "A name, an ARN, or the beginning of a task's ID. A job's name works too.")
+      description =
+          "A name, an ARN, or the beginning of a task's ID. A job's name works too,"
+              + " and so do daemon:NAME and scheduler:NAME.")
   private String name = "";
 
   @Within(min = 0, max = 10_000)

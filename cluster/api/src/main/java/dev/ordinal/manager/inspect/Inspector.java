@@ -6,6 +6,7 @@ import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.ServiceDiagnosis;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -15,12 +16,19 @@ import org.jspecify.annotations.Nullable;
 /** Collects the evidence for diagnoses from one state of the store. */
 public record Inspector(Catalog catalog, Moment now) {
   /**
-   * Diagnoses a service, a task, or the most telling task of a job.
+   * Diagnoses a service, a task, something that waits, or the most telling task of a job.
    *
-   * @param name as in {@link TaskSelection#of}
+   * @param name as in {@link TaskSelection#of}, or {@code daemon:NAME} or {@code scheduler:NAME}
    */
   public Diagnosis diagnose(@Nullable String cluster, String name) {
-    TaskSelection found = TaskSelection.of(catalog, cluster, name);
+    return catalog
+        .cluster(Cluster.nameIn(cluster))
+        .filter(Cluster::isActive)
+        .flatMap(active -> new WaitingItems(catalog, active.clusterName(), now).diagnose(name))
+        .orElseGet(() -> diagnose(TaskSelection.of(catalog, cluster, name)));
+  }
+
+  private Diagnosis diagnose(TaskSelection found) {
     ClusterEvidence evidence = evidence(found.cluster());
     return switch (found.kind()) {
       case TASK -> TaskDiagnosis.of(found.tasks().getFirst(), evidence);
@@ -46,7 +54,7 @@ public record Inspector(Catalog catalog, Moment now) {
         ServiceRecords.standing(catalog, service, running, live.size() - running), tasks, evidence);
   }
 
-  ClusterEvidence evidence(String cluster) {
+  public ClusterEvidence evidence(String cluster) {
     return new ClusterEvidence(
         now,
         instance -> catalog.isConnected(cluster, instance),

@@ -78,7 +78,7 @@ public final class WaitRecords {
       case WISH ->
           seen.schedulers().stream()
               .noneMatch(each -> waiting.name().startsWith(each.scheduler() + "/"));
-      case JOB, DAEMON -> seen.cluster(waiting.cluster()).filter(Cluster::isActive).isEmpty();
+      case DAEMON -> seen.cluster(waiting.cluster()).filter(Cluster::isActive).isEmpty();
     };
   }
 

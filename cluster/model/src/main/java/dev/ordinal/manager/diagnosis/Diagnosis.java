@@ -101,7 +101,7 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
     };
   }
 
-  static Diagnosis of(Cause cause, String... sentences) {
+  public static Diagnosis of(Cause cause, String... sentences) {
     return new Diagnosis(cause, List.of(sentences), null);
   }
 

@@ -13,10 +13,10 @@ public record Waiting(
   /** In a busy cluster the numbers change with every task. That must not cause a commit each. */
   private static final long REFRESH_MILLIS = 30_000;
 
-  /** What can wait. */
+  /** Whose reasons are stored. That of a job changes with its whole queue, so it is computed. */
   public enum Kind {
     SERVICE,
-    JOB,
+
     /** An environment of Blox. */
     DAEMON,
     WISH;

@@ -66,7 +66,7 @@ class WaitReasonTest {
   }
 
   private static Waiting at(long millis, WaitReason reason) {
-    return new Waiting("c", Waiting.Kind.JOB, "j", new Moment(millis), reason);
+    return new Waiting("c", Waiting.Kind.WISH, "j", new Moment(millis), reason);
   }
 
   @Test

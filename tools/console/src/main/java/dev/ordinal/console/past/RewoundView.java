@@ -126,9 +126,10 @@ final class RewoundView implements ReadView {
     KeyRange kind = KeyRange.prefix(Keys.ROOT.text() + Keys.parts(first).get(1) + "/");
     Map<Key, Row> rows =
         read(
-            changedIn(new KeyRange(first, kind.end())).stream()
+            versions
+                .first(READ_AHEAD, order.value(), first, Objects.requireNonNull(kind.end()))
+                .stream()
                 .filter(RewoundView::exists)
-                .limit(READ_AHEAD)
                 .toList());
     ahead = rows;
     return rows;

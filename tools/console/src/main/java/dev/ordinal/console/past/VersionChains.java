@@ -48,15 +48,20 @@ record VersionChains<K extends Comparable<K>, V>(TreePMap<K, TreePMap<Long, V>> 
 
   /** The same for the changed keys from {@code start} to before {@code end}, in their order. */
   List<Map.Entry<K, V>> at(Long order, K start, K end) {
+    return first(Integer.MAX_VALUE, order, start, end);
+  }
+
+  /** The first {@code count} of them. */
+  List<Map.Entry<K, V>> first(int count, Long order, K start, K end) {
     List<Map.Entry<K, V>> values = new ArrayList<>();
-    chains
-        .subMap(start, end)
-        .forEach((key, chain) -> {
-          Map.Entry<Long, V> replaced = chain.higherEntry(order);
-          if (replaced != null) {
-            values.add(Map.entry(key, replaced.getValue()));
-          }
-        });
+    var keys = chains.subMap(start, end).entrySet().iterator();
+    while (keys.hasNext() && values.size() < count) {
+      var chain = keys.next();
+      Map.Entry<Long, V> replaced = chain.getValue().higherEntry(order);
+      if (replaced != null) {
+        values.add(Map.entry(chain.getKey(), replaced.getValue()));
+      }
+    }
     return values;
   }
 }

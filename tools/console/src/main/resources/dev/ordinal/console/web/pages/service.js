@@ -3,7 +3,7 @@ import { h, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { Action } from '../ui/action.js';
-import { Diagnosis } from '../ui/diagnosis.js';
+import { Diagnosis, problemNotice } from '../ui/diagnosis.js';
 import { Logs } from '../ui/logs.js';
 import { Heading, badge, bar, card } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
@@ -45,8 +45,8 @@ export function ServicePage(page) {
       service && !service.daemon
         && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, page })),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ group, limits, deployments, events }) => [
-      !at && h(Diagnosis, { cluster, name: group }),
+    loaded(view, ({ group, limits, deployments, events, waiting }) => [
+      at ? problemNotice(waiting) : h(Diagnosis, { cluster, name: group }),
       div({ class: 'grid two' },
         card({
           title: 'Deployments',
