@@ -12,6 +12,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
@@ -190,5 +191,34 @@ class PastMomentsIT {
     var _ = client.commit(Transaction.blind().put(junk, Value.of("?")).build()).orThrow();
 
     assertThat(tasks("&at=" + now())).isEqualTo(1);
+  }
+
+  @Test
+  void aShareOfAGpuShowsOnItsInstanceAndItsTask() {
+    ecs.call(
+        "RegisterContainerInstance",
+        """
+        {'containerInstanceArn': '%s', 'platformDevices': [{'id': 'g0', 'type': 'GPU'}],
+         'totalResources': [{'name': 'CPU', 'integerValue': 4096},
+                            {'name': 'MEMORY', 'integerValue': 4096}]}
+        """
+            .formatted(instance.arn()));
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'web', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 8,
+          'resourceRequirements': [{'type': 'GPU', 'value': '0.25'}]}]}
+        """);
+    String task = Realm.name(Realm.Kind.TASK, run());
+    String then = "?cluster=default&at=" + now();
+    String _ = run();
+
+    assertThat(visitor.view("fleet?cluster=default&at=" + now()).at("/map/totals/gpu/used").asInt())
+        .isEqualTo(500);
+    String id = Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance.arn());
+    assertThat(visitor.view("instance" + then + "&id=" + id).at("/gpus/0/freeMilli").asInt())
+        .isEqualTo(750);
+    assertThat(visitor.view("task" + then + "&id=" + task).path("gpus").asString())
+        .isEqualTo("0.25 of g0");
   }
 }

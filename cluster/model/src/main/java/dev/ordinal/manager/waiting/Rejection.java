@@ -40,7 +40,7 @@ public record Rejection(
     return switch (obstacle) {
       case CPU -> shortage(obstacle, those, need.cpu(), Free::cpu);
       case MEMORY -> shortage(obstacle, those, need.memory(), Free::memory);
-      case GPU -> shortage(obstacle, those, 1000L * need.gpus(), free -> 1000L * free.gpus());
+      case GPU -> shortage(obstacle, those, need.gpu().totalMilli(), Free::largestGpuMilli);
       case ATTRIBUTE ->
           naming(obstacle, those, those.stream().flatMap(each -> each.lacks(need).stream()));
       case PORTS -> naming(obstacle, those, takenPorts(those, need));

@@ -3,6 +3,7 @@ package dev.ordinal.manager.waiting;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import java.math.BigDecimal;
@@ -108,10 +109,10 @@ public final class WaitWords {
   }
 
   private static String gpuShortage(long needed, long free) {
-    return needed < 1000
+    return needed < Gpu.WHOLE
         ? "the task needs %s of one GPU, and at most %s of one is free"
             .formatted(gpus(needed), gpus(free))
-        : "the task needs %s, and at most %s are free".formatted(gpus(needed), gpus(free));
+        : "the task needs %s, and at most %d are unused".formatted(gpus(needed), free / Gpu.WHOLE);
   }
 
   private static String gpus(long milli) {

@@ -9,6 +9,8 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.waiting.WaitReason.NoPlace;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -128,5 +130,14 @@ class WaitReasonTest {
 
   private static EventSubject subject(Map<String, Object> event) {
     return JSON.convertValue(event, Service.Event.class).subject();
+  }
+
+  @Test
+  void aShareIsComparedWithOneDevice() {
+    Free halves = new Free(0, 0, new TreeSet<>(), List.of(new Gpu("a", 400), new Gpu("b", 250)));
+    Need need = new Need(0, 0, List.of(), List.of(), GpuNeed.share(500), List.of());
+
+    assertThat(WaitWords.line(NoPlace.of(List.of(instance(halves)), need, ANY)))
+        .endsWith("the task needs 0.5 of one GPU, and at most 0.4 of one is free.");
   }
 }

@@ -37,7 +37,10 @@ public record ServiceWaits(
       return rejecting(
           older()
               .filter(situation::isHome)
-              .map(task -> situation.instance(task).without(taken.apply(task), task.group())));
+              .map(task ->
+                  situation
+                      .instance(task)
+                      .without(taken.apply(task), task.group(), task.gpuIds())));
     }
     String primary = service.deployments().getFirst().id();
     return plan.starts().stream()

@@ -3,6 +3,7 @@ package dev.ordinal.console.view;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ public final class InstanceViews {
       Tile tile,
       boolean draining,
       Map<String, String> attributes,
+      List<Gpu> gpus,
       Paged<TaskLine> tasks,
       @Nullable String obstacle) {}
 
@@ -36,6 +38,7 @@ public final class InstanceViews {
         TileTemplate.of(state).tile(state),
         state.instance().status() == ContainerInstance.Status.DRAINING,
         state.forPlacement().attributes(),
+        state.free().devices(),
         Paged.of(catalog.tasksOn(state.cluster(), state.id()), offset)
             .map(task -> TaskLine.of(task.value(), catalog)),
         fit == null ? null : fit.explain(state.id()).orElse(null));

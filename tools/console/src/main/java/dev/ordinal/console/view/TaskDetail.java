@@ -4,14 +4,21 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A task with its containers. Commands and variables are left out, as they may hold secrets. */
 public record TaskDetail(
-    TaskLine task, String arn, @Nullable String startedBy, List<ContainerLine> containers) {
+    TaskLine task,
+    String arn,
+    @Nullable String startedBy,
+    @Nullable String gpus,
+    List<ContainerLine> containers) {
   /** One container of the task. */
   public record ContainerLine(
       String name,
@@ -31,7 +38,23 @@ public record TaskDetail(
                 TaskLine.of(task, catalog),
                 task.taskArn(),
                 task.startedBy(),
+                gpus(catalog, task),
                 task.progress().containers().stream().map(TaskDetail::line).toList()));
+  }
+
+  /** Such as {@code 0.25 of GPU-1}; null if the task has none. */
+  private static @Nullable String gpus(Catalog catalog, Task task) {
+    if (task.gpuIds().isEmpty()) {
+      return null;
+    }
+    String share =
+        catalog
+            .definition(task.taskDefinitionArn())
+            .map(definition -> Needs.of(task, definition).gpu())
+            .filter(GpuNeed::isShare)
+            .map(need -> need.amount() + " of ")
+            .orElse("");
+    return share + String.join(", ", task.gpuIds());
   }
 
   private static ContainerLine line(Container container) {

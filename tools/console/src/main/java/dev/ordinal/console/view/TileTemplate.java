@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.Objects;
 
 /** The part of a tile that comes from the record of its instance, which seldom changes. */
@@ -48,7 +49,7 @@ record TileTemplate(
         state.agentConnected() ? ifConnected : Tile.State.DISCONNECTED,
         new Tile.Use(milliCores(cpu - state.free().cpu()), milliCores(cpu)),
         new Tile.Use(memory - state.free().memory(), memory),
-        new Tile.Use(1000 * (gpus - state.free().gpus()), 1000 * gpus),
+        new Tile.Use(Gpu.WHOLE * gpus - state.free().gpuMilli(), Gpu.WHOLE * gpus),
         state.tasks().size());
   }
 

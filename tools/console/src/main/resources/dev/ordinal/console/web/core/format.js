@@ -1,6 +1,7 @@
 // Numbers, sizes and times, in the viewer's locale and time zone.
 const whole = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
 const fine = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
+const thousandths = new Intl.NumberFormat(undefined, { maximumFractionDigits: 3 });
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 const dayAndClock = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 
@@ -56,5 +57,5 @@ export const shortIds = (text) => text.replaceAll(/\b([\da-f]{8})(-[\da-f]{4}){3
 export const USES = {
   cpu: ({ used, total }) => `${number(used / 1000)} of ${counted(total / 1000, 'core')}`,
   memory: ({ used, total }) => `${bytes(used * 2 ** 20)} of ${bytes(total * 2 ** 20)}`,
-  gpu: ({ used, total }) => `${number(used / 1000)} of ${counted(total / 1000, 'GPU')}`,
+  gpu: ({ used, total }) => `${(used < 100_000 ? thousandths : whole).format(used / 1000)} of ${counted(total / 1000, 'GPU')}`,
 };

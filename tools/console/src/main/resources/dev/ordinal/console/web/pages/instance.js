@@ -37,12 +37,14 @@ export function InstancePanel({ page, hasFit }) {
     div({ class: 'subject spread' },
       h2({ class: 'mono' }, shortId(view.data?.tile.name ?? id)),
       button({ class: 'quiet square', 'aria-label': 'Close', onClick: close }, icon('close'))),
-    loaded(view, ({ tile, draining, attributes, tasks, obstacle }) => [
+    loaded(view, ({ tile, draining, attributes, gpus, tasks, obstacle }) => [
       action(page, { ...tile, draining }),
       hasFit && fitNotice(definition, obstacle),
       [['CPU', 'cpu'], ['Memory', 'memory'], ['GPU', 'gpu']].filter(([, resource]) => tile[resource].total > 0)
         .map(([name, resource]) => meter(name, share(tile[resource]), USES[resource](tile[resource]))),
-      facts([['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),
+      gpus.length > 1 && details(summary('Each GPU'),
+        div({ class: 'stack' }, gpus.map((gpu) => meter(gpu.id, 1 - gpu.freeMilli / 1000)))),
+      facts([['GPU model', attributes['ordinal.gpu-model']], ['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),
       h3(counted(tile.tasks, 'task')),
       tile.tasks > 0 && div({ class: 'bleed' },
         table('Tasks of the instance', TASKS, tasks.items),

@@ -38,12 +38,13 @@ export function TaskPage(page) {
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ task, startedBy, containers }) => [
+    loaded(view, ({ task, startedBy, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([
         ['Definition', task.definition],
         ['Group', groupLink(task.group)],
         ['Instance', instanceLink(task)],
+        ['GPUs', gpus],
         ['Health', health(task.health)],
         ['Started by', startedBy],
         ['Created', time(task.createdAt)],
