@@ -1,11 +1,17 @@
 package dev.ordinal.kit;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.manager.waiting.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +32,7 @@ final class PolicyReconciler implements Reconciler {
   private final Policy policy;
   private final Engine engine;
   private final Name group;
-  private volatile SortedMap<String, String> waiting = Collections.emptySortedMap();
+  private volatile SortedMap<String, WaitReason> waiting = Collections.emptySortedMap();
 
   /** The wishes of the last pass whose tasks all exist. */
   private Set<Tasks> fulfilled = Set.of();
@@ -44,7 +50,7 @@ final class PolicyReconciler implements Reconciler {
 
   /** Why wishes had to wait in the last pass, by name. */
   SortedMap<String, String> waiting() {
-    return waiting;
+    return Maps.transformValues(waiting, WaitWords::line);
   }
 
   @Override
@@ -109,12 +115,18 @@ final class PolicyReconciler implements Reconciler {
     return !running.isEmpty();
   }
 
-  private void tell(SortedMap<String, String> reasons) {
+  private void tell(SortedMap<String, WaitReason> reasons) {
     reasons.forEach((wish, reason) -> {
-      if (!reason.equals(waiting.get(wish))) {
-        LOG.atInfo().addKeyValue("wish", wish).addKeyValue("reason", reason).log("no place");
+      WaitReason before = waiting.get(wish);
+      if (before == null || !reason.isLike(before)) {
+        LOG.atInfo()
+            .addKeyValue("wish", wish)
+            .addKeyValue("reason", WaitWords.line(reason))
+            .log("no place");
       }
     });
     waiting = Collections.unmodifiableSortedMap(reasons);
+    WaitRecords.recorder(store, self.cluster(), Waiting.Kind.WISH)
+        .recordAll(self.name(), reasons, new Moment(engine.clock().millis()));
   }
 }

@@ -6,7 +6,6 @@ import dev.ordinal.manager.launch.EngineSettings;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
-import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
@@ -15,6 +14,7 @@ import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.HashMap;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Offers the missing tasks of wishes to the engine, in one pass. */
@@ -36,10 +35,10 @@ final class WishRound {
   private final Scheduler.Identity self;
   private final Shares shares;
   private final Round round;
-  private final SortedMap<String, String> waiting = new TreeMap<>();
+  private final SortedMap<String, WaitReason> waiting = new TreeMap<>();
 
   /** Wishes for the same definition share the reason, until another task is placed. */
-  private final Map<TaskTemplate, String> reasons = new HashMap<>();
+  private final Map<TaskTemplate, WaitReason> reasons = new HashMap<>();
 
   private int offered;
 
@@ -52,7 +51,7 @@ final class WishRound {
   }
 
   /** Why wishes have to wait, by name. */
-  SortedMap<String, String> waiting() {
+  SortedMap<String, WaitReason> waiting() {
     return waiting;
   }
 
@@ -70,7 +69,10 @@ final class WishRound {
       template(wish)
           .ifPresentOrElse(
               tasks -> offer(wish, missing(wish, tasks)),
-              () -> waiting.put(wish.name(), "there is no task definition " + wish.definition()));
+              () ->
+                  waiting.put(
+                      wish.name(),
+                      new WaitReason.Invalid("there is no task definition " + wish.definition())));
     }
     var _ = round.finish();
     return offered > 0;
@@ -97,8 +99,8 @@ final class WishRound {
         waiting.put(
             wish.name(),
             wish.together()
-                ? reason(why)
-                : reasons.computeIfAbsent(why.task().template(), _ -> reason(why)));
+                ? why.reason().forGang(tasks.indexOf(why.task()), tasks.size())
+                : reasons.computeIfAbsent(why.task().template(), _ -> why.reason()));
         return;
       } else if (result == null) {
         reasons.clear();
@@ -115,13 +117,5 @@ final class WishRound {
     Rules rules = PlacementRules.of(self.group(), definition);
     TaskTemplate tasks = TaskTemplate.of(self.cluster(), definition, rules, self.name());
     return wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks;
-  }
-
-  private String reason(NoPlace why) {
-    PlacementExplanation explanation = PlacementExplanation.of(seen, List.of(why));
-    return explanation.counts().entrySet().stream()
-        .map(each -> "%d × %s".formatted(each.getValue(), each.getKey()))
-        .collect(Collectors.joining(", ", explanation.reasons().size() + " instances: ", ""))
-        .replace(PlacementExplanation.FITS, "fits, but was not chosen");
   }
 }

@@ -12,6 +12,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
@@ -23,6 +24,8 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops the daemons of each environment whose record, tasks or instances have changed.
@@ -59,7 +63,18 @@ public final class DaemonReconciler implements Reconciler {
 
   @Override
   public List<Name> all(Catalog seen) {
-    return seen.all(Environment.SHELF).stream().map(DaemonReconciler::item).toList();
+    return Stream.concat(
+            seen.all(Environment.SHELF).stream().map(DaemonReconciler::item), waiting(seen))
+        .distinct()
+        .toList();
+  }
+
+  /** The environments with a recorded reason. They may have been deleted while no copy ran. */
+  private static Stream<Name> waiting(Catalog seen) {
+    return seen.clusters().stream()
+        .flatMap(cluster -> WaitRecords.all(seen, cluster.clusterName()).stream())
+        .filter(each -> each.kind() == Waiting.Kind.DAEMON)
+        .map(each -> new Name(each.cluster(), each.name()));
   }
 
   @Override
@@ -84,7 +99,16 @@ public final class DaemonReconciler implements Reconciler {
     return seen.on(Environment.SHELF, item.name())
         .filter(environment -> environment.present().isPresent() && item(environment).equals(item))
         .map(environment -> reconcile(seen, environment, shares))
-        .orElse(Revisit.NEVER);
+        .orElseGet(() -> {
+          record(item, null);
+          return Revisit.NEVER;
+        });
+  }
+
+  private void record(Name item, @Nullable WaitReason reason) {
+    boolean _ =
+        WaitRecords.recorder(store, item.cluster(), Waiting.Kind.DAEMON)
+            .record(item.name(), reason, new Moment(engine.clock().millis()));
   }
 
   private Revisit reconcile(Catalog seen, Environment environment, Shares shares) {
@@ -101,6 +125,7 @@ public final class DaemonReconciler implements Reconciler {
     List<ItemResult> starts = start(seen, environment, plan, shares);
     boolean areStarted = starts.stream().allMatch(ItemResult.Committed.class::isInstance);
     settle(seen, environment, plan);
+    record(item(environment), plan.reason());
     if (!areStarted
         || starts.size() == STARTS_MAX
         || plan.stops().size() == ServicePlan.STOPS_MAX) {

@@ -66,7 +66,7 @@ class ExamplesIT {
         assertThat(types(seen, "cheapest").keySet()).isSubsetOf("t2.micro", "t2.small");
         assertThat(tasksByInstance(seen).values()).allMatch(tasks -> tasks <= FIT_ON_ONE);
         assertThat(cheapest.waiting()).containsOnlyKeys("miser");
-        assertThat(cheapest.waiting().get("miser")).contains("fits, but was not chosen");
+        assertThat(cheapest.waiting().get("miser")).contains("the scheduler did not choose it");
         assertThat(seen.schedulers())
             .extracting(SchedulerFigures::scheduler)
             .containsExactly("by-type", "by-type", "cheapest");

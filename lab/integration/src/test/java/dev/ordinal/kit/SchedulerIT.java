@@ -9,9 +9,12 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
@@ -77,14 +80,24 @@ class SchedulerIT {
     Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
     try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> queue.get())) {
       await().until(() -> scheduler.waiting().size() == 2);
+      assertThat(scheduler.waiting().get("gang"))
+          .contains("room for 2 of 3 tasks", "On 1 instance, too little CPU is free");
       assertThat(scheduler.waiting())
-          .containsEntry("gang", "1 instances: 1 × RESOURCE:CPU")
-          .containsEntry("typo", "there is no task definition helo");
+          .containsEntry("typo", "It cannot start: there is no task definition helo.");
+      await().until(() -> WaitRecords.all(store.latest(), "default").size() == 2);
+      assertThat(
+              String.join(
+                  " ",
+                  new Inspector(store.latest(), new Moment(0))
+                      .diagnose(null, "scheduler:own")
+                      .sentences()))
+          .contains(scheduler.waiting().values());
       assertThat(tasks(store.current())).extracting(Task::startedBy).containsExactly("own");
 
       Task first = tasks(store.current()).getFirst();
       queue.set(List.of(Wish.stop(first), queue.get().get(1)));
       await().until(() -> tasks(store.latest()).size() == 4);
+      await().until(() -> WaitRecords.all(store.latest(), "default").isEmpty());
       assertThat(scheduler.figures().conflicts()).isEmpty();
     }
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.launch;
 
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -25,5 +26,10 @@ public record NoPlace(NewTask task, Need need, List<Instance> instances) {
       }
     }
     return obstacles;
+  }
+
+  /** The summary that is stored and shown. */
+  public WaitReason.NoPlace reason() {
+    return WaitReason.NoPlace.of(instances, need, task.template().rules());
   }
 }

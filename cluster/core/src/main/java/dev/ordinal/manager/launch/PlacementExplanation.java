@@ -2,11 +2,16 @@ package dev.ordinal.manager.launch;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.waiting.EcsWords;
+import dev.ordinal.manager.waiting.Rejection;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import dev.ordinal.scheduler.chain.Planner;
@@ -47,7 +52,7 @@ public record PlacementExplanation(
   }
 
   /** The same for these instances only. */
-  public static PlacementExplanation on(
+  private static PlacementExplanation on(
       List<InstanceState> instances, TaskDefinition known, List<PlacementConstraint> constraints) {
     Rules rules = PlacementRules.of("family:" + known.family(), known, constraints, List.of());
     Need need = Needs.of(known);
@@ -55,11 +60,11 @@ public record PlacementExplanation(
     SortedMap<String, String> details = new TreeMap<>();
     for (InstanceState state : instances) {
       Obstacle obstacle = Planner.obstacle(state.forPlacement(), need, rules);
-      reasons.put(state.id(), obstacle == null ? FITS : reason(obstacle));
+      reasons.put(state.id(), obstacle == null ? FITS : EcsWords.reason(obstacle));
       Optional<String> detail =
           obstacle == null
               ? NoEffect.on(state.instance(), known).map(fields -> "no effect there: " + fields)
-              : ObstacleDetail.of(obstacle, need, state);
+              : detail(obstacle, state.forPlacement(), need, rules, Optional.of(state.instance()));
       detail.ifPresent(text -> details.put(state.id(), text));
     }
     return new PlacementExplanation(reasons, details);
@@ -78,25 +83,37 @@ public record PlacementExplanation(
       if (each.task().where() instanceof Where.On(List<String> ids)) {
         ids.forEach(id -> reasons.put(id, MISSING));
       }
-      each.instances().forEach(instance -> reasons.put(instance.id(), FITS));
-      each.obstacles()
-          .forEach((id, obstacle) -> {
-            reasons.put(id, reason(obstacle));
-            seen.instanceState(each.task().template().cluster(), id)
-                .flatMap(state -> ObstacleDetail.of(obstacle, each.need(), state))
-                .ifPresent(text -> details.put(id, text));
-          });
+      TaskTemplate template = each.task().template();
+      Map<String, Obstacle> obstacles = each.obstacles();
+      for (Instance instance : each.instances()) {
+        Obstacle obstacle = obstacles.get(instance.id());
+        reasons.put(instance.id(), obstacle == null ? FITS : EcsWords.reason(obstacle));
+        if (obstacle != null) {
+          detail(
+                  obstacle,
+                  instance,
+                  each.need(),
+                  template.rules(),
+                  seen.instance(template.cluster(), instance.id()))
+              .ifPresent(text -> details.put(instance.id(), text));
+        }
+      }
     }
     return new PlacementExplanation(reasons, details);
   }
 
-  /** The reason as ECS words it. */
-  static String reason(Obstacle obstacle) {
+  /** What exactly keeps a task from an instance, where the reason of ECS is only one word. */
+  private static Optional<String> detail(
+      Obstacle obstacle,
+      Instance planned,
+      Need need,
+      Rules rules,
+      Optional<ContainerInstance> stored) {
     return switch (obstacle) {
-      case INACTIVE, AGENT, ATTRIBUTE -> obstacle.name();
-      case CPU, MEMORY, PORTS, GPU -> "RESOURCE:" + obstacle.name();
-      case MEMBER_OF -> "MemberOf placement constraint unsatisfied.";
-      case DISTINCT_INSTANCE -> "DistinctInstance placement constraint unsatisfied.";
+      case CPU, MEMORY -> stored.flatMap(instance -> WaitWords.tooLarge(need, instance));
+      case ATTRIBUTE, GPU, PORTS ->
+          Optional.of(WaitWords.clause(Rejection.of(obstacle, List.of(planned), need, rules)));
+      case INACTIVE, AGENT, MEMBER_OF, DISTINCT_INSTANCE -> Optional.empty();
     };
   }
 

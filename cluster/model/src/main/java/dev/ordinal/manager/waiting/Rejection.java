@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record Rejection(
     Obstacle obstacle, int instances, long needed, long freeMax, List<String> names) {
-  private static final int NAMES_MAX = 5;
+  private static final int NAMES_MAX = 10;
 
   public Rejection {
     names = List.copyOf(names);

@@ -1,10 +1,12 @@
 package dev.ordinal.blox.plan;
 
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The next step for an environment.
@@ -14,12 +16,14 @@ import java.util.TreeMap;
  * @param stops tasks to replace, and daemons of drained instances
  * @param isUnderway whether the deployment is not complete
  * @param failed the IDs of instances that have no room for the daemon, or where it keeps failing
+ * @param reason why they lack the daemon; null: there are none
  */
 public record DaemonPlan(
     SortedMap<String, SortedMap<String, String>> starts,
     List<Task> stops,
     boolean isUnderway,
-    List<String> failed) {
+    List<String> failed,
+    @Nullable WaitReason reason) {
   public DaemonPlan {
     starts = Collections.unmodifiableSortedMap(new TreeMap<>(starts));
     stops = List.copyOf(stops);

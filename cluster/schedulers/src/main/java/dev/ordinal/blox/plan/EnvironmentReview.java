@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.services.plan.Health;
@@ -105,11 +106,34 @@ public final class EnvironmentReview {
     }
     SortedSet<String> missed = new TreeSet<>(wanted);
     missed.removeIf(this::isUp);
+    List<String> failed =
+        missed.stream().filter(place -> !hasRoom(place) || hasFailed(place)).toList();
     return new DaemonPlan(
         starts,
         plan.stops(),
         missed.stream().anyMatch(place -> isAwaited(place, started.contains(place))),
-        missed.stream().filter(place -> !hasRoom(place) || hasFailed(place)).toList());
+        failed,
+        failed.isEmpty() ? null : reason(failed));
+  }
+
+  private WaitReason reason(List<String> failed) {
+    List<Instance> full =
+        failed.stream().filter(place -> !hasRoom(place)).map(this::withoutDaemon).toList();
+    return full.isEmpty()
+        ? new WaitReason.Failing()
+        : WaitReason.NoPlace.of(full, demand.need(), demand.rules());
+  }
+
+  private Instance withoutDaemon(String place) {
+    Instance instance = at(place);
+    for (Task task : present(place)) {
+      instance =
+          instance.without(
+              Needs.of(task, definitions.apply(task.taskDefinitionArn())),
+              task.group(),
+              task.gpuIds());
+    }
+    return instance;
   }
 
   private Instance at(String place) {

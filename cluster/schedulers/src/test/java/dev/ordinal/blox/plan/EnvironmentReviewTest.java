@@ -10,12 +10,15 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.plan.Health;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -140,7 +143,8 @@ class EnvironmentReviewTest {
     assertThat(plan().isUnderway()).isTrue();
     tasks.removeLast();
     task("b", NEW, TaskStatus.RUNNING, 0);
-    assertThat(plan()).isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of()));
+    assertThat(plan())
+        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of(), null));
   }
 
   @Test
@@ -150,7 +154,7 @@ class EnvironmentReviewTest {
     assertThat(plan().stops()).containsExactly(old);
     assertThat(plan().starts()).isEmpty();
     tasks.set(0, old.with(old.progress().toStop("why")));
-    assertThat(plan()).isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), true, List.of()));
+    assertThat(plan()).isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), true, List.of(), null));
     tasks.clear();
     task("a", OLD, TaskStatus.STOPPED, 0);
     assertThat(starts(plan(), NEW)).containsOnlyKeys("a");
@@ -161,10 +165,14 @@ class EnvironmentReviewTest {
     instance("none");
     instance("lost", true, false, 1_000, "family:other");
     instance("drained", false, true, 1_000, "family:other");
-    assertThat(plan()).isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of()));
+    assertThat(plan())
+        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of(), null));
     instance("full", true, true, 10, "family:other");
     assertThat(plan())
-        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of("full")));
+        .isEqualTo(
+            new DaemonPlan(new TreeMap<>(), List.of(), false, List.of("full"), plan().reason()));
+    assertThat(WaitWords.line(Objects.requireNonNull(plan().reason())))
+        .contains("On 1 instance, too little");
   }
 
   @Test
@@ -188,6 +196,7 @@ class EnvironmentReviewTest {
     assertThat(starts(plan(later), NEW)).containsOnlyKeys("a");
     task("a", NEW, TaskStatus.PENDING, 0);
     assertThat(plan(later).failed()).containsExactly("a");
+    assertThat(plan(later).reason()).isEqualTo(new WaitReason.Failing());
     tasks.removeLast();
     task("a", NEW, TaskStatus.RUNNING, later.millis());
     assertThat(plan(later).failed()).isEmpty();

@@ -126,7 +126,7 @@ class DefinitionPlacementIT {
     register("ports", "'networkMode': 'host'", port);
     JsonNode onHost = run("ports", 2);
     assertThat(onHost.path("tasks")).hasSize(1);
-    assertThat(failure(onHost)).isEqualTo("RESOURCE:PORTS: port 80/tcp is in use");
+    assertThat(failure(onHost)).isEqualTo("RESOURCE:PORTS: a host port is in use: 80/tcp");
   }
 
   @Test
@@ -134,7 +134,7 @@ class DefinitionPlacementIT {
     String id = cluster("old", OLD_DOCKER);
     register("old", "'networkMode': 'awsvpc', " + LASTING.formatted("local"), "'memory': 8");
     String missing =
-        "the instance lacks the attributes ecs.capability.ordinal.task-network,"
+        "an attribute is missing: ecs.capability.ordinal.task-network,"
             + " ecs.capability.docker-plugin.local, ecs.capability.efs";
     assertThat(failure(run("old", 1))).isEqualTo("ATTRIBUTE: " + missing);
     assertThat(PlacementExplanation.of(store.current(), "old", "old", List.of()).details())
