@@ -1,5 +1,6 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.experiment.packing.PackingVerb;
 import dev.ordinal.experiment.scale.ScaleVerb;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Verb;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "ordinal experiment",
     version = Verb.VERSION,
-    subcommands = ScaleVerb.class,
+    subcommands = {ScaleVerb.class, PackingVerb.class},
     description = {
       "Measures schedulers that share a cluster, in virtual time but with real placement and"
           + " transactions, and writes a report. Equal seeds give equal figures on every machine.",

@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.placement.GpuRequirements;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
@@ -23,6 +24,8 @@ record ContainerValues(
   static ContainerValues plain(
       ContainerDefinition container, Task.Overrides.OfContainer overrides) {
     SortedMap<String, String> environment = new TreeMap<>();
+    GpuRequirements.share(container)
+        .ifPresent(share -> environment.put("ORDINAL_GPU_SHARE", share));
     for (KeyValuePair each :
         Iterables.concat(container.environment(), orEmpty(overrides.environment()))) {
       environment.put(each.name(), Strings.nullToEmpty(each.value()));

@@ -12,6 +12,7 @@ import dev.ordinal.scheduler.chain.GpuNeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -37,11 +38,20 @@ public final class GpuRequirements {
     return List.copyOf(all);
   }
 
+  /** The share of a GPU that a container asks for, such as {@code 0.25}. */
+  public static Optional<String> share(ContainerDefinition container) {
+    return Optional.of(need(List.of(container))).filter(GpuNeed::isShare).map(GpuNeed::amount);
+  }
+
   /** What all containers need together; throws {@link EcsException} if that is not valid. */
   static GpuNeed need(TaskDefinition definition) {
+    return need(definition.containerDefinitions());
+  }
+
+  private static GpuNeed need(List<ContainerDefinition> containers) {
     List<GpuNeed> amounts = new ArrayList<>();
     List<String> models = List.of();
-    for (ContainerDefinition container : definition.containerDefinitions()) {
+    for (ContainerDefinition container : containers) {
       for (ResourceRequirement each :
           Objects.requireNonNullElse(
               container.resourceRequirements(), List.<ResourceRequirement>of())) {

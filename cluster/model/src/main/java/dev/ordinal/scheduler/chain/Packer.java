@@ -53,7 +53,7 @@ public final class Packer {
 
   private final Multiset<GpuTask> running = LinkedHashMultiset.create();
   private Fleet fleet = Fleet.of(List.of());
-  private Fragmentation fragmentation = Fragmentation.of(running, Collections.emptyMap());
+  private Fragmentation fragmentation = new Fragmentation(running, Collections.emptyMap());
   private long waiting;
   private long learnedWaiting;
   private long changesUntilLearning;
@@ -65,17 +65,17 @@ public final class Packer {
     final Dimensions room;
     final long gpuMilli;
     IndexedSet<Instance> instances = Fleet.NO_INSTANCES;
-    double waste = UNKNOWN;
+    double worth = UNKNOWN;
 
     Slot(int index, Vacancy vacancy, Free free) {
       this.index = index;
       this.vacancy = vacancy;
       this.room = Dimensions.of(free);
-      this.gpuMilli = vacancy.gpuMilli();
+      this.gpuMilli = vacancy.gpuMilliFor(0);
     }
   }
 
-  /** The candidate on which the task adds least waste; among equals, the fullest. */
+  /** The candidate on which the task destroys least worth; among equals, the fullest. */
   Optional<Instance> choose(Candidates among) {
     follow(among.fleet());
     Dimensions task = Dimensions.of(among.need());
@@ -111,14 +111,15 @@ public final class Packer {
     return Optional.ofNullable(slot.instances.first(task, among.allowed()));
   }
 
+  /** In whole thousandths, so that rounding errors do not decide between equal instances. */
   private float cost(Slot slot, Dimensions task) {
     if (slot.instances.isEmpty() || !slot.room.holds(task)) {
       return NO_FIT;
     }
-    if (Double.isNaN(slot.waste)) {
-      slot.waste = fragmentation.waste(slot.vacancy);
+    if (Double.isNaN(slot.worth)) {
+      slot.worth = fragmentation.worth(slot.vacancy);
     }
-    return (float) (fragmentation.waste(slot.vacancy.after(task)) - slot.waste);
+    return (float) Math.rint(slot.worth - fragmentation.worth(slot.vacancy.after(task)));
   }
 
   private float[] costsOf(Dimensions task) {
@@ -200,9 +201,9 @@ public final class Packer {
     Map<String, Long> supply = new TreeMap<>();
     for (Slot slot : slots) {
       supply.merge(slot.vacancy.model(), slot.gpuMilli * slot.instances.size(), Long::sum);
-      slot.waste = UNKNOWN;
+      slot.worth = UNKNOWN;
     }
-    fragmentation = Fragmentation.of(tasks, supply);
+    fragmentation = new Fragmentation(tasks, supply);
     costs.clear();
     learnedWaiting = waiting;
     changesUntilLearning = Math.max(running.size(), byVacancy.size()) / RELEARN_SHARE;

@@ -29,12 +29,22 @@ record Vacancy(String model, long cpu, long memory, int unused, ImmutableIntArra
     return shares.build();
   }
 
-  long gpuMilli() {
+  /** The thousandths of the unused GPUs, and of the others that have at least {@code milli}. */
+  long gpuMilliFor(long milli) {
     long sum = (long) unused * Gpu.WHOLE;
     for (int index = 0; index < shares.length(); index++) {
-      sum += shares.get(index);
+      sum += shares.get(index) >= milli ? shares.get(index) : 0;
     }
     return sum;
+  }
+
+  /** How many tasks of so many thousandths fit on the GPUs. */
+  long placesFor(long milli) {
+    long places = milli < Gpu.WHOLE ? unused * (Gpu.WHOLE / milli) : unused / (milli / Gpu.WHOLE);
+    for (int index = 0; index < shares.length(); index++) {
+      places += shares.get(index) / milli;
+    }
+    return places;
   }
 
   /** What is left beside a task that fits, on the devices that {@link Free#gpusFor} chooses. */

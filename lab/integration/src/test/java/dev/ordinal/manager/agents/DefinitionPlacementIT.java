@@ -3,7 +3,11 @@ package dev.ordinal.manager.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
@@ -16,6 +20,7 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
@@ -24,6 +29,7 @@ import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -335,6 +341,76 @@ class DefinitionPlacementIT {
     assertThat(store.launch(seen, launches.subList(0, 1), true)).isTrue();
     assertThat(store.launch(seen, launches.subList(1, 2), true)).isFalse();
     assertThat(store.launch(store.current(), launches.subList(1, 3), true)).isTrue();
+  }
+
+  private static String gpus(String amount) {
+    return ONE_GPU.replace("'1'", "'" + amount + "'");
+  }
+
+  private static void stopAll(String cluster, JsonNode started) {
+    for (JsonNode task : started.path("tasks")) {
+      ecs.call(
+          "SubmitTaskStateChange",
+          "{'cluster': '%s', 'task': '%s', 'status': 'STOPPED'}"
+              .formatted(cluster, task.path("taskArn").asString()));
+    }
+  }
+
+  @Test
+  void aGpuIsSharedUntilItIsFullAndIsWholeAgainAfterItsLastShare() {
+    String id = cluster("shares", List.of());
+    register("shares", "'memory': '8'", gpus("0.4"));
+    JsonNode shares = run("shares", 7);
+    assertThat(shares.findValues("gpuIds"))
+        .map(ids -> ids.get(0).asString())
+        .containsExactly("a", "a", "b/1", "b/1", "c", "c");
+    assertThat(failure(shares)).startsWith("RESOURCE:GPU");
+    assertThat(store.current().fleet("shares").instance(id).orElseThrow().gpuTasks()).hasSize(6);
+    register("shares", "'memory': '8'", ONE_GPU);
+    assertThat(failure(run("shares", 1))).startsWith("RESOURCE:GPU");
+    stopAll("shares", shares);
+    assertThat(run("shares", 1).findValues("gpuIds")).hasToString("[[\"a\"]]");
+    register("shares", "'memory': '8'", gpus("0.4"));
+    assertThat(run("shares", 1).findValues("gpuIds")).hasToString("[[\"b/1\"]]");
+    int _ = store.forget(new Moment(0));
+    assertThat(
+            client
+                .<List<Content>>transact(view ->
+                    view.scan(KeyRange.prefix("ecs/gpus/shares/")).map(Row::content).toList())
+                .value())
+        .as("the idle counter is gone, so that schedulers of 0.3.0 can take that GPU")
+        .hasSize(2)
+        .contains(new Counter(600, 0, 1_000));
+  }
+
+  @Test
+  void theContainersOfATaskShareOneGpuOfTheirModel() {
+    String id = cluster("models", List.of(), Attribute.of(Gpu.MODEL, "T4"));
+    String two =
+        gpus("0.25")
+            + "}, {'name': 'b', 'image': 'i', 'resourceRequirements':"
+            + " [{'type': 'GPU', 'value': '%s'}, {'type': 'GPU_MODEL', 'value': '%s'}]";
+    assertThatThrownBy(() -> register("models", "'memory': '8'", two.formatted("1", "T4")))
+        .hasMessageContaining("0.25 + 1");
+    register("models", "'memory': '8'", two.formatted("0.5", "A10"));
+    assertThat(failure(run("models", 1))).startsWith("ATTRIBUTE").contains("A10");
+    register("models", "'memory': '8'", two.formatted("0.5", "A10|T4"));
+    JsonNode started =
+        ecs.call(
+            "RunTask",
+            """
+            {'cluster': 'models', 'taskDefinition': 'models',
+             'placementStrategy': [{'type': 'least-fragmented'}]}
+            """);
+    assertThat(started.findValues("gpuIds")).hasToString("[[\"a\"], [\"a\"]]");
+    Catalog now = store.current();
+    assertThat(now.instanceState("models", id).orElseThrow().free().gpuMilli()).isEqualTo(2_250);
+    TaskMessages messages =
+        new TaskMessages(store, now, new SecretReader(client, Optional.empty()));
+    assertThat(
+            Payloads.frame(
+                "", messages.of(now.tasksOn("models", id).getFirst().value()).orElseThrow()))
+        .contains("\"ORDINAL_GPU_SHARE\":\"0.25\"", "\"ORDINAL_GPU_SHARE\":\"0.5\"");
   }
 
   @Test

@@ -1,0 +1,98 @@
+package dev.ordinal.scheduler.chain;
+
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import java.util.Comparator;
+import java.util.List;
+
+/** The most frequent sizes of tasks, and how much GPU capacity they can use on an instance. */
+final class UsualSizes {
+  private static final int SIZES_MAX = 128;
+
+  /** Ascending by their amount of GPU. The weights add up to 1. */
+  private final Weighted[] sizes;
+
+  /** What all tasks together need beside a thousandth of a GPU. */
+  private final double cpuPerMilli;
+
+  private final double memoryPerMilli;
+
+  private record Weighted(double cpu, double memory, long gpuMilli, double weight) {}
+
+  UsualSizes(Multiset<GpuTask> tasks) {
+    Multiset<Dimensions> all = LinkedHashMultiset.create();
+    double cpu = 1;
+    double memory = 1;
+    double gpu = 1;
+    for (Multiset.Entry<GpuTask> each : tasks.entrySet()) {
+      GpuTask task = each.getElement();
+      all.add(new Dimensions(task.cpu(), task.memory(), task.gpu().totalMilli()), each.getCount());
+      double count = each.getCount();
+      cpu += count * task.cpu();
+      memory += count * task.memory();
+      gpu += count * task.gpu().totalMilli();
+    }
+    this.cpuPerMilli = cpu / gpu;
+    this.memoryPerMilli = memory / gpu;
+    List<Multiset.Entry<Dimensions>> usual =
+        Multisets.copyHighestCountFirst(all).entrySet().stream().limit(SIZES_MAX).toList();
+    double total = usual.stream().mapToDouble(UsualSizes::weight).sum();
+    this.sizes =
+        usual.stream()
+            .map(each -> weighted(each.getElement(), weight(each) / total))
+            .sorted(Comparator.comparingLong(Weighted::gpuMilli))
+            .toArray(Weighted[]::new);
+  }
+
+  /** Small tasks count more, because they are the ones that fill the last gaps. */
+  private static double weight(Multiset.Entry<Dimensions> size) {
+    return size.getCount() / Math.sqrt((double) size.getElement().gpuMilli());
+  }
+
+  private static Weighted weighted(Dimensions size, double weight) {
+    return new Weighted((double) size.cpu(), (double) size.memory(), size.gpuMilli(), weight);
+  }
+
+  /**
+   * The thousandths that tasks will be able to use, as a mean over the sizes. For a size that fits,
+   * it is the mean of four estimates. The first counts twice.
+   *
+   * <ol>
+   *   <li>All that is free on the devices that have room for the size.
+   *   <li>The part of that for which CPU and memory last, at the rate of this size.
+   *   <li>The same at the rate of all tasks together.
+   *   <li>What tasks of only this size would take.
+   * </ol>
+   *
+   * The first sees only the next task. The others see early that a remainder will be stranded.
+   */
+  double usableMilli(Vacancy vacancy) {
+    double cpu = (double) vacancy.cpu();
+    double memory = (double) vacancy.memory();
+    double mixed = Math.min(cpu / cpuPerMilli, memory / memoryPerMilli);
+    double sum = 0;
+    long amount = 0;
+    double reachable = 0;
+    long places = 0;
+    for (Weighted size : sizes) {
+      if (size.gpuMilli != amount) {
+        amount = size.gpuMilli;
+        reachable = (double) vacancy.gpuMilliFor(amount);
+        places = vacancy.placesFor(amount);
+      }
+      if (places == 0) {
+        break;
+      } else if (size.cpu <= cpu && size.memory <= memory) {
+        double tasks = Math.min(times(cpu, size.cpu), times(memory, size.memory));
+        double lasting = Math.min(reachable, tasks * amount) + Math.min(reachable, mixed);
+        sum += size.weight * (2 * reachable + lasting + Math.min(places, (long) tasks) * amount);
+      }
+    }
+    return sum / 5;
+  }
+
+  private static double times(double free, double needed) {
+    return needed == 0 ? Double.POSITIVE_INFINITY : free / needed;
+  }
+}
