@@ -2,6 +2,8 @@ package dev.ordinal.kit;
 
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import org.jspecify.annotations.Nullable;
 
 /** Something that a scheduler wants. It happens once, however often any copy repeats it. */
 public sealed interface Wish {
@@ -28,6 +30,7 @@ public sealed interface Wish {
    * @param together start all or none
    * @param looksAtTasks whether the start is refused if the instance's tasks have changed since
    *     {@code choice}
+   * @param gpus replaces the GPUs of the definition's first container; null: as defined
    */
   record Run(
       String name,
@@ -35,7 +38,8 @@ public sealed interface Wish {
       int count,
       boolean together,
       boolean looksAtTasks,
-      Choice choice)
+      Choice choice,
+      @Nullable GpuNeed gpus)
       implements Wish {
     /** The number of tasks that one transaction can start. */
     public static final int COUNT_MAX = 100;
@@ -47,16 +51,31 @@ public sealed interface Wish {
       }
     }
 
+    /** With the GPUs of the definition. */
+    public Run(
+        String name,
+        String definition,
+        int count,
+        boolean together,
+        boolean looksAtTasks,
+        Choice choice) {
+      this(name, definition, count, together, looksAtTasks, choice, null);
+    }
+
+    public Run withGpus(GpuNeed need) {
+      return new Run(name, definition, count, together, looksAtTasks, choice, need);
+    }
+
     public Run times(int tasks) {
-      return new Run(name, definition, tasks, together, looksAtTasks, choice);
+      return new Run(name, definition, tasks, together, looksAtTasks, choice, gpus);
     }
 
     public Run allOrNone() {
-      return new Run(name, definition, count, true, looksAtTasks, choice);
+      return new Run(name, definition, count, true, looksAtTasks, choice, gpus);
     }
 
     public Run lookingAtTasks() {
-      return new Run(name, definition, count, together, true, choice);
+      return new Run(name, definition, count, together, true, choice, gpus);
     }
   }
 

@@ -11,10 +11,14 @@ import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.GpuRequirements;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.HashMap;
@@ -66,13 +70,7 @@ final class WishRound {
     round.expect(sizes);
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
-      template(wish)
-          .ifPresentOrElse(
-              tasks -> offer(wish, missing(wish, tasks)),
-              () ->
-                  waiting.put(
-                      wish.name(),
-                      new WaitReason.Invalid("there is no task definition " + wish.definition())));
+      template(wish).ifPresent(tasks -> offer(wish, missing(wish, tasks)));
     }
     var _ = round.finish();
     return offered > 0;
@@ -109,13 +107,32 @@ final class WishRound {
     }
   }
 
+  /** Empty if the wish is not valid; it waits then. */
   private Optional<TaskTemplate> template(Wish.Run wish) {
-    return seen.definition(wish.definition()).map(definition -> template(wish, definition));
+    String problem = "there is no task definition " + wish.definition();
+    try {
+      Optional<TaskDefinition> definition = seen.definition(wish.definition());
+      if (definition.isPresent()) {
+        return Optional.of(template(wish, definition.get()));
+      }
+    } catch (EcsException invalid) {
+      problem = String.valueOf(invalid.getMessage()).replaceFirst("\\.$", "");
+    }
+    waiting.put(wish.name(), new WaitReason.Invalid(problem));
+    return Optional.empty();
   }
 
   private TaskTemplate template(Wish.Run wish, TaskDefinition definition) {
     Rules rules = PlacementRules.of(self.group(), definition);
     TaskTemplate tasks = TaskTemplate.of(self.cluster(), definition, rules, self.name());
+    GpuNeed gpus = wish.gpus();
+    if (gpus != null) {
+      String first = definition.containerDefinitions().getFirst().name();
+      Task.Overrides.OfContainer own =
+          new Task.Overrides.OfContainer(
+              first, null, null, null, null, null, null, GpuRequirements.of(gpus));
+      tasks = tasks.with(new Task.Overrides(List.of(own), null));
+    }
     return wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks;
   }
 }

@@ -2,13 +2,34 @@ package dev.ordinal.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ExperimentMainTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+
+  @Test
+  void rivalSchedulersFillTheGpusAndOverbookNone(@TempDir Path lists) throws IOException {
+    Path nodes =
+        Files.writeString(
+            lists.resolve("nodes.csv"),
+            "sn,cpu_milli,memory_mib,gpu,model\na,99,99,2,T4\nb,99,99,2,T4\n");
+    Path pods =
+        Files.writeString(
+            lists.resolve("pods.csv"),
+            "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec\np,1,1,1,300,T4\n");
+    StringWriter printed = new StringWriter();
+    ExperimentMain.commandLine()
+        .setOut(new PrintWriter(printed))
+        .execute("packing", "--nodes=" + nodes, "--pods=" + pods, "--schedulers=4", "--batch=2");
+    assertThat(printed.toString()).contains("pods.csv: 90.00 % allocated (90.00 to 90.00)");
+  }
 
   @Test
   void wrongNumbersAreNamedWithWhatIsAllowed() {

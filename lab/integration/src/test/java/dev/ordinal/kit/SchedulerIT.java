@@ -20,7 +20,9 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -99,6 +101,20 @@ class SchedulerIT {
       await().until(() -> tasks(store.latest()).size() == 4);
       await().until(() -> WaitRecords.all(store.latest(), "default").isEmpty());
       assertThat(scheduler.figures().conflicts()).isEmpty();
+    }
+  }
+
+  @Test
+  void aWishNamesItsGpusAndItsStrategy() {
+    Choice packed = Choice.by(new Strategy.LeastFragmented());
+    List<Wish> wishes =
+        List.of(
+            Wish.run("share", "hello", packed).withGpus(GpuNeed.share(250)).times(2),
+            Wish.run("plain", "hello", packed));
+    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
+    try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> wishes)) {
+      await().until(() -> scheduler.waiting().size() == 1 && tasks(store.latest()).size() == 1);
+      assertThat(scheduler.waiting().get("share")).contains("0.25 of one GPU");
     }
   }
 

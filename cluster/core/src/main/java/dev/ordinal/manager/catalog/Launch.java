@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param isAlone whether no other task of its group may run on the instance
  * @param looksAtTasks whether the choice depends on all tasks of these instances
  * @param tags of the task
- * @param rooms what was free on each instance when its GPUs were chosen; empty: none are chosen
+ * @param rooms what was free on each instance in the plan; empty: the launch does not depend on it
  */
 public record Launch(
     List<Task> places,
@@ -83,6 +83,18 @@ public record Launch(
           GpuRequirements.assign(place, definition, planned.get(given.size()).gpusFor(need.gpu())));
     }
     return new Launch(given, need, isAlone, looksAtTasks, tags, planned);
+  }
+
+  /**
+   * The same, but it skips an instance with free GPUs if a rival has taken CPU there. Otherwise all
+   * rivals would take the same spare CPU, and strand those GPUs. Tasks with GPUs need no such
+   * guard, because they collide on the device.
+   *
+   * @param planned as for {@link #withGpus}
+   */
+  @Internal
+  public Launch sparingCpu(List<Free> planned) {
+    return new Launch(places, need, isAlone, looksAtTasks, tags, planned);
   }
 
   /**
@@ -145,6 +157,11 @@ public record Launch(
       Alternative gpus = Gpus.claim(seen, task, need, rooms.get(places.indexOf(task)));
       guards.addAll(gpus.guards());
       operations.addAll(gpus.operations());
+    } else if (!rooms.isEmpty()) {
+      Free planned = rooms.get(places.indexOf(task));
+      if (planned.gpuMilli() > 0) {
+        guards.add(Guard.counterAtLeast(Keys.freeCpu(cluster, instance), planned.cpu()));
+      }
     }
     Key lastStart = Keys.alone(cluster, instance, task.group());
     operations.add(put(lastStart, Value.of(id)));
@@ -193,6 +210,8 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
+    } else if (Keys.FREE.has(key)) {
+      return Conflict.ROOM;
     } else if (Keys.TASKS.has(key)) {
       return Conflict.STARTED;
     } else if (Keys.AGENTS.has(key)) {

@@ -18,6 +18,7 @@ import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the instances for the tasks of one work item, and encodes the item. For one thread. */
 public final class ItemPlanner {
+  /** After so many refusals, starting a task matters more than packing it tightly. */
+  private static final int SPARING_ATTEMPTS = 20;
+
   /** An instance with room for fewer such tasks may be full when the launch arrives. */
   private static final int AMPLE_TASKS = 4;
 
@@ -100,12 +104,21 @@ public final class ItemPlanner {
         NoPlace why = new NoPlace(task, need, candidates(fleet, task));
         return new Planned(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, why));
       }
-      launches.add(launch(task, need, places, occasion));
+      Launch launch = launch(task, need, places, occasion);
+      boolean sparesCpu = attempts < SPARING_ATTEMPTS && item.reservation() == null && packs(task);
+      launches.add(
+          sparesCpu ? launch.sparingCpu(places.stream().map(Instance::free).toList()) : launch);
       if (launches.size() < item.tasks().size()) {
         fleet = fleet.with(AssumedFleet.charged(places.getFirst(), launches.getLast()));
       }
     }
     return new Planned(ItemWrites.of(premises, launches, changes(item, seen)), null);
+  }
+
+  private static boolean packs(NewTask task) {
+    Strategy packing = new Strategy.LeastFragmented();
+    return task.template().rules().strategies().contains(packing)
+        || task.where().equals(new Where.Chosen(Choice.by(packing)));
   }
 
   private boolean hasStarted(WorkItem item, Catalog seen) {

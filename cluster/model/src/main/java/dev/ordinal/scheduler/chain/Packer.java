@@ -34,7 +34,7 @@ public final class Packer {
   private static final int COSTS_MAX = 1 << 21;
 
   /** Learning empties the table, so it waits until one task in so many has changed. */
-  private static final int RELEARN_SHARE = 8;
+  private static final int RELEARN_SHARE = 2;
 
   private static final float UNKNOWN = Float.NaN;
   private static final float NO_FIT = Float.POSITIVE_INFINITY;

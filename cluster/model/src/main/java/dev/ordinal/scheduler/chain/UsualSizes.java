@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The most frequent sizes of tasks, and how much GPU capacity they can use on an instance. */
 final class UsualSizes {
-  private static final int SIZES_MAX = 128;
+  private static final int SIZES_MAX = 64;
 
   /** Ascending by their amount of GPU. The weights add up to 1. */
   private final Weighted[] sizes;
@@ -18,7 +18,9 @@ final class UsualSizes {
 
   private final double memoryPerMilli;
 
-  private record Weighted(double cpu, double memory, long gpuMilli, double weight) {}
+  /** The reciprocals save divisions in the inner loop. */
+  private record Weighted(
+      long cpu, long memory, int gpuMilli, double perCpu, double perMemory, double weight) {}
 
   UsualSizes(Multiset<GpuTask> tasks) {
     Multiset<Dimensions> all = LinkedHashMultiset.create();
@@ -41,7 +43,7 @@ final class UsualSizes {
     this.sizes =
         usual.stream()
             .map(each -> weighted(each.getElement(), weight(each) / total))
-            .sorted(Comparator.comparingLong(Weighted::gpuMilli))
+            .sorted(Comparator.comparingInt(Weighted::gpuMilli))
             .toArray(Weighted[]::new);
   }
 
@@ -51,7 +53,13 @@ final class UsualSizes {
   }
 
   private static Weighted weighted(Dimensions size, double weight) {
-    return new Weighted((double) size.cpu(), (double) size.memory(), size.gpuMilli(), weight);
+    return new Weighted(
+        size.cpu(),
+        size.memory(),
+        Math.toIntExact(size.gpuMilli()),
+        1.0 / size.cpu(),
+        1.0 / size.memory(),
+        weight);
   }
 
   /**
@@ -68,31 +76,29 @@ final class UsualSizes {
    * The first sees only the next task. The others see early that a remainder will be stranded.
    */
   double usableMilli(Vacancy vacancy) {
-    double cpu = (double) vacancy.cpu();
-    double memory = (double) vacancy.memory();
-    double mixed = Math.min(cpu / cpuPerMilli, memory / memoryPerMilli);
+    // Half a unit keeps an exact fit from being rounded down, and 0 from meeting infinity.
+    double cpu = vacancy.cpu() + 0.5;
+    double memory = vacancy.memory() + 0.5;
+    long mixed = (long) Math.min(cpu / cpuPerMilli, memory / memoryPerMilli);
     double sum = 0;
-    long amount = 0;
-    double reachable = 0;
+    int amount = 0;
+    long reachable = 0;
     long places = 0;
     for (Weighted size : sizes) {
-      if (size.gpuMilli != amount) {
+      if (size.cpu > vacancy.cpu() || size.memory > vacancy.memory()) {
+        continue;
+      } else if (size.gpuMilli != amount) {
         amount = size.gpuMilli;
-        reachable = (double) vacancy.gpuMilliFor(amount);
+        reachable = vacancy.gpuMilliFor(amount);
         places = vacancy.placesFor(amount);
       }
       if (places == 0) {
         break;
-      } else if (size.cpu <= cpu && size.memory <= memory) {
-        double tasks = Math.min(times(cpu, size.cpu), times(memory, size.memory));
-        double lasting = Math.min(reachable, tasks * amount) + Math.min(reachable, mixed);
-        sum += size.weight * (2 * reachable + lasting + Math.min(places, (long) tasks) * amount);
       }
+      double tasks = Math.min(cpu * size.perCpu, memory * size.perMemory);
+      long lasting = Math.min(reachable, (long) (tasks * amount)) + Math.min(reachable, mixed);
+      sum += size.weight * (2 * reachable + lasting + Math.min(places, (long) tasks) * amount);
     }
     return sum / 5;
-  }
-
-  private static double times(double free, double needed) {
-    return needed == 0 ? Double.POSITIVE_INFINITY : free / needed;
   }
 }

@@ -30,7 +30,7 @@ record Vacancy(String model, long cpu, long memory, int unused, ImmutableIntArra
   }
 
   /** The thousandths of the unused GPUs, and of the others that have at least {@code milli}. */
-  long gpuMilliFor(long milli) {
+  long gpuMilliFor(int milli) {
     long sum = (long) unused * Gpu.WHOLE;
     for (int index = 0; index < shares.length(); index++) {
       sum += shares.get(index) >= milli ? shares.get(index) : 0;
@@ -39,8 +39,8 @@ record Vacancy(String model, long cpu, long memory, int unused, ImmutableIntArra
   }
 
   /** How many tasks of so many thousandths fit on the GPUs. */
-  long placesFor(long milli) {
-    long places = milli < Gpu.WHOLE ? unused * (Gpu.WHOLE / milli) : unused / (milli / Gpu.WHOLE);
+  int placesFor(int milli) {
+    int places = milli < Gpu.WHOLE ? unused * (Gpu.WHOLE / milli) : unused / (milli / Gpu.WHOLE);
     for (int index = 0; index < shares.length(); index++) {
       places += shares.get(index) / milli;
     }

@@ -109,13 +109,20 @@ final class PackingRun {
     return places.stream().map(instance -> new Placed(task, need, instance)).toList();
   }
 
-  /** As in the store, no amount may fall below 0, and a GPU must be as unused as was planned. */
+  /**
+   * As in the store, no amount may fall below 0, and a GPU must be as unused as was planned. A task
+   * without GPUs skips an instance with free GPUs on which a rival has taken CPU.
+   */
   private boolean commit(Placed place) {
     Instance before = stored.instance(place.instance().id()).orElseThrow();
     Instance after = before.with(place.need(), rules.group(), place.gpuIds());
+    Free planned = place.instance().free();
     Free left = after.free();
     boolean isAccepted =
         left.cpu() >= 0
+            && (place.need().gpus() > 0
+                || planned.gpuMilli() == 0
+                || before.free().cpu() >= planned.cpu())
             && left.memory() >= 0
             && left.devices().stream().allMatch(gpu -> gpu.freeMilli() >= 0)
             && place.gpuIds().stream()

@@ -13,10 +13,15 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.PlacementExplanation;
+import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ClientToken;
@@ -29,8 +34,10 @@ import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -295,7 +302,7 @@ class DefinitionPlacementIT {
   void aTaskNeedsItsPlatform() {
     cluster("arm", Capabilities.ofDocker(), Capabilities.architecture("aarch64"));
     register("arm", "'runtimePlatform': {'cpuArchitecture': 'X86_64'}", "'memory': 8");
-    assertThat(failure(run("arm", 1))).endsWith("the attribute ecs.cpu-architecture=x86_64");
+    assertThat(failure(run("arm", 1))).endsWith("is missing: ecs.cpu-architecture=x86_64");
     register("arm", "'runtimePlatform': {'cpuArchitecture': 'ARM64'}", "'memory': 8");
     assertThat(run("arm", 1).path("tasks")).hasSize(1);
   }
@@ -411,6 +418,21 @@ class DefinitionPlacementIT {
             Payloads.frame(
                 "", messages.of(now.tasksOn("models", id).getFirst().value()).orElseThrow()))
         .contains("\"ORDINAL_GPU_SHARE\":\"0.25\"", "\"ORDINAL_GPU_SHARE\":\"0.5\"");
+  }
+
+  @Test
+  void rivalsThatPackDoNotTakeTheSameSpareCpuBesideFreeGpus() {
+    cluster("spare", List.of());
+    register("spare", "'memory': '8'", "'cpu': 100");
+    Where packed = new Where.Chosen(Choice.by(new Strategy.LeastFragmented()));
+    TaskTemplate tasks = template("spare");
+    Round round = new Engine(store, manager.realm()).round("spare");
+    var _ = round.offer(WorkItem.of(new NewTask(tasks, "late", packed)));
+    run("spare", 1);
+    assertThat(round.finish())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            ItemResult.Committed.class, result -> assertThat(result.attempts()).isEqualTo(2));
   }
 
   @Test
