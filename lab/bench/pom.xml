@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-experiment</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-local-cluster</artifactId>
     </dependency>
     <dependency>

@@ -9,13 +9,21 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordinal-scheduler</artifactId>
-  <name>Ordinal: scheduler</name>
-  <description>Placement and its submission as optimistic transactions</description>
+  <name>Ordinal: demo</name>
+  <description>The demo's workloads, and schedulers that place them with the engine</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster-model</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

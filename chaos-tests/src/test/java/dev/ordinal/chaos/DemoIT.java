@@ -26,7 +26,7 @@ class DemoIT {
 
   @Tag("long")
   @ParameterizedTest
-  @CsvSource({"best-fit, 7669"})
+  @CsvSource({"first-fit, 7784", "best-fit, 7669"})
   void oneSchedulerPlacesTheTraceAsTheReferenceDoes(String policy, int placed) throws Exception {
     String variable = System.getenv("ORDINAL_OPENB");
     assumeTrue(variable != null, "skipped: ORDINAL_OPENB does not name the folder of the trace");

@@ -32,6 +32,7 @@ class ImportDirectionTest {
             "backup",
             "console",
             "chaos",
+            "demo",
             "experiment");
     for (String module : modules) {
       slices()
@@ -84,6 +85,7 @@ class ImportDirectionTest {
             "dev.ordinal.cloud..",
             "dev.ordinal.ecscli..",
             "dev.ordinal.cli..",
+            "dev.ordinal.demo..",
             "dev.ordinal.console..",
             "dev.ordinal.bench..")
         .should()

@@ -87,7 +87,8 @@ class ModuleEdgesTest {
   @Test
   void theDemoBuildsOnlyWhatItRuns() {
     assertThat(builtWith("tools/cli"))
-        .contains("consensus")
+        .contains("consensus", "cluster/core")
+        .filteredOn(to -> !to.matches("cluster/(core|model)"))
         .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/(console|backup)"));
   }
 

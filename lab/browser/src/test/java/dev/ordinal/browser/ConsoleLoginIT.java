@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.Console;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.run.SchedulerGroup;
+import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
@@ -37,9 +39,12 @@ class ConsoleLoginIT {
     String token = mint.token(TokenMint.claims("boss", Duration.ofHours(1)));
     try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
-      ClusterRegistration.register(
-          client,
-          NodePool.of("node-%03d", Collections.nCopies(100, new NodeShape(8_000, 4_096, 2, "T4"))));
+      NodePool nodes =
+          NodePool.of("node-%03d", Collections.nCopies(100, new NodeShape(8_000, 4_096, 2, "T4")));
+      EcsRecords records = new EcsRecords(new PlacementWorkload(nodes, List.of()));
+      try (SchedulerGroup demo = new SchedulerGroup(client, records, List.of())) {
+        demo.register();
+      }
       AccessChanges.add(store.channel(1), List.of(mint.rule()));
       AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
       try (Console console = withLogin(store, Files.writeString(folder.resolve("token"), token));
@@ -53,7 +58,7 @@ class ConsoleLoginIT {
         browser.see("node-001 0% full, 0 tasks.");
         browser.press("canvas", Keys.ENTER);
         browser.see("0 of 2 GPUs");
-        assertThat(browser.text()).contains("Schedulers").doesNotContain("Services", "Jobs");
+        assertThat(browser.text()).contains("Schedulers", "Tasks");
         assertThat(browser.accessibilityFindings()).isEmpty();
         assertThat(browser.errors()).isEmpty();
 

@@ -1,10 +1,10 @@
 package dev.ordinal.experiment;
 
 import com.google.common.io.Resources;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
-import dev.ordinal.scheduler.workload.CsvRow;
-import dev.ordinal.scheduler.workload.CsvTable;
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
+import dev.ordinal.demo.workload.CsvRow;
+import dev.ordinal.demo.workload.CsvTable;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

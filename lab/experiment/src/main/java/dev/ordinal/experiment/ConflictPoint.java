@@ -1,5 +1,8 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
+import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.Discipline;
@@ -8,10 +11,7 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
 import dev.ordinal.experiment.cell.Setup;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
-import dev.ordinal.scheduler.plan.PlanShape;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.List;
 import java.util.Locale;
 

@@ -8,7 +8,7 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
 import dev.ordinal.experiment.cell.Setup;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
 import dev.ordinal.experiment.cell.CellRun;
 import dev.ordinal.experiment.cell.ClassFigures;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.workload.CsvRow;
+import dev.ordinal.demo.workload.CsvTable;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.demo.workload.WorkloadReader;
 import dev.ordinal.experiment.cell.Arrival;
 import dev.ordinal.experiment.cell.Recording;
-import dev.ordinal.scheduler.workload.CsvRow;
-import dev.ordinal.scheduler.workload.CsvTable;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
-import dev.ordinal.scheduler.workload.WorkloadReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

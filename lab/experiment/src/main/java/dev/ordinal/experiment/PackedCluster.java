@@ -1,15 +1,15 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.experiment.cell.Cell;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.cluster.ResourceRequest;
-import dev.ordinal.scheduler.placement.NodeChoice;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.placement.Placer;
-import dev.ordinal.scheduler.plan.PlanShape;
-import dev.ordinal.scheduler.plan.PlanWriter;
+import dev.ordinal.experiment.placement.NodeChoice;
+import dev.ordinal.experiment.placement.PlacementPolicy;
+import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.experiment.plan.PlanWriter;
 import java.util.List;
 import java.util.SplittableRandom;
 

@@ -1,9 +1,9 @@
 package dev.ordinal.experiment;
 
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.workload.CsvRow;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.workload.CsvRow;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.CellRun;
 import dev.ordinal.experiment.cell.ClassFigures;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.experiment.Architecture.Point;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.ClassFigures;
@@ -9,8 +10,7 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Recording;
 import dev.ordinal.experiment.cell.Replayed;
 import dev.ordinal.experiment.cell.TraceReplay;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.PlanShape;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.experiment.cell.Arrival;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
@@ -8,9 +10,7 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Recording;
 import dev.ordinal.experiment.cell.Seconds;
 import dev.ordinal.experiment.cell.TraceReplay;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.PlanShape;
-import dev.ordinal.scheduler.workload.CsvRow;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.ordinal.experiment;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
-import dev.ordinal.scheduler.workload.SpreadsheetText;
+import dev.ordinal.demo.workload.SpreadsheetText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

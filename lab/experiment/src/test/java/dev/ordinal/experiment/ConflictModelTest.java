@@ -2,8 +2,8 @@ package dev.ordinal.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

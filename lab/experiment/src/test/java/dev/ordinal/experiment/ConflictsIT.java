@@ -2,10 +2,10 @@ package dev.ordinal.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
 import dev.ordinal.experiment.cell.CellRun;
 import dev.ordinal.experiment.cell.ClassFigures;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;

@@ -3,11 +3,11 @@ package dev.ordinal.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
 import dev.ordinal.experiment.cell.CellRun;
 import dev.ordinal.experiment.cell.ClassFigures;
 import dev.ordinal.experiment.cell.Effort;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

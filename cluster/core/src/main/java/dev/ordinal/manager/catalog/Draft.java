@@ -92,6 +92,12 @@ public final class Draft extends Catalog {
     taken.forEach(port -> view.put(Keys.port(cluster, id, port), SYSTEM));
   }
 
+  /** Marks a simulated instance as connected for good. Real agents use {@link Presence}. */
+  @Internal
+  public void putSimulatedAgent(String cluster, String id) {
+    view.put(Keys.AGENTS.key(cluster, id), Value.of("simulated"));
+  }
+
   /** Changes the amounts of an instance; what its tasks use stays the same. */
   public void resizeRoom(
       String cluster, String id, ContainerInstance before, ContainerInstance after) {

@@ -52,8 +52,11 @@ public record TaskTemplate(
   /** Throws {@link EcsException} if the overrides do not fit the definition. */
   public TaskTemplate {
     overrides = complete(overrides, definition);
-    definition = definition.with(overrides);
-    DefinitionRules.checkResources(definition);
+    TaskDefinition registered = definition;
+    definition = registered.with(overrides);
+    if (!definition.equals(registered)) {
+      DefinitionRules.checkResources(definition);
+    }
   }
 
   /** Without options. */

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Whole GPUs go to one container each. The shares of a task's containers add up on one device.
  */
 public final class GpuRequirements {
-  private static final int MODELS_LENGTH_MAX = 512;
+  public static final int MODELS_LENGTH_MAX = 512;
   private static final Splitter MODELS = Splitter.on('|').trimResults();
 
   private GpuRequirements() {}

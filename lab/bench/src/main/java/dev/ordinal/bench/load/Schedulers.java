@@ -4,19 +4,15 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.ResourceRequest;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
-import dev.ordinal.scheduler.plan.PlanShape;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
-import dev.ordinal.scheduler.submit.PlacementScheduler;
-import dev.ordinal.scheduler.submit.SchedulerListener;
-import dev.ordinal.scheduler.submit.SchedulerSettings;
-import dev.ordinal.scheduler.submit.SharedCluster;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.demo.run.SchedulerListener;
+import dev.ordinal.experiment.load.PlacementLoad;
+import dev.ordinal.experiment.load.SharedCluster;
+import dev.ordinal.experiment.placement.PlacementPolicy;
+import dev.ordinal.experiment.stored.ClusterRegistration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +32,10 @@ final class Schedulers implements RowLoad, SchedulerListener {
   private static final int INSTANCES = 5_000;
   private static final long TASKS_ON_INSTANCE_MAX = 1_000_000;
   private static final ResourceRequest REQUEST = new ResourceRequest(50, 30, 0, 0, List.of());
-  private static final PlanShape SHAPE =
-      new PlanShape(Detection.RESOURCE, CommitMode.INCREMENTAL, 1, 1);
 
   /** A scheduler ends with its list of tasks, and the next one takes its place. */
   private static final int TASKS_IN_LIST = 20_000;
 
-  private static final int ATTEMPTS_MAX = 1_000;
   private static final int DIGITS = 3;
 
   private final Recorder nanos = new Recorder(DIGITS);
@@ -105,9 +98,8 @@ final class Schedulers implements RowLoad, SchedulerListener {
             IntStream.range(0, TASKS_IN_LIST)
                 .mapToObj(task -> new PendingTask(prefix + task, REQUEST))
                 .toList();
-        SchedulerSettings settings =
-            new SchedulerSettings(name, policy, SHAPE, ATTEMPTS_MAX, inFlight, prefix.hashCode());
-        new PlacementScheduler(settings, cluster, tasks, client, this).run();
+        var settings = new PlacementLoad.Settings(name, policy, 1, inFlight, prefix.hashCode());
+        new PlacementLoad(settings, cluster, client, this).run(tasks);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.placement.ClusterView;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.experiment.placement.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 

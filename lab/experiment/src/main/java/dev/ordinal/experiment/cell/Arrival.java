@@ -1,6 +1,6 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.PendingTask;
+import dev.ordinal.demo.model.PendingTask;
 
 /**
  * A task of a trace, with its times.

@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.PlanShape;
+import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 
 /**
  * How all schedulers of a run behave.

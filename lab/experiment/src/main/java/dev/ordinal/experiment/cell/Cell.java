@@ -5,19 +5,19 @@ import static com.google.common.base.Preconditions.checkState;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeResource;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.placement.NodeChoice;
+import dev.ordinal.experiment.plan.PlanWriter;
+import dev.ordinal.experiment.plan.ReadPoint;
 import dev.ordinal.experiment.store.SoleStore;
+import dev.ordinal.experiment.stored.ClusterRegistration;
+import dev.ordinal.experiment.stored.StoreLayout;
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.scheduler.cluster.Node;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeResource;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.placement.ClusterView;
-import dev.ordinal.scheduler.placement.NodeChoice;
-import dev.ordinal.scheduler.plan.PlanWriter;
-import dev.ordinal.scheduler.plan.ReadPoint;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
-import dev.ordinal.scheduler.stored.StoreLayout;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +26,7 @@ import java.util.List;
  *
  * <p>The end of a task only frees room, which cannot harm a plan. So schedulers learn of it while
  * they think, and only placements outdate what they have read. This matters with {@link
- * dev.ordinal.scheduler.plan.Detection#JOURNAL}, where any commit would be a conflict.
+ * dev.ordinal.demo.model.Detection#JOURNAL}, where any commit would be a conflict.
  */
 public final class Cell {
   private final SoleStore store = new SoleStore();

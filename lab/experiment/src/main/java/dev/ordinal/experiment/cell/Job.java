@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.Placement;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ package dev.ordinal.experiment.cell;
  *
  * @param jobsPerSecond the Poisson rate of arrivals at the whole team
  * @param tasksMean the mean number of tasks, geometric, at least 1; a job has at most as many as a
- *     transaction ({@link dev.ordinal.scheduler.plan.PlanShape#batch})
+ *     transaction ({@link dev.ordinal.demo.model.PlanShape#batch})
  * @param taskSeconds the mean run time of a placed task, exponential
  */
 public record JobClass(Kind kind, double jobsPerSecond, double tasksMean, double taskSeconds) {}

@@ -1,8 +1,8 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.placement.NodeChoice;
-import dev.ordinal.scheduler.placement.Placer;
-import dev.ordinal.scheduler.plan.CommitMode;
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.experiment.placement.NodeChoice;
+import dev.ordinal.experiment.placement.Placer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

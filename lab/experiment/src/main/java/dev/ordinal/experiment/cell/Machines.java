@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
 import java.util.Collections;
 
 /**

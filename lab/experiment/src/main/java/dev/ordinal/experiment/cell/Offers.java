@@ -1,11 +1,11 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.Node;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeResource;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.placement.ClusterView;
-import dev.ordinal.scheduler.stored.StoreLayout;
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeResource;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.stored.StoreLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.NodePool;
+import dev.ordinal.demo.model.NodePool;
 import java.util.List;
 
 /**

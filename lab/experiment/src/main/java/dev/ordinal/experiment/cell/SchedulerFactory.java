@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.placement.Placer;
-import dev.ordinal.scheduler.plan.PlanWriter;
+import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.SplittableRandom;
 

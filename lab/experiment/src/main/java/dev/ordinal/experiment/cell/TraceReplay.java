@@ -1,8 +1,8 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.scheduler.cluster.DeviceSet;
-import dev.ordinal.scheduler.cluster.Node;
-import dev.ordinal.scheduler.cluster.NodeResource;
+import dev.ordinal.demo.model.DeviceSet;
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.NodeResource;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,10 @@
 package dev.ordinal.experiment.packing;
 
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
@@ -12,11 +17,6 @@ import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Ranking;
 import dev.ordinal.scheduler.chain.RankingCache;
 import dev.ordinal.scheduler.chain.Rules;
-import dev.ordinal.scheduler.cluster.Node;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.ResourceRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,11 +1,11 @@
 package dev.ordinal.experiment.packing;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.demo.workload.WorkloadReader;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
-import dev.ordinal.scheduler.workload.WorkloadReader;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;

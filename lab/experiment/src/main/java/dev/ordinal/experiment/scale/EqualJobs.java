@@ -1,9 +1,9 @@
 package dev.ordinal.experiment.scale;
 
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.ResourceRequest;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.ResourceRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.ordinal.experiment.scale;
 
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Refusal;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.submit.SchedulerListener;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.SchedulerListener;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,8 +1,8 @@
 package dev.ordinal.experiment.scale;
 
 import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.scheduler.submit.SchedulerReport;
-import dev.ordinal.scheduler.submit.SchedulerReport.Latency;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerReport.Latency;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;

@@ -5,28 +5,29 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.Value;
+import dev.ordinal.demo.model.Audit;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.Concurrently;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.experiment.load.PlacementLoad;
+import dev.ordinal.experiment.load.SharedCluster;
+import dev.ordinal.experiment.placement.PlacementPolicy;
+import dev.ordinal.experiment.stored.ClusterRegistration;
+import dev.ordinal.experiment.stored.StoredPlacements;
 import dev.ordinal.local.Digests;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
-import dev.ordinal.scheduler.plan.PlanShape;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
-import dev.ordinal.scheduler.stored.StoredPlacements;
-import dev.ordinal.scheduler.submit.SchedulerGroup;
-import dev.ordinal.scheduler.submit.SchedulerReport;
-import dev.ordinal.scheduler.submit.SchedulerSettings;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Lets schedulers place all jobs, each in one transaction, and then checks the store.
@@ -36,7 +37,6 @@ import java.util.concurrent.TimeUnit;
  */
 record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, PlacementPolicy policy) {
   private static final int DIFFERENCES_MAX = 10;
-  private static final int ATTEMPTS_MAX = 1_000;
 
   /** A replica may be several transactions behind, each with a thousand tasks. */
   private static final Duration CATCH_UP_MAX = Duration.ofMinutes(5);
@@ -48,33 +48,39 @@ record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, PlacementPolicy po
     try (OrdinalClient client = OrdinalClient.connect(addresses)) {
       OrderId registered = ClusterRegistration.register(client, cluster);
       Pace pace = new Pace(jobs.allTasks());
-      List<SchedulerGroup.Member> members = members(pace);
+      List<List<PendingTask>> shares =
+          IntStream.range(0, schedulers).mapToObj(index -> jobs.share(index, schedulers)).toList();
       List<SchedulerReport> reports;
       double seconds;
-      try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+      try (SharedCluster shared = SharedCluster.open(client, cluster, registered);
+          ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
         long period = Pace.LINE_SECONDS;
         var _ =
             timer.scheduleAtFixedRate(
                 () -> progress.println(pace.line()), period, period, TimeUnit.SECONDS);
-        reports = new SchedulerGroup(addresses, cluster, registered).work(members);
+        reports = Concurrently.run(loads(addresses, shared, shares, pace));
         seconds = pace.seconds();
       }
       List<ReplicaStatus> replicas = addresses.stream().map(client::status).toList();
       progress.println("verifying ...");
-      List<String> faults = faults(client, addresses, cluster, members, reports);
+      List<String> faults = faults(client, addresses, cluster, shares, reports);
       return ScaleResult.of(pace, seconds, reports, replicas, faults);
     }
   }
 
-  private List<SchedulerGroup.Member> members(Pace pace) {
-    PlanShape shape = new PlanShape(Detection.RESOURCE, CommitMode.INCREMENTAL, jobs.tasks(), 1);
-    List<SchedulerGroup.Member> members = new ArrayList<>();
-    for (int index = 0; index < schedulers; index++) {
-      SchedulerSettings settings =
-          new SchedulerSettings("s" + (index + 1), policy, shape, ATTEMPTS_MAX, inFlight, index);
-      members.add(new SchedulerGroup.Member(settings, jobs.share(index, schedulers), pace));
+  private List<Callable<SchedulerReport>> loads(
+      List<String> addresses, SharedCluster cluster, List<List<PendingTask>> shares, Pace pace) {
+    List<Callable<SchedulerReport>> loads = new ArrayList<>();
+    for (List<PendingTask> share : shares) {
+      String name = "s" + (loads.size() + 1);
+      var settings = new PlacementLoad.Settings(name, policy, jobs.tasks(), inFlight, loads.size());
+      loads.add(() -> {
+        try (OrdinalClient client = OrdinalClient.builder(addresses).name(name).build()) {
+          return new PlacementLoad(settings, cluster, client, pace).run(share);
+        }
+      });
     }
-    return members;
+    return loads;
   }
 
   /**
@@ -85,12 +91,12 @@ record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, PlacementPolicy po
       OrdinalClient client,
       List<String> addresses,
       NodePool cluster,
-      List<SchedulerGroup.Member> members,
+      List<List<PendingTask>> shares,
       List<SchedulerReport> reports)
       throws InterruptedException {
     OrderId order = client.snapshot(Consistency.linearizable()).order();
     Map<String, Value> digests = Digests.at(client, addresses, order, CATCH_UP_MAX);
-    List<PendingTask> tasks = members.stream().flatMap(member -> member.tasks().stream()).toList();
+    List<PendingTask> tasks = shares.stream().flatMap(List::stream).toList();
     StoredPlacements stored =
         StoredPlacements.read(client.snapshot(Consistency.at(order)), cluster, tasks);
     List<String> faults = new ArrayList<>(stored.discrepancies());
@@ -99,7 +105,9 @@ record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, PlacementPolicy po
     }
     List<Placement> told =
         reports.stream().flatMap(report -> report.placements().stream()).toList();
-    stored.differences(told).stream().limit(DIFFERENCES_MAX).forEach(faults::add);
+    Audit.differences(stored.placements(), told).stream()
+        .limit(DIFFERENCES_MAX)
+        .forEach(faults::add);
     return faults;
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.scale;
 
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import dev.ordinal.local.LocalCluster;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.ordinal.experiment.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.scheduler.cluster.Node;
-import dev.ordinal.scheduler.cluster.NodePool;
-import dev.ordinal.scheduler.cluster.NodeShape;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.ResourceRequest;
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.PlanShape;
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.NodePool;
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.ordinal.experiment.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.scheduler.cluster.PendingTask;
+import dev.ordinal.demo.model.PendingTask;
 import org.junit.jupiter.api.Test;
 
 class EqualJobsTest {

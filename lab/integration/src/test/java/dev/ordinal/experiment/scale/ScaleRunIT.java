@@ -2,7 +2,7 @@ package dev.ordinal.experiment.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.scheduler.placement.PlacementPolicy;
+import dev.ordinal.experiment.placement.PlacementPolicy;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;

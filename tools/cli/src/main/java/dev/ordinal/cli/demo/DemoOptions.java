@@ -1,17 +1,19 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.scheduler.placement.PlacementPolicy;
-import dev.ordinal.scheduler.plan.CommitMode;
-import dev.ordinal.scheduler.plan.Detection;
-import dev.ordinal.scheduler.plan.PlanShape;
-import dev.ordinal.scheduler.submit.SchedulerSettings;
-import dev.ordinal.scheduler.workload.BuiltInWorkload;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
-import dev.ordinal.scheduler.workload.WorkloadReader;
+import dev.ordinal.demo.model.CommitMode;
+import dev.ordinal.demo.model.Detection;
+import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.run.DemoPolicy;
+import dev.ordinal.demo.run.SchedulerSettings;
+import dev.ordinal.demo.workload.BuiltInWorkload;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.demo.workload.WorkloadReader;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -42,8 +44,8 @@ final class DemoOptions {
       names = "--policy",
       paramLabel = "POLICY",
       description =
-          "fullest-of-8, random, first-fit or best-fit; with the last two all schedulers"
-              + " want the same node, and conflict often (default: ${DEFAULT-VALUE}).")
+          "fullest-of-8, least-fragmented, random, first-fit or best-fit; with the last two all"
+              + " schedulers want the same node, and conflict often (default: ${DEFAULT-VALUE}).")
   private String policy = "fullest-of-8";
 
   @Option(
@@ -79,8 +81,9 @@ final class DemoOptions {
       names = "--alternatives",
       paramLabel = "N",
       description =
-          "Nodes named for each task, 1 to 10: what the policy chose, then random ones that"
-              + " fit; the store takes the first that still fits (default: ${DEFAULT-VALUE}).")
+          "Most nodes named for a task, 1 to 10: what the policy chose, then others if that is"
+              + " nearly full; the store takes the first that still fits"
+              + " (default: ${DEFAULT-VALUE}).")
   private int alternatives = 1;
 
   @Within(min = 0)
@@ -164,10 +167,14 @@ final class DemoOptions {
     return tasks == null ? all : all.limitedTo(tasks);
   }
 
+  List<SchedulerSettings> settings() {
+    return IntStream.range(0, schedulers).mapToObj(this::settings).toList();
+  }
+
   SchedulerSettings settings(int scheduler) {
-    return SchedulerSettings.of(
+    return new SchedulerSettings(
         "scheduler-" + (scheduler + 1),
-        PlacementPolicy.named(policy),
+        DemoPolicy.named(policy),
         new PlanShape(detection, commit, batch, alternatives),
         SEED + scheduler);
   }

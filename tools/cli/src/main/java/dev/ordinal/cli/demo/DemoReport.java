@@ -2,8 +2,8 @@ package dev.ordinal.cli.demo;
 
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.scheduler.submit.SchedulerReport;
-import dev.ordinal.scheduler.submit.SchedulerReport.Latency;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerReport.Latency;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +46,6 @@ record DemoReport(
       SchedulerReport.Transactions transactions,
       Latency latency,
       List<String> unplacedExamples) {
-    private static final int EXAMPLES_MAX = 3;
-
     static Scheduler of(SchedulerReport report) {
       return new Scheduler(
           report.scheduler(),
@@ -57,10 +55,7 @@ record DemoReport(
           byKind(report.refusals()),
           report.transactions(),
           Latency.of(List.of(report), SchedulerReport::committingMicros),
-          report.unplaced().stream()
-              .limit(EXAMPLES_MAX)
-              .map(task -> task.task().name() + ": " + task.explanation())
-              .toList());
+          report.unplacedExamples());
     }
 
     private static Map<String, Long> byKind(Map<Refusal.Kind, Long> refusals) {

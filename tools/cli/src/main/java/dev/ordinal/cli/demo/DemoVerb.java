@@ -2,25 +2,20 @@ package dev.ordinal.cli.demo;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
-import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.SchedulerGroup;
+import dev.ordinal.demo.run.SchedulerListener;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.demo.workload.WorkloadWriter;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalConsole;
-import dev.ordinal.scheduler.cluster.PendingTask;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.stored.ClusterRegistration;
-import dev.ordinal.scheduler.submit.PlacementScheduler;
-import dev.ordinal.scheduler.submit.SchedulerGroup;
-import dev.ordinal.scheduler.submit.SchedulerListener;
-import dev.ordinal.scheduler.submit.SchedulerReport;
-import dev.ordinal.scheduler.submit.SchedulerSettings;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
-import dev.ordinal.scheduler.workload.WorkloadWriter;
 import dev.ordinal.terminal.Verb;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,18 +72,22 @@ public final class DemoVerb extends Verb {
       System.err.println(options.description());
     }
     Timeline timeline = new Timeline(System::nanoTime);
-    try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data())) {
-      return watch ? watched(workload, cluster, timeline) : print(run(workload, cluster, timeline));
+    EcsRecords records = new EcsRecords(workload);
+    try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data());
+        OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
+        SchedulerGroup group = new SchedulerGroup(client, records, options.settings())) {
+      Store store = new Store(cluster, client, group);
+      return watch ? watched(records, store, timeline) : print(run(records, store, timeline));
     }
   }
 
-  private int watched(PlacementWorkload workload, LocalCluster cluster, Timeline timeline)
-      throws Exception {
+  private int watched(EcsRecords records, Store store, Timeline timeline) throws Exception {
+    LocalCluster cluster = store.cluster();
     try (LocalConsole console = LocalConsole.start(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());
-      int code = print(run(workload, cluster, timeline));
+      int code = print(run(records, store, timeline));
       return serve(
           "The console stays open: drag its time slider to see the past. End with Ctrl-C.",
           () -> stop(console, cluster, code));
@@ -112,20 +111,19 @@ public final class DemoVerb extends Verb {
     return (verbose ? report.details() + gap + gap : "") + Story.ending(report);
   }
 
-  private DemoReport run(PlacementWorkload workload, LocalCluster cluster, Timeline timeline)
-      throws Exception {
-    List<String> addresses = cluster.addresses();
+  private DemoReport run(EcsRecords records, Store store, Timeline timeline) throws Exception {
+    List<String> addresses = store.cluster().addresses();
+    OrdinalClient client = store.client();
     long started = System.nanoTime();
-    try (OrdinalClient client = OrdinalClient.builder(addresses).name("demo").build();
-        LeaderWatch leaders = new LeaderWatch(addresses)) {
-      OrderId registered = ClusterRegistration.register(client, workload.cluster());
+    try (LeaderWatch leaders = new LeaderWatch(addresses)) {
+      store.schedulers().register();
       if (watch) {
+        store.schedulers().publishFigures();
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();
       }
-      SchedulerGroup group = new SchedulerGroup(addresses, workload.cluster(), registered);
       List<SchedulerReport> members =
-          work(workload, group, new Store(cluster, client, leaders), timeline);
+          work(records.workload().tasks().size(), store, leaders, timeline);
       double seconds = (System.nanoTime() - started) / 1e9;
       List<Placement> acknowledged =
           members.stream().flatMap(member -> member.placements().stream()).toList();
@@ -135,7 +133,7 @@ public final class DemoVerb extends Verb {
       }
       System.err.println("Comparing every placement with what each replica holds ...");
       Verification.Result verification =
-          new Verification(workload, addresses).verify(client, acknowledged);
+          new Verification(records, addresses).verify(client, acknowledged);
       List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
       return DemoReport.of(
           members,
@@ -146,33 +144,22 @@ public final class DemoVerb extends Verb {
     }
   }
 
-  /** The replicas, and the demo's own connections to them. */
-  private record Store(LocalCluster cluster, OrdinalClient client, LeaderWatch leaders) {}
+  /** The replicas, the demo's client, and the schedulers that use it. */
+  private record Store(LocalCluster cluster, OrdinalClient client, SchedulerGroup schedulers) {}
 
-  private List<SchedulerReport> work(
-      PlacementWorkload workload, SchedulerGroup group, Store store, Timeline timeline)
+  private List<SchedulerReport> work(int tasks, Store store, LeaderWatch leaders, Timeline timeline)
       throws Exception {
-    int tasks = workload.tasks().size();
     Progress progress = new Progress();
-    SchedulerListener both = new Listeners(List.of(progress, timeline));
-    SlowMotion slow = new SlowMotion(store.client(), tasks);
-    List<SchedulerGroup.Member> members = new ArrayList<>();
-    for (int index = 0; index < options.schedulers(); index++) {
-      List<PendingTask> share =
-          PlacementScheduler.share(workload.tasks(), index, options.schedulers());
-      SchedulerSettings settings = options.settings(index);
-      SchedulerListener listener = watch ? slow.listener(settings.name(), both) : both;
-      members.add(new SchedulerGroup.Member(settings, share, listener));
-    }
-    LiveLine line = new LiveLine(System.err, progress, store.leaders(), tasks);
+    List<SchedulerListener> listeners =
+        watch ? List.of(progress, timeline, new SlowMotion(tasks)) : List.of(progress, timeline);
+    LiveLine line = new LiveLine(System.err, progress, leaders, tasks);
     try (line;
-        slow;
         LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME, timeline)) {
       if (options.killsLeader(!json)) {
-        kill.arm(
-            store.cluster(), store.leaders(), () -> progress.settled() >= tasks / 2, line::say);
+        kill.arm(store.cluster(), leaders, () -> progress.settled() >= tasks / 2, line::say);
       }
-      List<SchedulerReport> reports = group.work(members, timeline::beginPlacing);
+      timeline.beginPlacing();
+      List<SchedulerReport> reports = store.schedulers().work(new Listeners(listeners));
       timeline.endPlacing();
       return reports;
     }

@@ -3,9 +3,9 @@ package dev.ordinal.cli.demo;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.submit.SchedulerListener;
-import dev.ordinal.scheduler.submit.SchedulerReport;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.SchedulerListener;
 import java.util.List;
 
 /** Passes each event of a scheduler to several listeners, in their order. */
@@ -16,7 +16,7 @@ record Listeners(List<SchedulerListener> all) implements SchedulerListener {
   }
 
   @Override
-  public void onUnplaced(SchedulerReport.Unplaced unplaced) {
+  public void onUnplaced(PendingTask unplaced) {
     all.forEach(listener -> listener.onUnplaced(unplaced));
   }
 

@@ -3,9 +3,9 @@ package dev.ordinal.cli.demo;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.submit.SchedulerListener;
-import dev.ordinal.scheduler.submit.SchedulerReport;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.SchedulerListener;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What all schedulers have done so far; each scheduler's thread adds to it. */
@@ -39,7 +39,7 @@ final class Progress implements SchedulerListener {
   }
 
   @Override
-  public void onUnplaced(SchedulerReport.Unplaced task) {
+  public void onUnplaced(PendingTask task) {
     unplaced.increment();
   }
 

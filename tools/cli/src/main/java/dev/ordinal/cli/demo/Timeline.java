@@ -1,7 +1,7 @@
 package dev.ordinal.cli.demo;
 
 import dev.ordinal.client.Outcome;
-import dev.ordinal.scheduler.submit.SchedulerListener;
+import dev.ordinal.demo.run.SchedulerListener;
 import java.util.function.LongSupplier;
 
 /** Divides the time of the demo into set-up, election and placing. For any thread. */

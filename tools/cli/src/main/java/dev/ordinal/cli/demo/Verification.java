@@ -10,14 +10,11 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
-import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Subscription;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.demo.stored.StoreCheck;
 import dev.ordinal.local.Digests;
-import dev.ordinal.scheduler.cluster.Audit;
-import dev.ordinal.scheduler.cluster.Placement;
-import dev.ordinal.scheduler.stored.StoreLayout;
-import dev.ordinal.scheduler.stored.StoredPlacements;
-import dev.ordinal.scheduler.workload.PlacementWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the replicas' content against the placements that were acknowledged to the schedulers. It
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class Verification {
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(60);
 
-  private final PlacementWorkload workload;
+  private final EcsRecords records;
   private final List<String> addresses;
   private final List<String> faults = new ArrayList<>();
 
@@ -60,8 +56,8 @@ final class Verification {
     }
   }
 
-  Verification(PlacementWorkload workload, List<String> addresses) {
-    this.workload = workload;
+  Verification(EcsRecords records, List<String> addresses) {
+    this.records = records;
     this.addresses = addresses;
   }
 
@@ -74,34 +70,27 @@ final class Verification {
     if (new LinkedHashSet<>(digests.values()).size() != 1) {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
     }
-    checkSameRows(order);
-    checkPlacements(client.snapshot(Consistency.at(order)), acknowledged);
+    faults.addAll(StoreCheck.faults(records, sameRows(order), acknowledged));
     checkPlacedOnce(client, order);
     return new Result(order, digests, faults);
   }
 
-  /** Reads all rows at one order ID from each replica separately, and compares them. */
-  private void checkSameRows(OrderId order) {
-    @Nullable List<Row> first = null;
-    for (String address : addresses) {
-      try (OrdinalClient one =
-              OrdinalClient.builder(List.of(address)).name("verification").build();
-          Stream<Row> scan = one.snapshot(Consistency.at(order)).scan(KeyRange.all())) {
-        List<Row> rows = scan.toList();
-        first = first == null ? rows : first;
-        if (!rows.equals(first)) {
-          faults.add("%s holds other rows at order ID %s".formatted(address, order));
-        }
+  /** Reads all rows from each replica separately, compares them, and returns those of the first. */
+  private List<Row> sameRows(OrderId order) {
+    List<Row> first = rows(addresses.getFirst(), order);
+    for (String address : addresses.subList(1, addresses.size())) {
+      if (!rows(address, order).equals(first)) {
+        faults.add("%s holds other rows at order ID %s".formatted(address, order));
       }
     }
+    return first;
   }
 
-  /** Every placement was acknowledged, none overcommits a node, and the counters match. */
-  private void checkPlacements(Snapshot rows, List<Placement> acknowledged) {
-    StoredPlacements stored = StoredPlacements.read(rows, workload.cluster(), workload.tasks());
-    faults.addAll(stored.discrepancies());
-    Audit.violations(stored.placements()).forEach(violation -> faults.add(violation.toString()));
-    faults.addAll(stored.differences(acknowledged));
+  private static List<Row> rows(String address, OrderId order) {
+    try (OrdinalClient one = OrdinalClient.builder(List.of(address)).name("verification").build();
+        Stream<Row> scan = one.snapshot(Consistency.at(order)).scan(KeyRange.all())) {
+      return scan.toList();
+    }
   }
 
   /** Replays the journal: each task is written once, and never changed. */
@@ -130,7 +119,7 @@ final class Verification {
             all.completeExceptionally(cause);
           }
         };
-    try (Subscription _ = client.subscribe(OrderId.NONE, List.of(StoreLayout.TASKS), count)) {
+    try (Subscription _ = client.subscribe(OrderId.NONE, List.of(StoreCheck.TASKS), count)) {
       all.get(CATCH_UP_MAX.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       faults.add("the journal could not be replayed through order ID %s: %s".formatted(order, e));

@@ -2,7 +2,7 @@ package dev.ordinal.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.scheduler.submit.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerReport;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,120 @@
+package dev.ordinal.demo.run;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.stored.ClusterSetup;
+import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.manager.catalog.Announcement;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.EcsException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** Competing schedulers. Each has its own thread and engine, and all read one mirror. */
+public final class SchedulerGroup implements AutoCloseable {
+  private static final long PUBLISH_MILLIS = 250;
+
+  private final EcsRecords records;
+  private final ClusterStore store;
+  private final List<Member> members = new ArrayList<>();
+  private final List<Announcement> announcements = new ArrayList<>();
+  private final ScheduledExecutorService publisher =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("figures").factory());
+
+  /** The store did not answer, or takes no more writes. */
+  public static final class StoreFailure extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private StoreFailure(EcsException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /** A scheduler, with a store that labels and counts its transactions. */
+  private record Member(SchedulerSettings settings, ClusterStore store) {}
+
+  /**
+   * @param client is not closed by this class
+   */
+  public SchedulerGroup(
+      OrdinalClient client, EcsRecords records, List<SchedulerSettings> schedulers) {
+    this.records = records;
+    this.store = new ClusterStore(client);
+    store.preferLeader();
+    for (SchedulerSettings settings : schedulers) {
+      members.add(
+          new Member(settings, store.labelling(ClusterStore.SCHEDULER_LABEL, settings.name())));
+    }
+  }
+
+  /** Writes the instances and the task definitions, and loads them into the mirror. */
+  public void register() {
+    try {
+      Catalog _ = store.currentAtStart();
+      ClusterSetup.register(store, records);
+    } catch (EcsException failure) {
+      throw new StoreFailure(failure);
+    }
+  }
+
+  /** Publishes each scheduler's figures for the console, until the group is closed. */
+  public void publishFigures() {
+    for (Member member : members) {
+      String name = member.settings().name();
+      Announcement announcement = member.store().announcement(name);
+      announcements.add(announcement);
+      Runnable publish =
+          () -> announcement.tell(member.store().figures(name, EcsRecords.CLUSTER), store.latest());
+      var _ = publisher.scheduleWithFixedDelay(publish, 0, PUBLISH_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /**
+   * Deals the tasks to the schedulers in turn, and runs them until every task is placed or given
+   * up.
+   *
+   * @param listener is called by all their threads
+   * @return what each did, in their order
+   * @throws ExecutionException if one fails; the others are interrupted
+   */
+  public List<SchedulerReport> work(SchedulerListener listener)
+      throws InterruptedException, ExecutionException {
+    List<Callable<SchedulerReport>> schedulers = new ArrayList<>();
+    for (Member member : members) {
+      List<PendingTask> share = share(schedulers.size());
+      DemoScheduler scheduler =
+          new DemoScheduler(member.store(), records, member.settings(), listener);
+      schedulers.add(() -> scheduler.run(share));
+    }
+    try {
+      return Concurrently.run(schedulers);
+    } catch (ExecutionException failure) {
+      if (failure.getCause() instanceof EcsException cause) {
+        throw new StoreFailure(cause);
+      }
+      throw failure;
+    }
+  }
+
+  private List<PendingTask> share(int member) {
+    List<PendingTask> tasks = records.workload().tasks();
+    return IntStream.iterate(member, index -> index < tasks.size(), index -> index + members.size())
+        .mapToObj(tasks::get)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    publisher.close();
+    announcements.forEach(Announcement::close);
+    store.close();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.ordinal.demo.run;
+
+import dev.ordinal.client.GroupOutcome;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Refusal;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.HdrHistogram.Histogram;
+
+/** Counts what a scheduler does, and tells its listener. */
+public final class Tally {
+  private static final int EXAMPLES_MAX = 3;
+
+  private final SchedulerListener listener;
+  private final List<Placement> placements = new ArrayList<>();
+  private final List<PendingTask> unplaced = new ArrayList<>();
+  private final List<String> unplacedExamples = new ArrayList<>();
+  private final Map<Refusal.Kind, Long> refusals = new EnumMap<>(Refusal.Kind.class);
+  private final Histogram decidingMicros = new Histogram(3);
+  private final Histogram committingMicros = new Histogram(3);
+  private long attempts;
+  private long committed;
+  private long refused;
+  private long stale;
+  private long notAccepted;
+  private long unknown;
+
+  public Tally(SchedulerListener listener) {
+    this.listener = listener;
+  }
+
+  public void proposed(int tasks, long decidingNanos) {
+    attempts += tasks;
+    decidingMicros.recordValue(decidingNanos / 1_000);
+    listener.onProposed(tasks, decidingNanos);
+  }
+
+  public void answered(Outcome outcome, long latencyNanos) {
+    switch (outcome) {
+      case Outcome.Committed(_, List<GroupOutcome> groups) -> {
+        committed++;
+        countRefusals(groups);
+      }
+      case Outcome.Refused(List<GroupOutcome> groups, _) -> {
+        refused++;
+        countRefusals(groups);
+      }
+      case Outcome.TooOld _, Outcome.OutOfRange _ -> stale++;
+      case Outcome.NotAccepted _ -> notAccepted++;
+      case Outcome.Unknown _ -> unknown++;
+      case Outcome.Invalid _ -> {}
+    }
+    committingMicros.recordValue(latencyNanos / 1_000);
+    listener.onAnswered(outcome, latencyNanos);
+  }
+
+  public void placed(Placement placement, OrderId order) {
+    placements.add(placement);
+    listener.onPlaced(placement, order);
+  }
+
+  private void countRefusals(List<GroupOutcome> groups) {
+    for (GroupOutcome group : groups) {
+      if (group instanceof GroupOutcome.Refused(Refusal refusal)) {
+        refusals.merge(refusal.kind(), 1L, Long::sum);
+        listener.onRefused(refusal);
+      }
+    }
+  }
+
+  /** An explanation examines every node, so only the first few tasks get one. */
+  public void unplaced(PendingTask task, Supplier<String> explanation) {
+    unplaced.add(task);
+    if (unplacedExamples.size() < EXAMPLES_MAX) {
+      unplacedExamples.add(task.name() + ": " + explanation.get());
+    }
+    listener.onUnplaced(task);
+  }
+
+  public SchedulerReport report(String scheduler) {
+    return new SchedulerReport(
+        scheduler,
+        placements,
+        unplaced,
+        unplacedExamples,
+        attempts,
+        refusals,
+        new SchedulerReport.Transactions(committed, refused, stale, notAccepted, unknown),
+        decidingMicros,
+        committingMicros);
+  }
+}

@@ -1,9 +1,0 @@
-package dev.ordinal.scheduler.plan;
-
-/** What happens to the other tasks of a transaction when one of them cannot be placed. */
-public enum CommitMode {
-  /** They are placed. */
-  INCREMENTAL,
-  /** None is. */
-  GANG
-}

@@ -1,5 +1,0 @@
-/** Reads and writes workloads as CSV files, and provides the built-in workload. */
-@NullMarked
-package dev.ordinal.scheduler.workload;
-
-import org.jspecify.annotations.NullMarked;
