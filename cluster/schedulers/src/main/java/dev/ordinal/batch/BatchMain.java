@@ -1,14 +1,15 @@
 package dev.ordinal.batch;
 
-import dev.ordinal.batch.model.Job;
-import dev.ordinal.batch.plan.Turn;
-import dev.ordinal.batch.plan.Wait;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,7 +24,13 @@ import picocli.CommandLine.ScopeType;
     scope = ScopeType.INHERIT,
     synopsisSubcommandLabel = "COMMAND",
     description = "Runs jobs to completion, in the order of a queue.",
-    subcommands = {SubmitVerb.class, QueueVerb.class})
+    subcommands = {
+      SubmitVerb.class,
+      SubmitFileVerb.class,
+      ListVerb.class,
+      WaitVerb.class,
+      QueueVerb.class
+    })
 public final class BatchMain {
   private BatchMain() {}
 
@@ -47,16 +54,6 @@ public final class BatchMain {
     return Verb.serve("runs jobs", scheduler::close);
   }
 
-  @Command(name = "list", description = "Lists the jobs of a cluster, and why they are waiting.")
-  int list(@Mixin JobsAt at) {
-    return at.with(jobs -> {
-      Jobs.Forecast forecast = jobs.forecast(at.cluster());
-      System.out.println(Lines.HEAD);
-      jobs.all(at.cluster())
-          .forEach(job -> System.out.println(Lines.of(job, forecast.of(job.name()))));
-    });
-  }
-
   @Command(name = "cancel", description = "Cancels a job and stops its tasks.")
   int cancel(
       @Mixin JobsAt at, @Parameters(paramLabel = "JOB", description = "Its name.") String name) {
@@ -64,24 +61,55 @@ public final class BatchMain {
   }
 
   @Command(
+      name = "cancel-all",
+      description = "Cancels the jobs of a cluster and stops their tasks.")
+  int cancelAll(@Mixin JobFilter filter, @Mixin JobsAt at) {
+    return at.with(jobs -> {
+      List<JobState> open =
+          filter
+              .select(jobs.store().current(), at.cluster())
+              .filter(each -> !each.job().isOver())
+              .toList();
+      jobs.cancelAll(open, new ProgressLines("cancelled"));
+      System.out.printf("cancelled %d jobs%n", open.size());
+    });
+  }
+
+  @Command(
+      name = "clean",
+      description =
+          "Deletes the jobs that have ended, which frees their names."
+              + " The scheduler does so after a day.")
+  int clean(@Mixin JobFilter filter, @Mixin JobsAt at) {
+    return at.with(jobs -> {
+      List<JobState> ended =
+          filter
+              .select(jobs.store().current(), at.cluster())
+              .filter(each -> each.job().isOver())
+              .toList();
+      jobs.forget(ended, new ProgressLines("deleted"));
+      System.out.printf("deleted %d jobs%n", ended.size());
+    });
+  }
+
+  @Command(
       name = "explain",
-      description = "Shows what a job gets now, and why other instances cannot run its next task.")
+      description = "Shows what a job gets now, and why the instances cannot run its next task.")
   int explain(
       @Mixin JobsAt at, @Parameters(paramLabel = "JOB", description = "Its name.") String name) {
     return at.with(jobs -> {
-      Job job = jobs.job(name);
-      Jobs.Forecast forecast = jobs.forecast(job.wish().cluster());
-      Optional<Turn> turn = forecast.of(name);
-      System.out.println(Lines.of(job, turn));
-      if (turn.map(Turn::why).orElse(null) instanceof Wait.NoPlace noPlace) {
-        noPlace
-            .obstacles()
-            .forEach((instance, obstacle) -> System.out.printf("%s  %s%n", instance, obstacle));
-      }
-      turn.ifPresent(each ->
-          System.out.printf(
-              "turn %d of %d at order ID %d%n",
-              forecast.turns().indexOf(each) + 1, forecast.turns().size(), forecast.order()));
+      Catalog seen = jobs.store().current();
+      JobState job = Jobs.known(seen, name);
+      Forecast forecast = Forecast.of(seen, job.job().wish().cluster(), jobs.now());
+      System.out.println(Lines.of(job, Optional.empty()));
+      forecast
+          .turn(name)
+          .ifPresent(turn -> {
+            Lines.of(turn, WaitWords::sentences).forEach(System.out::println);
+            System.out.printf(
+                "turn %d of %d at order ID %d%n",
+                forecast.position(name), forecast.turns().size(), forecast.order());
+          });
     });
   }
 }

@@ -3,47 +3,43 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.QueuePlanner;
-import dev.ordinal.batch.plan.Room;
-import dev.ordinal.batch.plan.Turn;
-import dev.ordinal.kit.Shares;
+import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.ReservationOwner;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.Amount;
-import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.scheduler.chain.RankingCache;
-import dev.ordinal.scheduler.chain.Rules;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
-import java.util.function.Consumer;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Reads and changes the jobs in a store. */
+/** Submits, cancels and deletes the jobs in a store. */
 public record Jobs(ClusterStore store, InstantSource clock) {
-  /**
-   * After this time, the room held for a job is given back, so that others have a chance to use it.
-   */
-  private static final Duration HELD_MAX = Duration.ofMinutes(10);
+  /** So many of the largest jobs or tasks fit into one transaction. */
+  private static final int ROWS_MAX = 200;
+
+  /** Hears how far a change of many jobs has come. */
+  public interface Progress {
+    Progress NONE = (_, _) -> {};
+
+    void reached(int done, int all);
+  }
 
   /**
    * Adds a job to the queue of its cluster.
@@ -52,17 +48,60 @@ public record Jobs(ClusterStore store, InstantSource clock) {
    */
   public Job submit(String name, JobRequest wish) {
     return store.change(draft -> {
-      Job job = checked(draft, name, wish);
-      draft.put(Job.SHELF, name, job);
+      Job job = checked(draft, Job.submitted(name, wish, now(), 0));
+      add(draft, job);
       return job;
     });
   }
 
-  private Job checked(Catalog seen, String name, JobRequest wish) {
-    Job job = Job.submitted(name, wish, now());
-    if (seen.on(Job.SHELF, name).isPresent()) {
+  /**
+   * Checks many jobs for {@link #submitAll}, and keeps their order. It leaves out each job that
+   * exists with the same request, so an interrupted submission can be repeated.
+   *
+   * @param wishes by name
+   * @throws EcsException that names the first job that is not valid
+   */
+  public List<Job> prepare(SequencedMap<String, JobRequest> wishes) {
+    Catalog seen = store.current();
+    Moment now = now();
+    List<Job> jobs = new ArrayList<>();
+    wishes.forEach((name, wish) -> {
+      try {
+        Job job = checked(seen, Job.submitted(name, wish, now, jobs.size()));
+        Optional<Job> known = JobRows.head(seen, name);
+        if (known.isEmpty()) {
+          jobs.add(job);
+        } else if (!known.get().wish().equals(job.wish())) {
+          throw EcsException.client("A different job has this name already.");
+        }
+      } catch (EcsException | IllegalArgumentException invalid) {
+        throw EcsException.client(
+            "Nothing was submitted, because of job %s: %s",
+            name, String.valueOf(invalid.getMessage()));
+      }
+    });
+    return jobs;
+  }
+
+  /** Adds {@linkplain #prepare prepared} jobs to their queues, in several transactions. */
+  public void submitAll(List<Job> jobs, Progress progress) {
+    inBatches(jobs, _ -> 1, Jobs::add, progress);
+  }
+
+  private static void add(Draft draft, Job job) {
+    requireNew(draft, job.name());
+    draft.put(Job.SHELF, job.name(), job);
+  }
+
+  private static void requireNew(Catalog seen, String name) {
+    if (JobRows.head(seen, name).isPresent()) {
       throw EcsException.client("There is a job %s already.", name);
     }
+  }
+
+  /** Returns the job with the ARN of its definition, if its tasks are valid. */
+  private static Job checked(Catalog seen, Job job) {
+    JobRequest wish = job.wish();
     requireActive(seen, wish.cluster());
     TaskDefinition definition =
         seen.definition(wish.taskDefinition())
@@ -70,180 +109,151 @@ public record Jobs(ClusterStore store, InstantSource clock) {
             .orElseThrow(() ->
                 EcsException.client(
                     "There is no active task definition %s.", wish.taskDefinition()));
-    Rules rules = PlacementRules.of(job.group(), definition);
+    // The last task has the longest overrides.
     TaskTemplate _ =
-        TaskTemplate.of(wish.cluster(), definition, rules, name).with(job.overrides(0, definition));
-    return Job.submitted(name, wish.of(definition.taskDefinitionArn()), job.submittedAt());
-  }
-
-  /**
-   * What each job would get in one state of the store.
-   *
-   * @param order the order ID of that state
-   */
-  public record Forecast(long order, List<Turn> turns) {
-    public Forecast {
-      turns = List.copyOf(turns);
-    }
-
-    /** The turn of {@code job}; empty if it has nothing to start. */
-    public Optional<Turn> of(String job) {
-      return turns.stream().filter(turn -> turn.candidate().job().name().equals(job)).findFirst();
-    }
+        JobItems.template(
+            new Candidate(JobState.of(job), Shape.of(job, definition)), wish.count() - 1);
+    return Job.submitted(
+        job.name(), wish.of(definition.taskDefinitionArn()), job.submittedAt(), job.position());
   }
 
   /** What would happen if this job were submitted now. Writes nothing. */
   public Forecast tryOut(String name, JobRequest wish) {
     Catalog seen = store.current();
-    List<Job> jobs = new ArrayList<>(open(seen, wish.cluster()));
-    jobs.add(checked(seen, name, wish));
-    return new Forecast(
-        seen.order(), turns(seen, wish.cluster(), jobs, now(), Shares.ALL::areTogether));
-  }
-
-  /** What a scheduler would do now. */
-  public Forecast forecast(String cluster) {
-    Catalog seen = store.current();
-    return new Forecast(
-        seen.order(), turns(seen, cluster, open(seen, cluster), now(), Shares.ALL::areTogether));
-  }
-
-  /** The unfinished jobs of a cluster, by name. */
-  static List<Job> open(Catalog seen, String cluster) {
-    return seen.all(Job.SHELF).stream()
-        .filter(job -> !job.isOver() && job.wish().cluster().equals(cluster))
-        .toList();
-  }
-
-  /**
-   * What each job gets.
-   *
-   * @param near as in {@link Room}
-   */
-  static List<Turn> turns(
-      Catalog seen, String cluster, List<Job> jobs, Moment now, BiPredicate<String, String> near) {
-    List<InstanceState> instances =
-        seen.instanceStates(cluster).stream()
-            .filter(state -> state.instance().isRegistered())
-            .toList();
-    return QueuePlanner.plan(
-        seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL),
-        new Room(
-            // The planner tries states that never come, whose rankings are not worth keeping.
-            seen.fleet(cluster).caching(RankingCache.NONE),
-            new Amount(registered(instances, Resource.CPU), registered(instances, Resource.MEMORY)),
-            near),
-        jobs.stream()
-            .map(job -> Candidate.of(job, definition(seen, job), rooms(seen, cluster, job.group())))
-            .toList(),
-        now,
-        new Random(0));
-  }
-
-  /** The room held for a group of tasks, by instance. */
-  static SortedMap<String, Amount> rooms(Catalog seen, String cluster, String group) {
-    SortedMap<String, Amount> rooms = new TreeMap<>();
-    seen.held(cluster)
-        .getOrDefault(group, new TreeMap<>())
-        .forEach((instance, held) -> rooms.put(instance, held.room()));
-    return rooms;
-  }
-
-  private static long registered(List<InstanceState> instances, String resource) {
-    return instances.stream().mapToLong(each -> each.instance().registered(resource)).sum();
-  }
-
-  /** Revisions are never deleted. */
-  static TaskDefinition definition(Catalog seen, Job job) {
-    return seen.definition(job.wish().taskDefinition()).orElseThrow();
-  }
-
-  /** All jobs of a cluster, by name. Jobs are deleted a day after they end. */
-  public List<Job> all(String cluster) {
-    return store.current().all(Job.SHELF).stream()
-        .filter(job -> job.wish().cluster().equals(cluster))
-        .toList();
+    JobState job = JobState.of(checked(seen, Job.submitted(name, wish, now(), 0)));
+    requireNew(seen, name);
+    return Forecast.of(
+        seen, wish.cluster(), Stream.concat(JobRows.all(seen, ""), Stream.of(job)), now());
   }
 
   /** Returns a job; throws {@link EcsException} if it does not exist. */
-  public Job job(String name) {
+  public JobState job(String name) {
     return known(store.current(), name);
   }
 
-  private static Job known(Catalog seen, String name) {
-    return seen.on(Job.SHELF, name)
+  static JobState known(Catalog seen, String name) {
+    return JobRows.find(seen, JobRequest.checkedName(name))
         .orElseThrow(() -> EcsException.client("There is no job %s.", name));
   }
 
   /** Cancels a job and stops its tasks. A finished job stays as it is. */
-  public Job cancel(String name) {
-    return store.change(draft -> {
-      Job job = known(draft, name);
-      if (job.isOver()) {
-        return job;
+  public JobState cancel(String name) {
+    cancelAll(List.of(job(name)), Progress.NONE);
+    return job(name);
+  }
+
+  /** The same for many. Waiting jobs go first, or they would start in the room of the others. */
+  public void cancelAll(List<JobState> jobs, Progress progress) {
+    End end = new End(End.Result.CANCELLED, "", now());
+    inBatches(
+        jobs,
+        _ -> 1,
+        (draft, each) ->
+            openSlice(draft, each.job())
+                .filter(first -> first.parts().stream().noneMatch(JobTask::isPresent))
+                .ifPresent(first -> JobRows.put(draft, first, first.ended(end))),
+        progress);
+    Catalog seen = store.latest();
+    List<Slice> running =
+        jobs.stream().flatMap(each -> openSlice(seen, each.job()).stream()).toList();
+    inBatches(
+        running,
+        each -> each.parts().size(),
+        (draft, each) ->
+            openSlice(draft, each.job())
+                .ifPresent(first -> JobRows.put(draft, first, first.ended(end))),
+        progress);
+    stopRemains(jobs);
+  }
+
+  /** The first slice of a job as it is now, unless the job has ended. */
+  private static Optional<Slice> openSlice(Catalog seen, Job job) {
+    return JobRows.slice(seen, new Slice.Id(job.name(), 0)).filter(first -> !first.job().isOver());
+  }
+
+  /** Stops what still runs of large jobs that have ended. A scheduler would do the same. */
+  private void stopRemains(List<JobState> jobs) {
+    Catalog seen = store.latest();
+    List<Slice> running =
+        jobs.stream()
+            .filter(each -> each.job().isLarge())
+            .flatMap(each -> JobRows.find(seen, each.job().name()).stream())
+            .flatMap(each -> each.begun().stream())
+            .filter(slice -> slice.job().isOver() && slice.count(JobTask.State.STARTED) > 0)
+            .toList();
+    inBatches(
+        running,
+        slice -> slice.parts().size(),
+        (draft, slice) -> {
+          if (JobRows.isUnchanged(draft, slice)) {
+            JobRows.put(draft, slice, slice.stopped());
+          }
+        },
+        Progress.NONE);
+  }
+
+  /** Deletes these finished jobs, so that their names can be used again. */
+  public void forget(List<JobState> ended, Progress progress) {
+    stopRemains(ended);
+    inBatches(
+        ended,
+        each -> 1 + each.begun().size(),
+        (draft, each) ->
+            JobRows.head(draft, each.job().name())
+                .filter(job -> job.isOver() && job.equals(each.job()))
+                .ifPresent(job -> JobRows.delete(draft, job)),
+        progress);
+  }
+
+  /**
+   * Stops tasks of less important jobs, unless one of their slices or {@code important} has
+   * changed. That takes one transaction, unless they are too many.
+   *
+   * @param victims the numbers of the tasks in each slice
+   */
+  void preempt(Job important, Map<Slice, List<Integer>> victims) {
+    UnaryOperator<Slice> yielding =
+        slice -> slice.yielding(Objects.requireNonNull(victims.get(slice)));
+    for (List<Slice> batch :
+        batches(List.copyOf(victims.keySet()), slice -> yielding.apply(slice).stopping().size())) {
+      if (!store.changeIf(
+          now ->
+              JobRows.head(now, important.name()).equals(Optional.of(important))
+                  && batch.stream().allMatch(slice -> JobRows.isUnchanged(now, slice)),
+          draft -> batch.forEach(slice -> JobRows.put(draft, slice, yielding.apply(slice))))) {
+        return;
       }
-      Job cancelled = job.ended(new End(End.Result.CANCELLED, "", now()));
-      put(draft, cancelled);
-      return cancelled;
-    });
+    }
   }
 
-  /** Writes {@code after}, unless the job has changed since {@code seen}. */
-  void replace(Job seen, Job after) {
-    changeUnchanged(seen, draft -> put(draft, after));
-  }
-
-  /**
-   * Stops tasks of less important jobs in one transaction, unless one of these jobs or {@code
-   * important} has changed.
-   *
-   * @param seen all jobs of the cluster
-   * @param stops numbers of tasks, by job
-   */
-  void makeWay(Job important, List<Job> seen, SortedMap<String, SortedSet<Integer>> stops) {
-    List<Job> victims = seen.stream().filter(job -> stops.containsKey(job.name())).toList();
-    boolean _ =
-        store.changeIf(
-            now ->
-                isUnchanged(now, important)
-                    && victims.stream().allMatch(job -> isUnchanged(now, job)),
-            draft ->
-                victims.forEach(job ->
-                    put(draft, job.yielding(Objects.requireNonNull(stops.get(job.name()))))));
+  private <T> void inBatches(
+      List<T> items, ToIntFunction<T> rows, BiConsumer<Draft, T> change, Progress progress) {
+    int done = 0;
+    for (List<T> batch : batches(items, rows)) {
+      store.update(draft -> batch.forEach(item -> change.accept(draft, item)));
+      done += batch.size();
+      progress.reached(done, items.size());
+    }
   }
 
   /**
-   * Holds exactly this room for a job that cannot start yet.
+   * Divides items among transactions.
    *
-   * @param rooms by instance
+   * @param rows about how many jobs, slices or tasks the change of an item writes at most
    */
-  void hold(Catalog seen, Job job, SortedMap<String, Amount> rooms) {
-    ReservationOwner who =
-        new ReservationOwner(job.wish().cluster(), job.group(), Job.SHELF, job.name());
-    boolean _ = store.hold(seen, who, rooms, HELD_MAX);
-  }
-
-  /** Deletes those finished jobs that are unchanged, so that their names can be used again. */
-  void forget(List<Job> seen) {
-    store.update(draft ->
-        seen.stream()
-            .filter(job -> isUnchanged(draft, job))
-            .forEach(job -> draft.delete(Job.SHELF, job.name())));
-  }
-
-  private void changeUnchanged(Job seen, Consumer<Draft> change) {
-    boolean _ = store.changeIf(now -> isUnchanged(now, seen), change);
-  }
-
-  private static boolean isUnchanged(Catalog now, Job seen) {
-    return now.on(Job.SHELF, seen.name()).equals(Optional.of(seen));
-  }
-
-  /** Writes a job and stops the tasks that it wants stopped. */
-  private static void put(Draft draft, Job job) {
-    draft.put(Job.SHELF, job.name(), job);
-    String reason = "Stopped by the batch scheduler (job %s)".formatted(job.name());
-    job.stopping().forEach(task -> draft.stop(job.wish().cluster(), task, reason));
+  private static <T> List<List<T>> batches(List<T> items, ToIntFunction<T> rows) {
+    List<List<T>> batches = new ArrayList<>();
+    int left = 0;
+    for (T item : items) {
+      int size = rows.applyAsInt(item);
+      if (batches.isEmpty() || size > left) {
+        batches.add(new ArrayList<>());
+        left = ROWS_MAX;
+      }
+      batches.getLast().add(item);
+      left -= size;
+    }
+    return batches;
   }
 
   /** Changes the queue settings of a cluster. */
@@ -264,7 +274,7 @@ public record Jobs(ClusterStore store, InstantSource clock) {
         seen.cluster(cluster).filter(Cluster::isActive).orElseThrow(EcsException::clusterNotFound);
   }
 
-  private Moment now() {
+  Moment now() {
     return new Moment(clock.millis());
   }
 }

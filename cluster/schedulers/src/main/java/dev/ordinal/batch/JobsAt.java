@@ -4,15 +4,23 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.program.ClusterOptions;
 import java.time.InstantSource;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /** The store and cluster of the jobs: a picocli mixin. */
 final class JobsAt extends ClusterOptions {
 
   /** Calls {@code call} with the jobs. Always returns 0; errors are thrown. */
   int with(Consumer<Jobs> call) {
-    try (ClusterStore clusters = ClusterStore.connect(addresses(), "ordinal")) {
-      call.accept(new Jobs(clusters, InstantSource.system()));
+    return exitCode(jobs -> {
+      call.accept(jobs);
       return 0;
+    });
+  }
+
+  /** The same for a call that chooses the exit code. */
+  int exitCode(ToIntFunction<Jobs> call) {
+    try (ClusterStore clusters = ClusterStore.connect(addresses(), "ordinal")) {
+      return call.applyAsInt(new Jobs(clusters, InstantSource.system()));
     }
   }
 }

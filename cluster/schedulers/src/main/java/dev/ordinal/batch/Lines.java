@@ -1,13 +1,20 @@
 package dev.ordinal.batch;
 
-import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
 
 /** Describes jobs in lines of text. */
 final class Lines {
@@ -20,12 +27,13 @@ final class Lines {
    *
    * @param turn what the job gets now; empty: it has nothing to start
    */
-  static String of(Job job, Optional<Turn> turn) {
+  static String of(JobState state, Optional<Turn> turn) {
+    Job job = state.job();
     String what =
         line(
             job.name(),
-            state(job),
-            "%d/%d".formatted(job.count(JobTask.State.SUCCEEDED), job.parts().size()),
+            state.status().name(),
+            "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.wish().count()),
             Integer.toString(job.wish().priority()),
             job.wish().share());
     String why =
@@ -38,29 +46,34 @@ final class Lines {
     return "%-20s %-10s %7s %8s  %-12s ".formatted(job, state, done, priority, share);
   }
 
-  private static String state(Job job) {
-    End end = job.end();
-    if (end != null) {
-      return end.result().name();
-    }
-    return job.count(JobTask.State.STARTED) > 0 ? "RUNNING" : "WAITING";
-  }
-
   /** Describes what a job gets now, and why not more. */
   static String of(Turn turn) {
+    return String.join(" ", of(turn, reason -> List.of(WaitWords.line(reason))));
+  }
+
+  /** The same as sentences. */
+  static List<String> of(Turn turn, Function<WaitReason, List<String>> wording) {
     List<String> words = new ArrayList<>();
     if (!turn.places().isEmpty()) {
-      words.add("starts %d tasks".formatted(turn.places().size()));
+      words.add("It starts %d tasks.".formatted(turn.places().size()));
     }
-    if (turn.why() != null) {
-      words.add(turn.why().text());
-    }
+    turn.reason().map(wording).ifPresent(words::addAll);
     if (turn.way() != null) {
-      words.add("instances reserved for it: %d".formatted(turn.way().places().size()));
+      words.add("Instances reserved for it: %d.".formatted(turn.way().places().size()));
       turn.way()
           .stops()
-          .forEach((job, tasks) -> words.add("stops %d tasks of %s".formatted(tasks.size(), job)));
+          .forEach(
+              (job, tasks) -> words.add("It stops %d tasks of %s.".formatted(tasks.size(), job)));
     }
-    return String.join("; ", words);
+    return words.stream().map(Printable::line).toList();
+  }
+
+  /** How many jobs are in each state, such as {@code 3 jobs: 1 WAITING, 2 RUNNING}. */
+  static String summary(Collection<JobState.Status> jobs) {
+    Map<JobState.Status, Integer> counts = new EnumMap<>(JobState.Status.class);
+    jobs.forEach(status -> counts.merge(status, 1, Integer::sum));
+    StringJoiner line = new StringJoiner(", ", jobs.size() + " jobs: ", "").setEmptyValue("0 jobs");
+    counts.forEach((status, count) -> line.add(count + " " + status));
+    return line.toString();
   }
 }

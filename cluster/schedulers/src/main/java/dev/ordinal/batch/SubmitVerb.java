@@ -2,9 +2,14 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.terminal.Within;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,9 +23,6 @@ import picocli.CommandLine.Parameters;
         "Adds a job to the queue of a cluster. Each task finds its number, from 0, in the"
             + " variable ORDINAL_TASK.")
 final class SubmitVerb implements Callable<Integer> {
-  /** In milliseconds and added to the present time, it still fits a {@code long}. */
-  private static final long DEADLINE_SECONDS_MAX = 1_000_000_000_000_000L;
-
   @Parameters(index = "0", paramLabel = "JOB", description = "A new name.")
   private String name = "";
 
@@ -44,7 +46,10 @@ final class SubmitVerb implements Callable<Integer> {
           "The number of tasks, at most " + JobRequest.COUNT_MAX + " (default: ${DEFAULT-VALUE}).")
   private int count = 1;
 
-  @Option(names = "--gang", description = "Start all tasks together, or none.")
+  @Option(
+      names = "--gang",
+      description =
+          "Start all tasks together, or none. A gang has at most " + JobRequest.GANG_MAX + ".")
   private boolean gang;
 
   @Within(min = Long.MIN_VALUE)
@@ -68,12 +73,57 @@ final class SubmitVerb implements Callable<Integer> {
       description = "How often a task is started again when it fails (default: ${DEFAULT-VALUE}).")
   private int retries = 0;
 
-  @Within(min = 0, max = DEADLINE_SECONDS_MAX)
+  @Within(min = 0, max = JobRequest.DEADLINE_SECONDS_MAX)
   @Option(
       names = "--deadline",
       paramLabel = "SECONDS",
       description = "Stop the job if it is not done after this time. Default: never.")
   private long deadlineSeconds = 0;
+
+  @Within(min = 0)
+  @Option(
+      names = "--cpu",
+      paramLabel = "UNITS",
+      description = "CPU for each task, 1024 a core. Default: as defined.")
+  private @Nullable Integer cpu;
+
+  @Within(min = 1)
+  @Option(
+      names = "--memory",
+      paramLabel = "MIB",
+      description = "Memory for each task. Default: as defined.")
+  private @Nullable Integer memory;
+
+  @Option(
+      names = "--gpus",
+      paramLabel = "AMOUNT",
+      description =
+          "GPUs for each task, such as 2, or a share of one, such as 0.25. Default: as defined.")
+  private @Nullable String gpus;
+
+  @Option(
+      names = "--gpu-model",
+      paramLabel = "MODEL",
+      split = "[,|]",
+      splitSynopsisLabel = ",",
+      description = "The GPU models that will do. Default: as defined.")
+  private List<String> gpuModels = new ArrayList<>();
+
+  @Option(
+      names = "--strategy",
+      paramLabel = "NAME",
+      description =
+          "How instances are chosen: binpack:cpu, spread:FIELD, random"
+              + " or least-fragmented. Default: "
+              + TaskSettings.STRATEGY_USUAL
+              + ".")
+  private @Nullable String strategy;
+
+  @Option(
+      names = "--env",
+      paramLabel = "NAME=VALUE",
+      description = "An environment variable for each task.")
+  private SortedMap<String, String> environment = new TreeMap<>();
 
   @Option(names = "--dry-run", description = "Only show what the job would get now.")
   private boolean dryRun;
@@ -92,15 +142,16 @@ final class SubmitVerb implements Callable<Integer> {
             priority,
             share,
             retries,
-            deadlineSeconds);
+            deadlineSeconds,
+            new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment));
     return jobs.with(each -> {
       if (dryRun) {
-        Jobs.Forecast forecast = each.tryOut(name, wish);
+        Forecast forecast = each.tryOut(name, wish);
         System.out.printf(
-            "at order ID %d: %s%n", forecast.order(), Lines.of(forecast.of(name).orElseThrow()));
+            "at order ID %d: %s%n", forecast.order(), Lines.of(forecast.turn(name).orElseThrow()));
       } else {
         Job job = each.submit(name, wish);
-        System.out.printf("submitted %s, %d tasks%n", job.name(), job.parts().size());
+        System.out.printf("submitted %s, %d tasks%n", job.name(), wish.count());
       }
     });
   }

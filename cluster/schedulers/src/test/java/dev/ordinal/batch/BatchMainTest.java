@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BatchMainTest {
   @ParameterizedTest
   @CsvSource({
-    "--count=101, '--count must be 1 to 100, was 101; see ''ordinal batch submit --help'''",
+    "--count=10001, '--count must be 1 to 10000, was 10001; see ''ordinal batch submit --help'''",
     "--share=a/b, 'a name has 1 to 100 letters, digits, hyphens and underscores, not ''a/b'''",
   })
   void whatIsWrongWithAJobIsToldInOneLineWithoutAStore(String option, String told) {

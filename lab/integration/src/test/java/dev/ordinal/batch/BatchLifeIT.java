@@ -8,25 +8,38 @@ import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
-import dev.ordinal.batch.plan.Wait;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.manager.waiting.WaitReason;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,8 +119,8 @@ class BatchLifeIT {
     jobs.submit("many", wish(6, false, "x"));
     jobs.submit("few", wish(2, false, "y"));
     jobs.submit("gang", wish(PLACES, true, "x"));
-    Jobs.Forecast forecast = jobs.tryOut("later", wish(1, false, "x"));
-    assertThat(forecast.of("later").orElseThrow().why()).isEqualTo(new Wait.Behind("many"));
+    Forecast forecast = jobs.tryOut("later", wish(1, false, "x"));
+    assertThat(forecast.reason("later")).contains(new WaitReason.Behind("many"));
     assertThat(store.current().on(Job.SHELF, "later")).as("nothing was written").isEmpty();
 
     try (SimulatedFleet _ = agents(ContainerLifetime.lasting(Duration.ofMillis(300)));
@@ -148,9 +161,9 @@ class BatchLifeIT {
       jobs.submit("urgent", urgent);
       awaitStarted("urgent", PLACES - 1);
     }
-    Job wide = jobs.job("wide");
+    JobState wide = jobs.job("wide");
     assertThat(wide.count(JobTask.State.STARTED)).as("no more than has to").isEqualTo(1);
-    assertThat(wide.parts()).allMatch(part -> part.starts() == 1 && part.failures() == 0);
+    assertThat(wide.job().parts()).allMatch(part -> part.starts() == 1 && part.failures() == 0);
     assertThat(tasks(store.current())).hasSize(PLACES + PLACES - 1);
   }
 
@@ -174,6 +187,94 @@ class BatchLifeIT {
       assertThat(store.current().held("default")).isEmpty();
       assertThat(auditor.violations()).isEmpty();
     }
+  }
+
+  private static JobRequest tiny(int count) {
+    TaskSettings settings =
+        new TaskSettings(8, 4, null, null, "least-fragmented", new TreeMap<>(Map.of("SEED", "7")));
+    return new JobRequest("default", "grade", List.of(), count, false, 0, "x", 0, 0, settings);
+  }
+
+  private int command(String... words) {
+    List<String> all = new ArrayList<>(List.of(words));
+    all.add("--addresses=" + String.join(",", manager.storeAddresses()));
+    return BatchMain.commandLine().execute(all.toArray(String[]::new));
+  }
+
+  @Test
+  void eachTaskOfALargeJobRunsOnceWithTheSettingsOfTheJob() {
+    jobs.submit("large", tiny(310));
+    try (SimulatedFleet _ = agents(ContainerLifetime.lasting(Duration.ofMillis(50)));
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      assertThat(command("wait", "large", "--timeout=2m")).isZero();
+    }
+    List<Task> tasks = tasks(store.current());
+    assertThat(tasks)
+        .extracting(task -> TaskSettings.numberOf(task).orElseThrow())
+        .hasSize(310)
+        .doesNotHaveDuplicates();
+    assertThat(tasks).allMatch(task -> "8".equals(task.cpu()) && "4".equals(task.memory()));
+    assertThat(tasks.getFirst().overrides().containerOverrides().getFirst().environment())
+        .contains(new ContainerDefinition.KeyValuePair("SEED", "7"));
+    assertThat(command("clean")).isZero();
+    assertThat(store.current().all(Job.SHELF)).isEmpty();
+    assertThat(store.current().all(Slice.SHELF)).isEmpty();
+  }
+
+  @Test
+  void cancellingStopsEverySliceWithoutAScheduler() {
+    jobs.submit("large", tiny(JobRequest.COUNT_MAX));
+    try (SimulatedFleet _ = agents(ContainerLifetime.ENDLESS)) {
+      try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+        awaitStarted("large", 256);
+      }
+      assertThat(command("wait", "--timeout=1ms")).isOne();
+      assertThat(command("cancel-all", "--share=x")).isZero();
+      assertThat(tasks(store.current()))
+          .hasSize(256)
+          .allMatch(task -> task.progress().desiredStatus() == TaskStatus.STOPPED);
+      assertThat(command("wait")).isOne();
+    }
+  }
+
+  @Test
+  void aFileIsCheckedAsAWholeKeepsItsOrderAndCanBeSubmittedAgain() throws IOException {
+    String line = "{\"name\": \"%s\", \"definition\": \"%s\"}";
+    Path file = folder.resolve("jobs.jsonl");
+    Files.write(file, List.of(line.formatted("z", "grade"), line.formatted("a", "unknown")));
+    assertThat(command("submit-file", file.toString())).isOne();
+    assertThat(store.current().all(Job.SHELF)).isEmpty();
+    Files.write(file, List.of(line.formatted("z", "grade"), line.formatted("a", "grade")));
+    assertThat(command("submit-file", file.toString())).isZero();
+    assertThat(command("submit-file", file.toString())).isZero();
+    assertThat(Forecast.of(store.current(), "default", jobs.now()).turns().keySet())
+        .containsExactly("z", "a");
+  }
+
+  @Test
+  void aJobOfRelease030ContinuesBesideRowsThatAreNoJobs() {
+    String stored =
+        """
+        {"name":"old","wish":{"cluster":"default","taskDefinition":"%s","command":[],"count":2,
+        "gang":false,"priority":0,"share":"default","retries":0,"deadlineSeconds":0},
+        "submittedAt":1,"parts":[{"state":"SUCCEEDED","task":"t","place":"i","starts":1,
+        "failures":0},{"state":"WAITING","starts":0,"failures":0}]}
+        """
+            .formatted(store.current().usableDefinition("grade").taskDefinitionArn());
+    var _ =
+        client.commit(
+            Transaction.blind()
+                .put(Key.of("ecs/jobs/old"), Value.of(stored))
+                .put(Key.of("ecs/jobs/copy"), Value.of(stored))
+                .put(Key.of("ecs/jobs/in/folder"), Value.of("null"))
+                .put(Key.of("ecs/jobs/mine"), Value.of("{}"))
+                .build());
+    try (SimulatedFleet _ = agents(ContainerLifetime.lasting(Duration.ofMillis(50)));
+        BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      await().until(() -> jobs.job("old").status() == JobState.Status.SUCCEEDED);
+    }
+    assertThat(tasks(store.current())).hasSize(1);
+    assertThat(command("list")).isZero();
   }
 
   private void awaitStarted(String job, int count) {

@@ -1,30 +1,29 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.catalog.Shelf;
-import dev.ordinal.manager.model.ContainerDefinition;
-import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job: equal tasks that run to completion. It records which of them were started. That is written
- * in the transaction that starts them, so each is started once, however many schedulers there are.
+ * The row of a job: equal tasks that run to completion. {@link JobState} has all its tasks.
  *
- * @param parts its tasks, by number from 0
+ * @param position among the jobs that were submitted together, from 0
+ * @param parts its tasks, by number from 0; empty if its {@linkplain Slice slices} have own rows
  * @param end null while the job waits or runs
  */
 public record Job(
-    String name, JobRequest wish, Moment submittedAt, List<JobTask> parts, @Nullable End end) {
+    String name,
+    JobRequest wish,
+    Moment submittedAt,
+    int position,
+    List<JobTask> parts,
+    @Nullable End end) {
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>("jobs", Job.class);
 
@@ -34,18 +33,30 @@ public record Job(
   /** How the group of a job's tasks begins. */
   public static final String GROUP = "job:";
 
+  private static final long SECOND_MILLIS = 1_000;
+
   public Job {
-    parts = List.copyOf(parts);
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(submittedAt, "submittedAt");
+    if (parts.size() != partsInRow(wish)) {
+      throw new IllegalArgumentException(
+          "a job of %d tasks cannot list %d".formatted(wish.count(), parts.size()));
+    }
+    // Most jobs of a long queue have started nothing, and need no memory for their tasks.
+    parts =
+        Collections.frequency(parts, JobTask.NEW) == parts.size()
+            ? Collections.nCopies(parts.size(), JobTask.NEW)
+            : List.copyOf(parts);
   }
 
   /** Creates a new job; throws {@link IllegalArgumentException} if the name is not valid. */
-  public static Job submitted(String name, JobRequest wish, Moment now) {
-    return new Job(
-        JobRequest.checkedName(name),
-        wish,
-        now,
-        Collections.nCopies(wish.count(), JobTask.NEW),
-        null);
+  public static Job submitted(String name, JobRequest wish, Moment now, int position) {
+    List<JobTask> parts = Collections.nCopies(partsInRow(wish), JobTask.NEW);
+    return new Job(JobRequest.checkedName(name), wish, now, position, parts, null);
+  }
+
+  private static int partsInRow(JobRequest wish) {
+    return wish.count() > Slice.TASKS_MAX ? 0 : wish.count();
   }
 
   /** The group of its tasks. */
@@ -53,108 +64,37 @@ public record Job(
     return GROUP + name;
   }
 
+  /** The name of the job that a group of tasks belongs to. */
+  public static Optional<String> nameIn(String group) {
+    return group.startsWith(GROUP)
+        ? Optional.of(group.substring(GROUP.length()))
+        : Optional.empty();
+  }
+
   public boolean isOver() {
     return end != null;
   }
 
-  public int count(JobTask.State state) {
-    return (int) parts.stream().filter(part -> part.is(state)).count();
+  /** Whether its slices have rows of their own. */
+  public boolean isLarge() {
+    return parts.isEmpty();
   }
 
-  /** The numbers of the tasks that must be started. */
-  public List<Integer> waiting() {
-    return IntStream.range(0, parts.size())
-        .filter(number -> parts.get(number).is(JobTask.State.WAITING))
-        .boxed()
-        .toList();
+  public int sliceCount() {
+    return Math.ceilDiv(wish.count(), Slice.TASKS_MAX);
   }
 
-  /** The IDs of tasks that must stop. Some may have stopped already. */
-  public List<String> stopping() {
-    return parts.stream()
-        .filter(part -> part.is(JobTask.State.STOPPING))
-        .map(part -> Objects.requireNonNull(part.task()))
-        .toList();
-  }
-
-  /** The text from which the ID of the next start of a task is derived. It is unique. */
-  public String origin(int number) {
-    return "job/%s/%d/%d/%d"
-        .formatted(name, submittedAt.millis(), number, parts.get(number).starts());
+  /** When it is late; {@link Long#MAX_VALUE}: never. */
+  public long deadlineMillis() {
+    return wish.deadlineSeconds() == 0
+        ? Long.MAX_VALUE
+        : submittedAt.millis() + wish.deadlineSeconds() * SECOND_MILLIS;
   }
 
   /**
-   * The overrides of a task: the command, and variables with the job's name and the task's number.
+   * The overrides of a task: command, settings, and variables with job's name and task's number.
    */
   public Task.Overrides overrides(int number, TaskDefinition definition) {
-    ContainerDefinition first =
-        definition.containerDefinitions().stream()
-            .filter(ContainerDefinition::isEssential)
-            .findFirst()
-            .orElseThrow();
-    return new Task.Overrides(
-        List.of(
-            new Task.Overrides.OfContainer(
-                first.name(),
-                wish.command().isEmpty() ? null : wish.command(),
-                List.of(
-                    new KeyValuePair("ORDINAL_JOB", name),
-                    new KeyValuePair("ORDINAL_TASK", Integer.toString(number))))),
-        null);
-  }
-
-  /** The numbers of the started tasks on an instance. */
-  public List<Integer> startedOn(String instance) {
-    return IntStream.range(0, parts.size())
-        .filter(number -> parts.get(number).is(JobTask.State.STARTED))
-        .filter(number -> instance.equals(parts.get(number).place()))
-        .boxed()
-        .toList();
-  }
-
-  /**
-   * Returns the job with newly started tasks.
-   *
-   * @param tasks their IDs, by number
-   * @param places the instance of each
-   */
-  public Job started(SortedMap<Integer, String> tasks, SortedMap<Integer, String> places) {
-    List<JobTask> after = new ArrayList<>(parts);
-    tasks.forEach((number, task) ->
-        after.set(
-            number, parts.get(number).started(task, Objects.requireNonNull(places.get(number)))));
-    return with(after);
-  }
-
-  /**
-   * Returns the job with some tasks preempted; they start again later. A gang is preempted as a
-   * whole.
-   */
-  public Job yielding(SortedSet<Integer> numbers) {
-    if (wish.gang()) {
-      return anew();
-    }
-    List<JobTask> after = new ArrayList<>(parts);
-    numbers.forEach(number -> after.set(number, parts.get(number).stopping()));
-    return with(after);
-  }
-
-  public Job with(List<JobTask> other) {
-    return new Job(name, wish, submittedAt, other, end);
-  }
-
-  /** Returns the job with all tasks to be restarted, once the running ones have stopped. */
-  public Job anew() {
-    int failures = parts.stream().mapToInt(JobTask::failures).max().orElseThrow();
-    return each(part -> part.anew(failures));
-  }
-
-  /** Returns the job ended; its running tasks must stop. */
-  public Job ended(End how) {
-    return new Job(name, wish, submittedAt, each(JobTask::stopping).parts, how);
-  }
-
-  private Job each(UnaryOperator<JobTask> change) {
-    return with(parts.stream().map(change).toList());
+    return wish.settingsOrNone().overrides(definition, wish.command(), name, number);
   }
 }

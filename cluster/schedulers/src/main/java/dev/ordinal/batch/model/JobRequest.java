@@ -1,7 +1,10 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.manager.model.Released;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to run a job.
@@ -16,6 +19,7 @@ import java.util.regex.Pattern;
  * @param retries how often a task may fail before the job fails; for a gang, how often it restarts
  *     as a whole
  * @param deadlineSeconds the time after submission at which the job is stopped; 0: never
+ * @param settings null: the tasks run as they are defined
  */
 public record JobRequest(
     String cluster,
@@ -26,17 +30,28 @@ public record JobRequest(
     int priority,
     String share,
     int retries,
-    long deadlineSeconds) {
-  /** As many tasks as easily fit into one transaction. */
-  public static final int COUNT_MAX = 100;
+    long deadlineSeconds,
+    @Nullable TaskSettings settings) {
+  public static final int COUNT_MAX = 10_000;
+
+  /** A gang starts in one transaction. */
+  public static final int GANG_MAX = Slice.TASKS_MAX;
+
+  /** In milliseconds and added to the present time, it still fits a {@code long}. */
+  public static final long DEADLINE_SECONDS_MAX = 1_000_000_000_000_000L;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
 
   public JobRequest {
+    Objects.requireNonNull(cluster, "cluster");
     command = List.copyOf(command);
+    settings = TaskSettings.NONE.equals(settings) ? null : settings;
     if (count < 1 || count > COUNT_MAX) {
       throw new IllegalArgumentException(
           "a job has 1 to %d tasks, not %d".formatted(COUNT_MAX, count));
+    } else if (gang && count > GANG_MAX) {
+      throw new IllegalArgumentException(
+          "a gang has at most %d tasks, not %d".formatted(GANG_MAX, count));
     } else if (retries < 0) {
       throw new IllegalArgumentException("retries must be 0 or more, not " + retries);
     } else if (deadlineSeconds < 0) {
@@ -46,10 +61,48 @@ public record JobRequest(
     String _ = checkedName(share);
   }
 
+  /** With the size and the environment of the task definition. */
+  @Released
+  public JobRequest(
+      String cluster,
+      String taskDefinition,
+      List<String> command,
+      int count,
+      boolean gang,
+      int priority,
+      String share,
+      int retries,
+      long deadlineSeconds) {
+    this(
+        cluster,
+        taskDefinition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        null);
+  }
+
+  public TaskSettings settingsOrNone() {
+    return Objects.requireNonNullElse(settings, TaskSettings.NONE);
+  }
+
   /** Returns the request with the ARN of its task definition. */
   public JobRequest of(String definition) {
     return new JobRequest(
-        cluster, definition, command, count, gang, priority, share, retries, deadlineSeconds);
+        cluster,
+        definition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        settings);
   }
 
   /** Returns {@code name} if it is a valid name for a job or share. */

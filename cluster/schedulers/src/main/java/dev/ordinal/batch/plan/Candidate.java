@@ -1,39 +1,61 @@
 package dev.ordinal.batch.plan;
 
 import dev.ordinal.batch.model.Job;
-import dev.ordinal.manager.model.PlacementStrategy;
-import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.Amount;
-import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Comparator;
 
-/**
- * An unfinished job, and what each of its tasks needs.
- *
- * @param held the room held for the job, by instance
- */
-public record Candidate(
-    Job job, TaskDefinition definition, Need need, Rules rules, SortedMap<String, Amount> held) {
-  /** Packs tasks tightly, to leave room for large ones. */
-  private static final List<PlacementStrategy> STRATEGIES =
-      List.of(new PlacementStrategy("binpack", "memory"));
+/** A job, and what each of its tasks needs. */
+public record Candidate(JobState state, Shape shape) {
+  /** The oldest first. */
+  static final Comparator<Candidate> BY_AGE =
+      Comparator.comparingLong((Candidate each) -> each.job().submittedAt().millis())
+          .thenComparingInt(each -> each.job().position())
+          .thenComparing(Candidate::name);
 
-  public Candidate {
-    held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
+  /** The order within a share: the highest priority first, then the oldest. */
+  static final Comparator<Candidate> ORDER =
+      Comparator.comparingInt(Candidate::priority).reversed().thenComparing(BY_AGE);
+
+  public Job job() {
+    return state.job();
   }
 
-  public static Candidate of(Job job, TaskDefinition definition, SortedMap<String, Amount> held) {
-    return new Candidate(
-        job,
-        definition,
-        Needs.of(definition),
-        PlacementRules.of(job.group(), definition, List.of(), STRATEGIES),
-        held);
+  public String name() {
+    return job().name();
+  }
+
+  public Need need() {
+    return shape.need();
+  }
+
+  public Rules rules() {
+    Rules common = shape.rules();
+    return new Rules(
+        job().group(), common.queries(), common.distinctInstance(), common.strategies());
+  }
+
+  int priority() {
+    return job().wish().priority();
+  }
+
+  String share() {
+    return job().wish().share();
+  }
+
+  int waiting() {
+    return job().isOver() ? 0 : state.count(JobTask.State.WAITING);
+  }
+
+  /** How many tasks must find a place for any to start. */
+  int together() {
+    return job().wish().gang() ? waiting() : 1;
+  }
+
+  /** Whether it is a gang whose old tasks must stop first. */
+  boolean isRestarting() {
+    return job().wish().gang() && state.count(JobTask.State.STOPPING) > 0;
   }
 }

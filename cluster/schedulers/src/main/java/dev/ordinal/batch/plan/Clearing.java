@@ -1,52 +1,70 @@
 package dev.ordinal.batch.plan;
 
-import static java.util.Comparator.comparingInt;
-import static java.util.Comparator.comparingLong;
-
-import dev.ordinal.batch.model.Job;
-import dev.ordinal.batch.model.JobTask;
-import dev.ordinal.scheduler.chain.Decision;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 
 /**
  * Finds the instances that a job would get if other jobs gave up theirs. The result depends only on
- * the state, so all schedulers find the same instances in every pass.
+ * the state, so every pass finds the same instances.
  */
 final class Clearing {
   /** The order of preemption: lowest priority first, then the youngest job. */
-  private static final Comparator<Candidate> WEAKEST =
-      comparingInt((Candidate each) -> each.job().wish().priority())
-          .thenComparing(
-              comparingLong((Candidate each) -> each.job().submittedAt().millis()).reversed())
-          .thenComparing(each -> each.job().name());
+  private static final Comparator<Resident> WEAKEST =
+      Comparator.comparingInt((Resident each) -> each.job().wish().priority())
+          .thenComparingLong(each -> -each.job().submittedAt().millis())
+          .thenComparing(each -> each.job().name())
+          .thenComparingInt(Resident::number);
 
   private final Candidate job;
-  private final List<Candidate> others;
-  private final Fleet instances;
+  private final Backlog backlog;
+  private final Room room;
 
-  Clearing(Candidate job, Collection<Candidate> jobs, Fleet instances) {
-    this.job = job;
-    this.others = jobs.stream().filter(each -> !each.equals(job)).sorted(WEAKEST).toList();
-    this.instances = instances;
+  /** Whatever the job's strategy is, packing clears the fewest instances. */
+  private final Rules rules;
+
+  /** A larger job gets its room in several steps. */
+  private final int wanted;
+
+  /** How many tasks of the job this pass has placed. */
+  private final int placed;
+
+  Clearing(Applicant next, Backlog backlog, Room room) {
+    this.job = next.job;
+    this.placed = next.places.size();
+    this.backlog = backlog;
+    this.room = room;
+    Rules own = job.rules();
+    this.rules =
+        new Rules(
+            own.group(),
+            own.queries(),
+            own.distinctInstance(),
+            List.of(new Strategy.Binpack(Strategy.Amount.MEMORY)));
+    this.wanted = Math.min(job.waiting(), Slice.TASKS_MAX);
+  }
+
+  /** Whether the job could not start even if no other ran. */
+  boolean isHopeless() {
+    return places(backlog.vacant(room), List.of()).size() < job.together();
   }
 
   /** The instances to wait for until other jobs have ended; empty if waiting would not help. */
   Optional<Way> byWaiting() {
-    List<String> places = places(without((_, _) -> true), List.of());
+    List<String> places = places(withOwnTasks(backlog.vacant(room)), List.of());
     return helps(places) ? Optional.of(Way.to(places, new TreeMap<>())) : Optional.empty();
   }
 
@@ -55,91 +73,98 @@ final class Clearing {
    * otherwise; empty if that would not help.
    */
   Optional<Way> byStopping() {
-    Fleet soon = without((_, part) -> part.is(JobTask.State.STOPPING));
+    Fleet soon = backlog.vacantBelow(room, Integer.MIN_VALUE);
     List<String> places = places(soon, List.of());
-    if (!isEnough(places)) {
-      places =
-          places(
-              without((other, part) -> part.is(JobTask.State.STOPPING) || yields(other)), places);
+    if (places.size() < wanted) {
+      places = places(backlog.vacantBelow(room, job.priority()), places);
     }
     return helps(places) ? Optional.of(Way.to(places, stops(soon, places))) : Optional.empty();
   }
 
-  private boolean yields(Job other) {
-    return other.wish().priority() < job.job().wish().priority();
-  }
-
-  private boolean isEnough(List<String> places) {
-    return places.size() == job.job().waiting().size();
-  }
-
-  /** A gang needs room for all its tasks. Any other job is helped by room for one more. */
-  private boolean helps(List<String> places) {
-    return job.job().wish().gang()
-        ? isEnough(places)
-        : places.size() > places(instances, List.of()).size();
-  }
-
   /**
-   * Chooses an instance for each waiting task, as far as possible. The choices in {@code first} are
-   * kept.
+   * A job does not wait for its own room. A large job does, because its tasks are too many to look
+   * at; it is not starving then.
    */
-  private List<String> places(Fleet cleared, List<String> first) {
-    Planner planner = new Planner(cleared, new Random(0));
-    List<String> places = new ArrayList<>(first);
-    first.forEach(instance -> planner.placeOn(instance, job.need(), job.rules()));
-    while (!isEnough(places)
-        && planner.place(job.need(), job.rules()) instanceof Decision.Placed(Instance instance)) {
-      places.add(instance.id());
+  private Fleet withOwnTasks(Fleet vacant) {
+    if (job.state().present() > Slice.TASKS_MAX) {
+      return vacant;
     }
-    return places;
-  }
-
-  /** The instances as they would be without certain tasks of other jobs. */
-  private Fleet without(BiPredicate<Job, JobTask> gone) {
-    Fleet after = instances;
-    for (Candidate other : others) {
-      for (JobTask part : other.job().parts()) {
-        if (part.isPresent() && gone.test(other.job(), part)) {
-          Optional<Instance> host = Optional.ofNullable(part.place()).flatMap(after::instance);
-          after = host.map(each -> less(each, other)).map(after::with).orElse(after);
+    Fleet after = vacant;
+    for (Instance host : room.instances().hosting(rules.group())) {
+      Instance instance = vacant.instance(host.id()).orElseThrow();
+      for (Resident task : room.residents().apply(host.id())) {
+        if (task.job().name().equals(job.name())) {
+          instance = instance.with(task.need(), rules.group(), task.gpus());
         }
       }
+      after = after.with(instance);
     }
     return after;
   }
 
+  /** A gang needs room for all its tasks. Any other job is helped by room for one more. */
+  private boolean helps(List<String> places) {
+    return places.size() >= placed + job.together();
+  }
+
+  /** Chooses an instance for each wanted task, as far as possible, beginning with {@code first}. */
+  private List<String> places(Fleet cleared, List<String> first) {
+    Planner planner = new Planner(cleared, new Random(0));
+    List<String> places = new ArrayList<>(first);
+    first.forEach(instance -> planner.placeOn(instance, job.need(), rules));
+    while (places.size() < wanted) {
+      Optional<Instance> next = planner.tryPlace(job.need(), rules, planner.choice(rules));
+      if (next.isEmpty()) {
+        break;
+      }
+      places.add(next.get().id());
+    }
+    return places;
+  }
+
   /** The tasks that must stop to make room on these instances. */
-  private SortedMap<String, SortedSet<Integer>> stops(Fleet fleet, List<String> places) {
-    SortedMap<String, Instance> soon = new TreeMap<>();
-    places.forEach(place -> soon.put(place, fleet.instance(place).orElseThrow()));
+  private SortedMap<String, SortedSet<Integer>> stops(Fleet soon, List<String> places) {
     SortedMap<String, SortedSet<Integer>> stops = new TreeMap<>();
-    for (String place : places) {
-      while (!fits(Objects.requireNonNull(soon.get(place))) && stopNext(place, soon, stops)) {}
-      soon.computeIfPresent(place, (_, each) -> each.with(job.need(), job.job().group()));
+    for (String place : new TreeSet<>(places)) {
+      for (Resident task :
+          victims(soon.instance(place).orElseThrow(), Collections.frequency(places, place))) {
+        stops.computeIfAbsent(task.job().name(), _ -> new TreeSet<>()).add(task.number());
+      }
     }
     return stops;
   }
 
-  private boolean fits(Instance instance) {
-    return Planner.obstacle(instance, job.need(), job.rules()) == null;
-  }
-
-  /** Adds one more task on this instance to the tasks to stop, if there is one. */
-  private boolean stopNext(
-      String place, SortedMap<String, Instance> soon, SortedMap<String, SortedSet<Integer>> stops) {
-    for (Candidate other : others) {
-      for (int number : yields(other.job()) ? other.job().startedOn(place) : List.<Integer>of()) {
-        if (stops.computeIfAbsent(other.job().name(), _ -> new TreeSet<>()).add(number)) {
-          soon.computeIfPresent(place, (_, each) -> less(each, other));
-          return true;
-        }
+  /** Begins with all that may be stopped, and spares each that it can, the strongest first. */
+  private List<Resident> victims(Instance instance, int tasks) {
+    List<Resident> weaker =
+        room.residents().apply(instance.id()).stream()
+            .filter(task -> !task.isStopping() && task.job().wish().priority() < job.priority())
+            .sorted(WEAKEST.reversed())
+            .toList();
+    Instance cleared = instance;
+    for (Resident task : weaker) {
+      cleared = task.leave(cleared);
+    }
+    List<Resident> victims = new ArrayList<>();
+    for (Resident task : weaker) {
+      Instance spared = cleared.with(task.need(), task.job().group(), task.gpus());
+      if (takes(spared, tasks)) {
+        cleared = spared;
+      } else {
+        victims.add(task);
       }
     }
-    return false;
+    return victims;
   }
 
-  private static Instance less(Instance instance, Candidate other) {
-    return instance.without(other.need(), other.job().group());
+  private boolean takes(Instance instance, int tasks) {
+    Instance after = instance;
+    for (int task = 0; task < tasks; task++) {
+      if (!job.shape().fits(after)) {
+        return false;
+      }
+      after = after.with(job.need(), rules.group());
+    }
+    return true;
   }
 }

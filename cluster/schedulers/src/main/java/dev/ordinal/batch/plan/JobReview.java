@@ -2,64 +2,50 @@ package dev.ordinal.batch.plan;
 
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Updates a job from the state of its tasks. */
+/**
+ * Updates a slice of a job from the state of its tasks.
+ *
+ * @param tasks finds tasks by ID; those that stopped long ago may be gone
+ */
 public record JobReview(
-    Job before, TaskDefinition definition, Function<String, Optional<Task>> tasks) {
-  private static final long SECOND_MILLIS = 1_000;
-
-  /**
-   * Returns the job as it is {@code now}.
-   *
-   * @param job an unfinished job
-   * @param tasks finds tasks by ID; those that stopped long ago may be gone
-   */
-  public static Job of(
-      Job job, TaskDefinition definition, Function<String, Optional<Task>> tasks, Moment now) {
-    return new JobReview(job, definition, tasks).after(now);
-  }
-
-  private Job after(Moment now) {
-    List<JobTask> parts = new ArrayList<>();
-    Optional<String> failure = Optional.empty();
-    for (JobTask part : before.parts()) {
-      JobTask after = after(part);
-      parts.add(after);
-      if (after.failures() > before.wish().retries()) {
-        failure = Optional.of(failure(parts.size() - 1, after));
-      }
+    JobState state, TaskDefinition definition, Function<String, Optional<Task>> tasks) {
+  /** Returns the slice as it is {@code now}. Its job may have ended then. */
+  public Slice of(Slice before, Moment now) {
+    Job job = before.job();
+    if (job.isOver()) {
+      return before.stopped();
     }
-    Job job = before.with(parts);
-    long deadlineMillis = before.wish().deadlineSeconds() * SECOND_MILLIS;
-    if (job.count(JobTask.State.SUCCEEDED) == parts.size()) {
-      return job.ended(new End(End.Result.SUCCEEDED, "", now));
-    } else if (failure.isPresent()) {
-      return job.ended(new End(End.Result.FAILED, failure.get(), now));
-    } else if (deadlineMillis > 0
-        && now.millis() >= before.submittedAt().millis() + deadlineMillis) {
-      return job.ended(
-          new End(
-              End.Result.LATE,
-              "not done %d s after it was submitted".formatted(before.wish().deadlineSeconds()),
-              now));
+    Slice slice = before.with(before.parts().stream().map(this::after).toList());
+    int succeeded =
+        state.count(JobTask.State.SUCCEEDED)
+            - before.count(JobTask.State.SUCCEEDED)
+            + slice.count(JobTask.State.SUCCEEDED);
+    List<Integer> exhausted = slice.numbers(part -> part.failures() > job.wish().retries());
+    if (succeeded == job.wish().count()) {
+      return slice.ended(new End(End.Result.SUCCEEDED, "", now));
+    } else if (!exhausted.isEmpty()) {
+      int number = exhausted.getLast();
+      return slice.ended(new End(End.Result.FAILED, failure(number, slice.part(number)), now));
+    } else if (now.millis() >= job.deadlineMillis()) {
+      String reason =
+          "not done %d s after it was submitted".formatted(job.wish().deadlineSeconds());
+      return slice.ended(new End(End.Result.LATE, reason, now));
     }
-    return before.wish().gang() && failures(job) > failures(before) ? job.anew() : job;
-  }
-
-  private static int failures(Job job) {
-    return job.parts().stream().mapToInt(JobTask::failures).sum();
+    return job.wish().gang() && slice.failures() > before.failures() ? slice.anew() : slice;
   }
 
   private JobTask after(JobTask part) {
@@ -68,7 +54,7 @@ public record JobReview(
       case STARTED -> {
         Optional<Task> task = task(part);
         if (task.isPresent() && !task.get().progress().isStopped()) {
-          yield part.at(task.get().instanceId());
+          yield part;
         }
         yield task.isPresent() && failed(task.get()).isEmpty() ? part.succeeded() : part.failed();
       }

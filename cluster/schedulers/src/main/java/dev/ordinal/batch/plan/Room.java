@@ -3,21 +3,30 @@ package dev.ordinal.batch.plan;
 import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Planner;
-import java.util.Random;
-import java.util.function.BiPredicate;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /**
  * The resources for jobs.
  *
  * @param all the total of all instances, free or not
- * @param near whether a job, by name, should first go to an instance, by ID. So copies of the
- *     scheduler that start different jobs do not choose the same instances
+ * @param held by job and instance
+ * @param residents by the ID of an instance. They change only together with that instance
  */
-public record Room(Fleet instances, Amount all, BiPredicate<String, String> near) {
-  /** The instances as {@code candidate} sees them: the room held for it counts as free. */
-  Fleet seenBy(Candidate candidate) {
-    Planner planner = new Planner(instances, new Random(0));
-    candidate.held().forEach((id, held) -> planner.giveBack(id, held.cpu(), held.memory()));
-    return planner.fleet();
+public record Room(
+    Fleet instances,
+    Amount all,
+    SortedMap<String, SortedMap<String, Amount>> held,
+    Function<String, List<Resident>> residents) {
+  /** The room held for a job, by instance. */
+  public SortedMap<String, Amount> heldFor(String job) {
+    return held.getOrDefault(job, Collections.emptySortedMap());
+  }
+
+  /** Lets the planner use the room held for a job. */
+  void giveBack(String job, Planner to) {
+    heldFor(job).forEach((instance, room) -> to.giveBack(instance, room.cpu(), room.memory()));
   }
 }

@@ -1,30 +1,33 @@
 package dev.ordinal.batch.plan;
 
 import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
-import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a job gets now.
  *
  * @param places the instance of each task to start, by task number
- * @param others instances that a task may have instead, if other schedulers are faster
  * @param held the room to hold for the job until it starts, by instance
- * @param why the reason why other tasks do not start; null: all start
+ * @param why finds out why other tasks do not start, which takes a look at every instance; null:
+ *     nothing is in their way
  */
 public record Turn(
     Candidate candidate,
     SortedMap<Integer, String> places,
-    SortedMap<Integer, List<String>> others,
     @Nullable Way way,
     SortedMap<String, Amount> held,
-    @Nullable Wait why) {
+    @Nullable Supplier<WaitReason> why) {
   public Turn {
-    held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
-    places = Collections.unmodifiableSortedMap(new TreeMap<>(places));
-    others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
+    held = Collections.unmodifiableSortedMap(held);
+    places = Collections.unmodifiableSortedMap(places);
+  }
+
+  public Optional<WaitReason> reason() {
+    return Optional.ofNullable(why).map(Supplier::get);
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class JobReviewTest {
@@ -25,16 +28,20 @@ class JobReviewTest {
   private final SortedMap<String, Task> tasks = new TreeMap<>();
 
   /** Starts whatever waits. */
-  private Job start(Job job) {
+  private Slice start(Job job) {
+    return start(Slice.of(job, 0));
+  }
+
+  private Slice start(Slice job) {
     SortedMap<Integer, String> ids = new TreeMap<>();
-    SortedMap<Integer, String> places = new TreeMap<>();
+
     for (int number : job.waiting()) {
       String id = job.origin(number);
       ids.put(number, id);
-      places.put(number, "a");
+
       tasks.put(id, task(id, "a"));
     }
-    return job.started(ids, places);
+    return job.started(ids);
   }
 
   private static Task task(String id, String instance) {
@@ -53,8 +60,8 @@ class JobReviewTest {
             List.of(new Container("arn", id, "grade", TaskStatus.PENDING, null, null, List.of()))));
   }
 
-  private void exit(Job job, int number, int code) {
-    String id = Objects.requireNonNull(job.parts().get(number).task());
+  private void exit(Slice job, int number, int code) {
+    String id = Objects.requireNonNull(job.part(number).task());
     TaskReport report =
         new TaskReport(
             TaskStatus.STOPPED,
@@ -64,48 +71,64 @@ class JobReviewTest {
     tasks.computeIfPresent(id, (_, task) -> task.with(task.progress().after(report, NOW)));
   }
 
-  private Job review(Job job, Moment now) {
-    return JobReview.of(job, GRADE, id -> Optional.ofNullable(tasks.get(id)), now);
+  private Slice review(Slice job, Moment now) {
+    return review(JobState.of(job.job()).with(job), job, now);
   }
 
-  private static List<JobTask.State> states(Job job) {
+  private Slice review(JobState all, Slice slice, Moment now) {
+    return new JobReview(all, GRADE, id -> Optional.ofNullable(tasks.get(id))).of(slice, now);
+  }
+
+  private static List<JobTask.State> states(Slice job) {
     return job.parts().stream().map(JobTask::state).toList();
   }
 
-  private static End.Result result(Job job) {
-    return Objects.requireNonNull(job.end()).result();
+  private static End.Result result(Slice job) {
+    return Objects.requireNonNull(job.job().end()).result();
   }
 
   @Test
   void aJobHasSucceededWhenEachOfItsTasksHas() {
-    Job job = start(Samples.job("two", wish(2, false, 0, "x"), 0));
+    Slice job = start(Samples.job("two", wish(2, false, 0, "x"), 0));
     exit(job, 0, 0);
     job = review(job, NOW);
     assertThat(states(job)).containsExactly(JobTask.State.SUCCEEDED, JobTask.State.STARTED);
-    assertThat(job.isOver()).isFalse();
+    assertThat(job.job().isOver()).isFalse();
     exit(job, 1, 0);
     assertThat(result(review(job, NOW))).isEqualTo(End.Result.SUCCEEDED);
   }
 
   @Test
-  void aTaskIsKnownToBeWhereTheStoreHasPlacedIt() {
-    Job job = start(Samples.job("one", wish(1, false, 0, "x"), 0));
-    String id = Objects.requireNonNull(job.parts().getFirst().task());
-    tasks.put(id, task(id, "b"));
-    assertThat(job.startedOn("a")).containsExactly(0);
-    assertThat(review(job, NOW).startedOn("b")).containsExactly(0);
+  void aLargeJobHasSucceededWhenItsLastSliceHas() {
+    Job job = Samples.job("large", wish(101, false, 0, "x"), 0);
+    Slice first = start(Slice.of(job, 0));
+    Slice last = start(Slice.of(job, 1));
+    IntStream.range(0, 100).forEach(number -> exit(first, number, 0));
+    exit(last, 100, 0);
+    JobState all = JobState.of(job).with(first).with(last);
+    all = all.with(review(all, last, NOW));
+    assertThat(all.status()).isEqualTo(JobState.Status.RUNNING);
+    assertThat(result(review(all, first, NOW))).isEqualTo(End.Result.SUCCEEDED);
+  }
+
+  @Test
+  void theOtherSlicesStopWhenOneHasEndedTheJob() {
+    Job job = Samples.job("large", wish(102, false, 0, "x"), 0);
+    JobState all = JobState.of(job).with(start(Slice.of(job, 1)));
+    all = all.with(review(all, all.slice(0), new Moment(60_000)));
+    assertThat(review(all, all.slice(1), NOW).stopping()).hasSize(2);
   }
 
   @Test
   void aTaskThatFailedStartsAgainUntilItHasFailedTooOften() {
-    Job job = start(Samples.job("two", wish(2, false, 0, "x"), 0));
+    Slice job = start(Samples.job("two", wish(2, false, 0, "x"), 0));
     exit(job, 0, 3);
     job = review(job, NOW);
     assertThat(job.waiting()).containsExactly(0);
     job = start(job);
     exit(job, 0, 3);
     job = review(job, NOW);
-    assertThat(job.end())
+    assertThat(job.job().end())
         .isEqualTo(
             new End(
                 End.Result.FAILED,
@@ -116,7 +139,7 @@ class JobReviewTest {
 
   @Test
   void aGangStartsAnewAsAWholeAndThatCountsOnce() {
-    Job job = start(Samples.job("three", wish(3, true, 0, "x"), 0));
+    Slice job = start(Samples.job("three", wish(3, true, 0, "x"), 0));
     exit(job, 0, 0);
     job = review(job, NOW);
     exit(job, 1, 1);
@@ -131,16 +154,16 @@ class JobReviewTest {
 
   @Test
   void aTaskThatIsForgottenHasFailed() {
-    Job job = start(Samples.job("one", wish(1, false, 0, "x"), 0));
+    Slice job = start(Samples.job("one", wish(1, false, 0, "x"), 0));
     tasks.clear();
     assertThat(review(job, NOW).parts().getFirst().failures()).isEqualTo(1);
   }
 
   @Test
   void aJobEndsAtItsDeadline() {
-    Job job = start(Samples.job("one", wish(1, false, 0, "x"), 0));
+    Slice job = start(Samples.job("one", wish(1, false, 0, "x"), 0));
     assertThat(review(job, new Moment(59_999))).isEqualTo(job);
-    Job late = review(job, new Moment(60_000));
+    Slice late = review(job, new Moment(60_000));
     assertThat(result(late)).isEqualTo(End.Result.LATE);
     assertThat(late.stopping()).hasSize(1);
   }

@@ -6,23 +6,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.scheduler.chain.Obstacle;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
 class QueuePlannerTest {
@@ -31,6 +36,7 @@ class QueuePlannerTest {
   private final List<Instance> instances = new ArrayList<>();
   private final List<Job> jobs = new ArrayList<>();
   private final SortedMap<String, SortedMap<String, Amount>> held = new TreeMap<>();
+  private final Map<String, String> hosts = new HashMap<>();
   private Moment now = new Moment(10);
 
   private static Queue queue(boolean backfill, long patienceSeconds, boolean preemption) {
@@ -56,27 +62,40 @@ class QueuePlannerTest {
   /** The tasks of a job run on these instances, whose free places are others. */
   private void runs(String name, String... places) {
     SortedMap<Integer, String> tasks = new TreeMap<>();
-    SortedMap<Integer, String> instancesOfTasks = new TreeMap<>();
+
     for (int number = 0; number < places.length; number++) {
       tasks.put(number, name + number);
-      instancesOfTasks.put(number, places[number]);
+      hosts.put(name + number, places[number]);
     }
-    jobs.replaceAll(job -> job.name().equals(name) ? job.started(tasks, instancesOfTasks) : job);
+    jobs.replaceAll(job -> job.name().equals(name) ? Slice.of(job, 0).started(tasks).job() : job);
   }
 
   private List<Turn> plan(Queue queue) {
-    return plan(queue, (_, _) -> true);
+    Backlog backlog = new Backlog();
+    jobs.forEach(job -> backlog.put(new Candidate(JobState.of(job), Shape.of(job, GRADE))));
+    Room room = new Room(Fleet.of(instances), new Amount(10, 10), held, this::residents);
+    return new QueuePlanner(queue, backlog, room, now, new Random(1)).forecast().turns();
   }
 
-  private List<Turn> plan(Queue queue, BiPredicate<String, String> near) {
-    return QueuePlanner.plan(
-        queue,
-        new Room(Fleet.of(instances), new Amount(10, 10), near),
-        jobs.stream()
-            .map(job -> Candidate.of(job, GRADE, held.getOrDefault(job.name(), new TreeMap<>())))
-            .toList(),
-        now,
-        new Random(1));
+  private List<Resident> residents(String instance) {
+    List<Resident> all = new ArrayList<>();
+    for (Job job : jobs) {
+      Slice slice = Slice.of(job, 0);
+      for (int number : slice.numbers(part -> instance.equals(hosts.get(part.task())))) {
+        all.add(
+            new Resident(
+                job,
+                number,
+                Shape.of(job, GRADE).need(),
+                List.of(),
+                slice.part(number).is(JobTask.State.STOPPING)));
+      }
+    }
+    return all;
+  }
+
+  private static String words(Turn turn) {
+    return WaitWords.line(turn.reason().orElseThrow());
   }
 
   /** {@code NAME STARTS} for each turn. */
@@ -98,13 +117,15 @@ class QueuePlannerTest {
   }
 
   @Test
-  void aJobBeginsNearItsSchedulerAndNamesInstancesInCaseOthersAreFaster() {
-    List.of("a", "b", "c", "d").forEach(id -> instance(id, 1));
-    submit("one", 2, false, 0, "x");
-    Turn turn = plan(Queue.USUAL, (job, instance) -> instance.equals("b")).getFirst();
-    assertThat(turn.places()).containsEntry(0, "b");
-    assertThat(turn.places().get(1)).as("b is full").isNotEqualTo("b");
-    assertThat(turn.others().get(0)).hasSize(2).doesNotContain("b").doesNotHaveDuplicates();
+  void aVictimThatDoesNotHelpIsSpared() {
+    instance("a", 0);
+    jobs.add(Samples.job("large", Samples.sized(wish(1, false, 0, "x"), 3, 3), 0));
+    submit("small", 1, false, 0, "x");
+    runs("large", "a");
+    runs("small", "a");
+    jobs.add(Samples.job("urgent", Samples.sized(wish(1, false, 5, "x"), 3, 3), 2));
+    Way way = Objects.requireNonNull(plan(queue(true, 60, true)).getFirst().way());
+    assertThat(way.stops()).containsOnlyKeys("large");
   }
 
   @Test
@@ -137,14 +158,8 @@ class QueuePlannerTest {
     submit("small", 3, true, 0, "x");
     List<Turn> turns = plan(Queue.USUAL);
     assertThat(starts(turns)).containsExactly("gang 0", "small 3");
-    assertThat(turns.getFirst().why())
-        .isInstanceOfSatisfying(
-            Wait.NoPlace.class,
-            wait -> {
-              assertThat(wait.obstacles()).containsEntry("a", Obstacle.CPU).hasSize(2);
-              assertThat(wait.text())
-                  .isEqualTo("has room for 3 of 4 tasks; obstacles on instances: 2 CPU");
-            });
+    assertThat(words(turns.getFirst()))
+        .contains("room for 3 of 4 tasks", "On 2 instances, too little CPU");
   }
 
   @Test
@@ -156,7 +171,7 @@ class QueuePlannerTest {
     submit("late", 1, true, 0, "x");
     List<Turn> turns = plan(STRICT);
     assertThat(starts(turns)).containsExactly("first 1", "small 1", "gang 0", "late 0");
-    assertThat(turns.getLast().why()).isEqualTo(new Wait.Behind("gang"));
+    assertThat(turns.getLast().reason()).contains(new WaitReason.Behind("gang"));
   }
 
   @Test
@@ -165,7 +180,7 @@ class QueuePlannerTest {
     submit("wide", 5, false, 0, "x");
     List<Turn> turns = plan(Queue.USUAL);
     assertThat(turns.getFirst().places()).containsOnlyKeys(0, 1, 2).containsValue("a");
-    assertThat(turns.getFirst().why()).isInstanceOf(Wait.NoPlace.class);
+    assertThat(turns.getFirst().reason()).containsInstanceOf(WaitReason.NoPlace.class);
   }
 
   @Test
@@ -181,10 +196,8 @@ class QueuePlannerTest {
     List<Turn> turns = plan(queue(true, 60, false));
     assertThat(starts(turns)).containsExactly("big 0", "small 1");
     assertThat(turns.getFirst().way()).isEqualTo(way("a", "a", "a"));
-    assertThat(turns.getLast().why())
-        .extracting(Wait::text)
-        .isEqualTo(
-            "has room for 1 of 3 tasks; obstacles on instances: 1 reserved for another job, 1 CPU");
+    assertThat(words(turns.getLast()))
+        .contains("On 1 instance, too little CPU", "On 1 instance, the room is reserved");
   }
 
   /** Somebody who does not look at the queue, a service perhaps, would take it. */
@@ -278,7 +291,8 @@ class QueuePlannerTest {
     stops.put("young", new TreeSet<>(List.of(0)));
     assertThat(urgent.way()).isEqualTo(Way.to(List.of("a", "b"), stops));
 
-    jobs.replaceAll(job -> job.name().equals("young") ? job.yielding(stops.get("young")) : job);
+    jobs.replaceAll(
+        job -> job.name().equals("young") ? Slice.of(job, 0).yielding(List.of(0)).job() : job);
     assertThat(plan(queue(true, 60, true)).getFirst().way())
         .as("once that is to end, nothing else is stopped")
         .isEqualTo(way("a", "b"));

@@ -83,7 +83,7 @@ final class Workload {
 
   /** The size of a gang: large enough to need preemption, small enough for a job. */
   static int gang(int instances) {
-    return Math.clamp(instances / 4, 2, JobRequest.COUNT_MAX);
+    return Math.clamp(instances / 4, 2, JobRequest.GANG_MAX);
   }
 
   /** Creates the cluster and the task definitions. */
@@ -113,7 +113,7 @@ final class Workload {
   /** Submits all requests at once. */
   void begin() throws InterruptedException {
     int wanted = instances + instances / 5;
-    int most = Math.clamp(wanted / 4, 1, JobRequest.COUNT_MAX);
+    int most = Math.clamp(wanted / 4, 1, JobRequest.GANG_MAX);
     for (int i = 0; i * most < wanted; i++) {
       submit(LASTING, i, Math.min(most, wanted - i * most), 0);
     }

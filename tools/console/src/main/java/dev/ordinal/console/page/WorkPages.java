@@ -1,6 +1,6 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.JobRows;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
@@ -83,9 +83,8 @@ record WorkPages(Sources sources) {
     String cluster = request.readableCluster();
     String name = request.required("name");
     Catalog catalog = scene(request).catalog();
-    return catalog
-        .on(Job.SHELF, name)
-        .filter(job -> job.wish().cluster().equals(cluster))
+    return JobRows.find(catalog, name)
+        .filter(job -> job.job().wish().cluster().equals(cluster))
         .map(job -> JobLine.Detail.of(catalog, job))
         .orElseThrow(() -> Denied.missing("job", name));
   }

@@ -1,7 +1,9 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
@@ -30,39 +32,40 @@ public record JobLine(
     @Nullable End end) {
   /** A job, and whether it has not ended while no job scheduler runs. */
   public record Detail(JobLine job, boolean lacksScheduler) {
-    public static Detail of(Catalog catalog, Job job) {
+    public static Detail of(Catalog catalog, JobState job) {
       boolean hasScheduler =
           catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
-      return new Detail(JobLine.of(job), !job.isOver() && !hasScheduler);
+      return new Detail(JobLine.of(job), !job.job().isOver() && !hasScheduler);
     }
   }
 
   /** The jobs of a cluster with this text in their names, the newest first. */
   public static Paged<JobLine> find(Catalog catalog, String cluster, SearchText text, long offset) {
-    List<Job> jobs =
-        catalog.all(Job.SHELF).stream()
-            .filter(job -> job.wish().cluster().equals(cluster) && text.isIn(job.name()))
-            .sorted(Comparator.comparingLong((Job job) -> job.submittedAt().millis()).reversed())
+    List<JobState> jobs =
+        JobRows.all(catalog, "")
+            .filter(
+                job -> job.job().wish().cluster().equals(cluster) && text.isIn(job.job().name()))
+            .sorted(
+                Comparator.comparingLong((JobState job) -> job.job().submittedAt().millis())
+                    .reversed())
             .toList();
     return Paged.of(jobs, offset).map(JobLine::of);
   }
 
-  private static JobLine of(Job job) {
-    End end = job.end();
-    int running = job.count(JobTask.State.STARTED);
-    String open = running > 0 ? "RUNNING" : "WAITING";
+  private static JobLine of(JobState state) {
+    Job job = state.job();
     return new JobLine(
         job.name(),
         job.group(),
         TaskLine.definition(job.wish().taskDefinition()),
-        end == null ? open : end.result().name(),
+        state.status().name(),
         job.wish().count(),
-        job.count(JobTask.State.SUCCEEDED),
-        running,
-        job.parts().stream().mapToInt(JobTask::failures).sum(),
+        state.count(JobTask.State.SUCCEEDED),
+        state.count(JobTask.State.STARTED),
+        state.failures(),
         job.wish().priority(),
         job.wish().gang(),
         job.submittedAt(),
-        end);
+        job.end());
   }
 }

@@ -1,0 +1,61 @@
+package dev.ordinal.batch;
+
+import com.google.common.collect.Iterables;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.plan.Backlog;
+import dev.ordinal.batch.plan.QueuePlanner;
+import dev.ordinal.batch.plan.Room;
+import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.waiting.WaitReason;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * What the scheduler would give each waiting job of a cluster in one state of the store.
+ *
+ * @param order the order ID of that state
+ * @param turns by job, in the order of the queue
+ */
+public record Forecast(long order, SequencedMap<String, Turn> turns) {
+  /** Reads all jobs. */
+  public static Forecast of(Catalog seen, String cluster, Moment now) {
+    return of(seen, cluster, JobRows.all(seen, ""), now);
+  }
+
+  static Forecast of(Catalog seen, String cluster, Stream<JobState> jobs, Moment now) {
+    Backlog backlog = new Backlog();
+    Shapes shapes = new Shapes();
+    jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
+        .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
+    Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
+    Room room = Rooms.of(seen, cluster, Rooms.capacity(seen, cluster));
+    SequencedMap<String, Turn> turns = new LinkedHashMap<>();
+    for (Turn turn :
+        new QueuePlanner(queue, backlog, room, now, new Random(0)).forecast().turns()) {
+      turns.put(turn.candidate().name(), turn);
+    }
+    return new Forecast(seen.order(), Collections.unmodifiableSequencedMap(turns));
+  }
+
+  /** Empty if the job has nothing to start. */
+  public Optional<Turn> turn(String job) {
+    return Optional.ofNullable(turns.get(job));
+  }
+
+  /** Why tasks of the job wait; empty if none has to. */
+  public Optional<WaitReason> reason(String job) {
+    return turn(job).flatMap(Turn::reason);
+  }
+
+  /** The place of a waiting job in the queue, from 1. */
+  int position(String job) {
+    return Iterables.indexOf(turns.keySet(), job::equals) + 1;
+  }
+}

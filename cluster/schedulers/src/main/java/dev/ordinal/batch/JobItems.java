@@ -1,0 +1,84 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.manager.launch.NewTask;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Turns what the queue has decided into items for the engine. */
+final class JobItems {
+  private JobItems() {}
+
+  /** Throws {@link EcsException} if the job's settings do not fit its definition. */
+  static TaskTemplate template(Candidate candidate, int number) {
+    Job job = candidate.job();
+    TaskDefinition definition = candidate.shape().definition();
+    return new TaskTemplate(
+        job.wish().cluster(),
+        definition,
+        candidate.rules(),
+        job.overrides(number, definition),
+        job.name(),
+        false);
+  }
+
+  /**
+   * The item that starts tasks of a slice, and records that in its row.
+   *
+   * @param places the planned instance of each task, by number
+   * @param reserved the instances that are kept for a waiting job
+   */
+  static WorkItem item(
+      Candidate job, Slice slice, Map<Integer, String> places, Set<String> reserved) {
+    Map<Integer, String> ids = new HashMap<>();
+    List<NewTask> tasks = new ArrayList<>();
+    places.forEach((number, instance) -> {
+      String id = TaskTemplate.id(slice.origin(number), 0);
+      ids.put(number, id);
+      tasks.add(new NewTask(template(job, number), id, new Planned(instance, reserved)));
+    });
+    return changing(slice, slice.started(ids), tasks);
+  }
+
+  /** The item that replaces a slice and starts these tasks, unless the slice has changed. */
+  static WorkItem changing(Slice before, Slice after, List<NewTask> tasks) {
+    return WorkItem.of(before.job().name(), tasks)
+        .onlyIf(now -> JobRows.isUnchanged(now, before))
+        .writing((draft, _) -> JobRows.put(draft, before, after));
+  }
+
+  /** The planned instance. If another scheduler has filled it, the best that is not reserved. */
+  private record Planned(String instance, Set<String> reserved) implements Where.Search {
+    @Override
+    public Optional<Instance> next(Planner planner, Need need, Rules rules, List<Instance> taken) {
+      if (!taken.isEmpty()) {
+        return Optional.empty(); // An alternative would take room that a later job counts on.
+      }
+      Fleet fleet = planner.fleet();
+      return fleet
+          .instance(instance)
+          .filter(each -> Planner.obstacle(each, need, rules) == null)
+          .or(() ->
+              planner.choose(
+                  need,
+                  rules,
+                  planner.choice(rules),
+                  reserved.stream().flatMap(id -> fleet.instance(id).stream()).toList()));
+    }
+  }
+}

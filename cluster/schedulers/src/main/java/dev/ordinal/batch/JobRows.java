@@ -1,0 +1,134 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Shelf;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads and writes the rows of jobs. A malformed row is logged, and its job is left out. */
+public final class JobRows {
+  private static final Logger LOG = LoggerFactory.getLogger(JobRows.class);
+  private static final Pattern SLICE = Pattern.compile("([^./]+)\\.(\\d{1,4})");
+
+  private JobRows() {}
+
+  /** The jobs of all clusters whose names begin with {@code prefix}, by name. */
+  public static Stream<JobState> all(Catalog seen, String prefix) {
+    return Job.SHELF.names(seen, prefix).flatMap(name -> find(seen, name).stream());
+  }
+
+  /** A job with all its slices. */
+  public static Optional<JobState> find(Catalog seen, String name) {
+    return head(seen, name)
+        .flatMap(job -> tolerating(Slice.SHELF, name + ".*", () -> Optional.of(state(seen, job))));
+  }
+
+  private static JobState state(Catalog seen, Job job) {
+    JobState state = JobState.of(job);
+    if (job.isLarge()) {
+      for (String row : Slice.SHELF.names(seen, job.name() + ".").toList()) {
+        state = state.with(slice(seen, job, sliceIn(row).orElseThrow().index()));
+      }
+    }
+    return state;
+  }
+
+  /** Only the job's own row. */
+  static Optional<Job> head(Catalog seen, String name) {
+    return tolerating(
+        Job.SHELF,
+        name,
+        () -> {
+          Optional<Job> job = seen.on(Job.SHELF, name);
+          if (job.isPresent() && !job.get().name().equals(name)) {
+            throw new IllegalArgumentException("the job in it is named " + job.get().name());
+          }
+          return job;
+        });
+  }
+
+  static Optional<Slice> slice(Catalog seen, Slice.Id id) {
+    return head(seen, id.job())
+        .filter(job -> id.index() < job.sliceCount())
+        .flatMap(job ->
+            tolerating(Slice.SHELF, row(id), () -> Optional.of(slice(seen, job, id.index()))));
+  }
+
+  private static Slice slice(Catalog seen, Job job, int index) {
+    Optional<Slice.Stored> row =
+        job.isLarge()
+            ? seen.on(Slice.SHELF, row(new Slice.Id(job.name(), index)))
+            : Optional.empty();
+    return row.isPresent() ? new Slice(job, index, row.get().parts()) : Slice.of(job, index);
+  }
+
+  /** The slice that a row of {@link Slice#SHELF} with this name holds. */
+  static Optional<Slice.Id> sliceIn(String row) {
+    Matcher parts = SLICE.matcher(row);
+    return parts.matches()
+        ? Optional.of(new Slice.Id(parts.group(1), Integer.parseInt(parts.group(2))))
+        : Optional.empty();
+  }
+
+  private static String row(Slice.Id id) {
+    return id.job() + "." + id.index();
+  }
+
+  /** Whether the slice and its job's row are stored like this. */
+  static boolean isUnchanged(Catalog now, Slice slice) {
+    return slice(now, slice.id()).filter(slice::equals).isPresent();
+  }
+
+  /** Writes the rows that differ, and stops the tasks that must stop from now on. */
+  static void put(Draft draft, Slice before, Slice after) {
+    Job job = after.job();
+    if (!job.equals(before.job())) {
+      draft.put(Job.SHELF, job.name(), job);
+    }
+    if (job.isLarge() && !after.parts().equals(before.parts())) {
+      draft.put(Slice.SHELF, row(after.id()), new Slice.Stored(after.parts()));
+    }
+    for (String task : after.stopping()) {
+      draft.stop(
+          job.wish().cluster(),
+          task,
+          "Stopped by the batch scheduler (job %s)".formatted(job.name()));
+    }
+  }
+
+  static void delete(Draft draft, Job job) {
+    draft.delete(Job.SHELF, job.name());
+    if (job.isLarge()) {
+      Slice.SHELF
+          .names(draft, job.name() + ".")
+          .toList()
+          .forEach(row -> draft.delete(Slice.SHELF, row));
+    }
+  }
+
+  /** Runs {@code read}, which interprets the row {@code name}. Empty: the row is malformed. */
+  static <T> Optional<T> tolerating(Shelf<?> shelf, String name, Supplier<Optional<T>> read) {
+    try {
+      return read.get();
+    } catch (OrdinalException ofTheStore) {
+      throw ofTheStore;
+    } catch (RuntimeException malformed) {
+      LOG.atWarn()
+          .addKeyValue("key", Printable.of("ecs/" + shelf.name() + "/" + name))
+          .addKeyValue("problem", Printable.line(String.valueOf(malformed.getMessage())))
+          .log("a row is no valid job, so it is left out; correct or delete it");
+      return Optional.empty();
+    }
+  }
+}

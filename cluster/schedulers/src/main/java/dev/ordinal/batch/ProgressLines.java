@@ -1,0 +1,25 @@
+package dev.ordinal.batch;
+
+import java.time.Duration;
+
+/** Tells on standard error how far long work has come, once every two seconds. */
+final class ProgressLines implements Jobs.Progress {
+  private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final String verb;
+  private long lastNanos = System.nanoTime();
+  private int lastDone = -1;
+
+  ProgressLines(String verb) {
+    this.verb = verb;
+  }
+
+  @Override
+  public void reached(int done, int all) {
+    if (done < all && done != lastDone && System.nanoTime() - lastNanos >= PAUSE_NANOS) {
+      lastNanos = System.nanoTime();
+      lastDone = done;
+      System.err.printf("%d of %d jobs %s%n", done, all, verb);
+    }
+  }
+}

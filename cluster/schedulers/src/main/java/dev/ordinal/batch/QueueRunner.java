@@ -1,0 +1,173 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.JobReview;
+import dev.ordinal.batch.plan.QueuePlanner;
+import dev.ordinal.batch.plan.Room;
+import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.kit.Reconciler.Revisit;
+import dev.ordinal.kit.Shares;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.Round;
+import dev.ordinal.manager.launch.WorkItem;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.placement.Amount;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
+final class QueueRunner {
+
+  /** A pass starts about so many tasks. Then it is the turn of new jobs and of other clusters. */
+  private static final int STARTS_MAX = 1_000;
+
+  /** Each start causes several reviews, which must not fall behind. */
+  private static final int REVIEWS_MAX = 5 * STARTS_MAX;
+
+  private final Engine engine;
+  private final ClusterStore store;
+  private final String cluster;
+  private final JobIndex index;
+  private final Duty duty;
+  private final WayMaker wayMaker;
+
+  /** Null after a change of the instances. */
+  private @Nullable Amount capacity;
+
+  QueueRunner(Engine engine, String cluster) {
+    this.engine = engine;
+    this.store = engine.store();
+    this.cluster = cluster;
+    this.index = new JobIndex(cluster);
+    this.duty = new Duty(cluster);
+    this.wayMaker = new WayMaker(new Jobs(store, engine.clock()), cluster);
+  }
+
+  JobIndex index() {
+    return index;
+  }
+
+  /** Reads a changed slice. Own changes are known already, so a new start is a rival's. */
+  void changed(Catalog seen, Slice.Id slice) {
+    int before = index.present(slice.job());
+    index.refresh(seen, slice);
+    if (index.present(slice.job()) > before) {
+      duty.rivalActed();
+    }
+  }
+
+  void instancesChanged() {
+    capacity = null;
+  }
+
+  Revisit run(Shares shares) {
+    if (index.backlog().jobs().isEmpty() && store.latest().held(cluster).isEmpty()) {
+      return Revisit.NEVER;
+    } else if (!duty.isServing(shares)) {
+      return Revisit.SOON;
+    }
+    Moment now = new Moment(engine.clock().millis());
+    boolean hasReviewed = review(now);
+    boolean hasDeleted = expire(now);
+    boolean hasStarted = !index.agenda().hasLate(now) && plan(now);
+    return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
+  }
+
+  /** Returns whether a slice had to change. */
+  private boolean review(Moment now) {
+    Catalog seen = store.latest();
+    Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
+    for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
+      Candidate job = known(id.job());
+      Slice before = job.state().slice(id.index());
+      Slice after =
+          new JobReview(
+                  job.state(),
+                  job.shape().definition(),
+                  task -> seen.task(cluster, task).map(Versioned::value))
+              .of(before, now);
+      if (after.equals(before)) {
+        index.agenda().reviewed(id);
+      } else {
+        changes.put(id, JobItems.changing(before, after, List.of()));
+      }
+    }
+    commit(changes);
+    return !changes.isEmpty();
+  }
+
+  /** Returns whether there were old jobs to delete. */
+  private boolean expire(Moment now) {
+    List<JobState> old =
+        index.agenda().expired(now, STARTS_MAX).stream()
+            .map(job -> known(job.name()).state())
+            .toList();
+    new Jobs(store, engine.clock()).forget(old, Jobs.Progress.NONE);
+    refresh(old.stream().map(each -> each.slice(0).id()).toList());
+    return !old.isEmpty();
+  }
+
+  /** Returns whether there were tasks to start. */
+  private boolean plan(Moment now) {
+    Catalog seen = store.latest();
+    if (capacity == null) {
+      capacity = Rooms.capacity(seen, cluster);
+    }
+    Room room = Rooms.of(seen, cluster, capacity);
+    Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
+    QueuePlanner.Pass pass =
+        new QueuePlanner(queue, index.backlog(), room, now, engine.chance()).plan(STARTS_MAX);
+    Map<Slice.Id, WorkItem> starts = new LinkedHashMap<>();
+    pass.turns().forEach(turn -> starts.putAll(starts(turn, room, pass.reserved())));
+    commit(starts);
+    refresh(wayMaker.apply(seen, room, pass));
+    return !starts.isEmpty();
+  }
+
+  /** One item for each slice. The first also gives back the room that is held for the job. */
+  private static Map<Slice.Id, WorkItem> starts(Turn turn, Room room, Set<String> reserved) {
+    Candidate job = turn.candidate();
+    Map<Slice.Id, WorkItem> items = new LinkedHashMap<>();
+    Slice.Id.ofTasks(job.name(), turn.places().keySet())
+        .forEach((id, numbers) -> {
+          Map<Integer, String> places =
+              turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
+          WorkItem item = JobItems.item(job, job.state().slice(id.index()), places, reserved);
+          boolean holds = items.isEmpty() && room.held().containsKey(job.name());
+          items.put(id, holds ? item.usingReservation(job.job().group()) : item);
+        });
+    return items;
+  }
+
+  /** The rows say afterwards what was committed. The next pass decides the rest anew. */
+  private void commit(Map<Slice.Id, WorkItem> items) {
+    if (items.isEmpty()) {
+      return;
+    }
+    Round round = engine.round(cluster);
+    for (WorkItem item : items.values()) {
+      var _ = round.offer(item);
+    }
+    var _ = round.finish();
+    refresh(items.keySet());
+  }
+
+  private void refresh(Collection<Slice.Id> slices) {
+    Catalog seen = store.latest();
+    slices.forEach(slice -> index.refresh(seen, slice));
+  }
+
+  private Candidate known(String job) {
+    return index.backlog().job(job).orElseThrow();
+  }
+}

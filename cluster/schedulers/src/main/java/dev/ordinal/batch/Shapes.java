@@ -1,0 +1,43 @@
+package dev.ordinal.batch;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.Shape;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.EcsException;
+import java.util.Optional;
+
+/** Gives equal jobs the same {@link Shape}, which is kept while one of them uses it. */
+final class Shapes {
+  private final Cache<Kind, Shape> known =
+      Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+  private record Kind(String definition, TaskSettings settings) {}
+
+  /** Empty if the job is not valid. A revision is never deleted while a job names it. */
+  Optional<Candidate> candidate(Catalog seen, JobState state) {
+    Job job = state.job();
+    Kind kind =
+        new Kind(job.wish().taskDefinition(), job.wish().settingsOrNone().withoutEnvironment());
+    return JobRows.tolerating(
+        Job.SHELF,
+        job.name(),
+        () -> {
+          Shape shape =
+              known.get(
+                  kind,
+                  _ ->
+                      Shape.of(
+                          job,
+                          seen.definition(kind.definition)
+                              .orElseThrow(() ->
+                                  EcsException.client(
+                                      "There is no task definition %s.", kind.definition))));
+          return Optional.of(new Candidate(state, shape));
+        });
+  }
+}

@@ -1,0 +1,109 @@
+package dev.ordinal.batch.plan;
+
+import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.model.Moment;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Knows which slices of a cluster's jobs need a review, and which jobs can be deleted. */
+public final class Agenda {
+  /** How long finished jobs can be listed. */
+  private static final Duration KEPT = Duration.ofDays(1);
+
+  private static final Comparator<Job> BY_TIME =
+      Comparator.comparingLong(Agenda::dueMillis).thenComparing(Job::name);
+
+  /** By the IDs of their present tasks. */
+  private final Map<String, Slice.Id> slices = new HashMap<>();
+
+  private final Set<Slice.Id> due = new LinkedHashSet<>();
+  private final NavigableSet<Job> deadlines = new TreeSet<>(BY_TIME);
+  private final NavigableSet<Job> ended = new TreeSet<>(BY_TIME);
+
+  private static long dueMillis(Job job) {
+    End end = job.end();
+    return end == null ? job.deadlineMillis() : end.at().millis() + KEPT.toMillis();
+  }
+
+  public void add(JobState state) {
+    Job job = state.job();
+    if (job.isOver()) {
+      ended.add(job);
+    } else if (job.wish().deadlineSeconds() > 0) {
+      deadlines.add(job);
+    }
+    state.begun().forEach(this::add);
+  }
+
+  /** Its tasks may have changed before it was known, so it is due. */
+  public void add(Slice slice) {
+    if (!slice.job().isOver() || slice.count(JobTask.State.STARTED) > 0) {
+      tasks(slice).forEach(task -> slices.put(task, slice.id()));
+      due.add(slice.id());
+    }
+  }
+
+  public void remove(JobState state) {
+    ended.remove(state.job());
+    deadlines.remove(state.job());
+    state.begun().forEach(this::remove);
+  }
+
+  public void remove(Slice slice) {
+    tasks(slice).forEach(slices::remove);
+    due.remove(slice.id());
+  }
+
+  private static Stream<String> tasks(Slice slice) {
+    return slice.parts().stream()
+        .filter(JobTask::isPresent)
+        .map(part -> Objects.requireNonNull(part.task()));
+  }
+
+  /** Makes the slice of a task due. Returns false if no job has this task. */
+  public boolean taskChanged(String task) {
+    Slice.Id slice = slices.get(task);
+    if (slice != null) {
+      due.add(slice);
+    }
+    return slice != null;
+  }
+
+  /** At most {@code most} slices to review. They stay due until they are {@link #reviewed}. */
+  public List<Slice.Id> due(Moment now, int most) {
+    Stream<Slice.Id> late =
+        until(deadlines, now, most).stream().map(job -> new Slice.Id(job.name(), 0));
+    return Stream.concat(late, due.stream()).distinct().limit(most).toList();
+  }
+
+  public void reviewed(Slice.Id slice) {
+    due.remove(slice);
+  }
+
+  /** Whether a job has missed its deadline, and has not been ended yet. */
+  public boolean hasLate(Moment now) {
+    return !until(deadlines, now, 1).isEmpty();
+  }
+
+  /** At most {@code most} finished jobs that have been kept long enough. */
+  public List<Job> expired(Moment now, int most) {
+    return until(ended, now, most);
+  }
+
+  private static List<Job> until(NavigableSet<Job> jobs, Moment now, int most) {
+    return jobs.stream().takeWhile(job -> dueMillis(job) <= now.millis()).limit(most).toList();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.ordinal.batch.plan;
+
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The waiting jobs of a share that differ only in age. If one does not fit, none does. */
+final class Lane {
+  private final Key key;
+  private final NavigableSet<Candidate> jobs = new TreeSet<>(Candidate.BY_AGE);
+  private State state = State.READY;
+
+  /**
+   * What its jobs have in common.
+   *
+   * @param together as in {@link Candidate#together}
+   * @param only the name of a job that is like no other, because it holds room or restarts. Its
+   *     lane is always ready
+   */
+  record Key(int priority, Shape.Demands demands, int together, @Nullable String only) {}
+
+  /** What earlier passes have found out. */
+  enum State {
+    READY,
+    /** Its jobs did not fit. Only an instance that has changed since then can help them. */
+    BLOCKED,
+    /** They would not even fit if no other job ran, so nothing is reserved for them. */
+    HOPELESS
+  }
+
+  Lane(Key key) {
+    this.key = key;
+  }
+
+  Key key() {
+    return key;
+  }
+
+  NavigableSet<Candidate> jobs() {
+    return jobs;
+  }
+
+  Candidate head() {
+    return jobs.first();
+  }
+
+  State state() {
+    return state;
+  }
+
+  void become(State other) {
+    state = other;
+  }
+}

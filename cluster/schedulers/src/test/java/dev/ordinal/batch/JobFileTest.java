@@ -1,0 +1,66 @@
+package dev.ordinal.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.TaskSettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JobFileTest {
+  private static Map<String, JobRequest> read(String text, Charset charset) throws IOException {
+    return JobFile.read(
+        "jobs.jsonl", new ByteArrayInputStream(text.replace('\'', '"').getBytes(charset)), "lab");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void aFileIsReadAsEditorsSaveIt(Charset charset) throws IOException {
+    String text =
+        "\uFEFF{'name':'b','definition':'d','gpus':2.0}\r\n\r\n"
+            + "{'name':'a','definition':'d','command':['x'],'count':2,'gang':true,'priority':3,"
+            + "'share':'s','retries':4,'deadline':5,'cpu':6,'memory':7,'gpus':0.25,"
+            + "'gpuModels':['T4'],'strategy':'random','env':{'É':1.10}}";
+    TaskSettings all =
+        new TaskSettings(6, 7, "0.25", List.of("T4"), "random", new TreeMap<>(Map.of("É", "1.10")));
+    TaskSettings gpus = new TaskSettings(null, null, "2", null, null, null);
+    assertThat(read(text, charset))
+        .containsExactly(
+            Map.entry(
+                "b", new JobRequest("lab", "d", List.of(), 1, false, 0, "default", 0, 0, gpus)),
+            Map.entry("a", new JobRequest("lab", "d", List.of("x"), 2, true, 3, "s", 4, 5, all)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          b,d | each line must be one JSON object
+          {'name':'a','definition':'d'} | an earlier job is named a too
+          {'name':'b'} | the field 'definition' is missing
+          {'name':'b','cpus':1} | there is no field 'cpus'
+          {'name':'b','cpu':1.5} | the field 'cpu' must be a whole number
+          {'name':'b','command':[null]} | the field 'command' must be a list of strings
+          {'name':'b','name':'c'} | the JSON is not valid
+          {'name':'b'} {'name':'c'} | the JSON is not valid
+          {'name':'b','definition':'d','gpus':1.5} | GPUs are a number
+          {'name':'b','definition':'d','gang':true,'count':101} | a gang has at most 100 tasks
+          {'name':'b','definition':'d','env':{'ORDINAL_JOB':'x'}} | the scheduler sets ORDINAL_JOB
+          """)
+  void aWrongLineIsNamed(String line, String told) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read("{'name':'a','definition':'d'}\n" + line, StandardCharsets.UTF_8))
+        .withMessageStartingWith("jobs.jsonl line 2: " + told);
+  }
+}

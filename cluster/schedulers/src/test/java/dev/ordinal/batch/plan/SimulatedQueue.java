@@ -1,0 +1,118 @@
+package dev.ordinal.batch.plan;
+
+import static dev.ordinal.batch.plan.Samples.GRADE;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/** A cluster whose one {@link Backlog} follows all changes, as that of a scheduler does. */
+final class SimulatedQueue {
+  final Backlog backlog = new Backlog();
+  final List<Running> running = new ArrayList<>();
+  final SortedMap<String, SortedMap<String, Amount>> held = new TreeMap<>();
+  Queue settings = Queue.USUAL;
+  long nowMillis;
+
+  /** How often a planner has asked for the tasks on an instance. */
+  int inspections;
+
+  private Fleet fleet = Fleet.of(List.of());
+  private int submitted;
+
+  record Running(String instance, Resident task) {}
+
+  /** Memory differs by less than any task needs, so packing has no ties. */
+  void addInstance(int size) {
+    int number = fleet.instances().size();
+    fleet =
+        fleet.with(
+            new Instance(
+                "i" + number,
+                true,
+                new Instance.Agent(true, "1", "", 0),
+                new Free(size, size * 1000L + number, new TreeSet<>()),
+                new TreeMap<>(),
+                new TreeMap<>()));
+  }
+
+  void submit(JobRequest wish, int cpu, int memory) {
+    Job job =
+        Job.submitted(
+            "j" + submitted,
+            Samples.sized(wish, cpu, memory * 1000),
+            new Moment(nowMillis),
+            submitted);
+    submitted++;
+    backlog.put(new Candidate(JobState.of(job), Shape.of(job, GRADE)));
+  }
+
+  QueuePlanner planner(Backlog of) {
+    Room room = new Room(fleet, new Amount(100, 100_000), new TreeMap<>(held), this::residents);
+    return new QueuePlanner(settings, of, room, new Moment(nowMillis), new Random(1));
+  }
+
+  private List<Resident> residents(String instance) {
+    inspections++;
+    return running.stream()
+        .filter(each -> each.instance.equals(instance))
+        .map(Running::task)
+        .toList();
+  }
+
+  void start(Turn turn) {
+    Candidate job = turn.candidate();
+    if (!turn.places().isEmpty()) {
+      hold(job.name(), new TreeMap<>());
+    }
+    turn.places()
+        .forEach((number, instance) -> {
+          change(instance, each -> each.with(job.need(), job.job().group()));
+          running.add(
+              new Running(instance, new Resident(job.job(), number, job.need(), List.of(), false)));
+          become(job.name(), number, JobTask.State.STARTED);
+        });
+  }
+
+  void hold(String job, SortedMap<String, Amount> rooms) {
+    held.getOrDefault(job, new TreeMap<>())
+        .forEach((id, room) -> change(id, each -> each.withRoom(room.cpu(), room.memory())));
+    rooms.forEach((id, room) -> change(id, each -> each.withRoom(-room.cpu(), -room.memory())));
+    held.put(job, rooms);
+    held.values().removeIf(Map::isEmpty);
+  }
+
+  void end(int index, JobTask.State next) {
+    Running ended = running.remove(index);
+    change(ended.instance, ended.task::leave);
+    become(ended.task.job().name(), ended.task.number(), next);
+  }
+
+  private void change(String instance, UnaryOperator<Instance> change) {
+    fleet = fleet.with(change.apply(fleet.instance(instance).orElseThrow()));
+  }
+
+  private void become(String name, int number, JobTask.State state) {
+    Candidate job = backlog.job(name).orElseThrow();
+    Slice slice = job.state().slice(number / Slice.TASKS_MAX);
+    List<JobTask> parts = new ArrayList<>(slice.parts());
+    parts.set(number % Slice.TASKS_MAX, new JobTask(state, name + "/" + number, 1, 0));
+    backlog.put(new Candidate(job.state().with(slice.with(parts)), job.shape()));
+  }
+}
