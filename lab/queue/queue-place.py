@@ -1,0 +1,136 @@
+#!/usr/bin/env python3
+"""Places the openb trace as a queue of jobs, through Nomad or Ordinal. Prints the result in JSON. See README.md."""
+
+import argparse
+import csv
+import json
+import resource
+import signal
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+from ordinal_system import Ordinal
+from rig import Processes, Size, System, for_each
+
+PORTS = 300
+POLL_SECONDS = 0.2
+
+# A run ends when nothing was placed for so long.
+FIRST_SECONDS_MAX = 60
+QUIET_SECONDS = 15
+
+# Nomad accepts no smaller task.
+CPU_MIN, MEMORY_MIN = 1, 10
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError(f"must be 1 or more, not {text}")
+    return int(text)
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("system", choices=["nomad", "ordinal"])
+    parser.add_argument("program", type=Path, help="the system's executable")
+    parser.add_argument("nodes", type=Path, help="a node list of the trace")
+    parser.add_argument("pods", type=Path, help="a pod list of the trace")
+    parser.add_argument("--every", type=positive, default=1, metavar="N", help="take every Nth node and pod")
+    parser.add_argument("--times", type=positive, default=1, metavar="N", help="repeat both lists N times")
+    parser.add_argument(
+        "--limit", type=positive, default=600, metavar="SECONDS", help="stop scheduling after this time"
+    )
+    parser.add_argument(
+        "--schedulers", type=positive, default=1, metavar="N", help="copies of `batch run`, or workers on each server"
+    )
+    parser.add_argument("--port", type=positive, default=24000, help=f"the first of {PORTS} free ports on 127.0.0.1")
+    return parser.parse_args()
+
+
+def read_sizes(file: Path, name_column: str, options: argparse.Namespace) -> list[Size]:
+    with file.open(encoding="utf-8-sig", newline="") as text:
+        table = csv.DictReader(text)
+        if missing := {name_column, "cpu_milli", "memory_mib"} - set(table.fieldnames or []):
+            raise ValueError(f"{file} lacks the columns {', '.join(sorted(missing))}")
+        rows = list(table)[:: options.every]
+    return [
+        Size(f"{row[name_column]}-{copy}", max(CPU_MIN, int(row["cpu_milli"])), max(MEMORY_MIN, int(row["memory_mib"])))
+        for copy in range(options.times)
+        for row in rows
+    ]
+
+
+def start_system(options: argparse.Namespace, processes: Processes) -> System:
+    for port in range(options.port, options.port + PORTS):  # No request may reach another server.
+        socket.create_server(("127.0.0.1", port)).close()
+    if options.system == "ordinal":
+        return Ordinal(processes, options.port, options.schedulers)
+    from nomad_system import Nomad  # Only this needs msgpack.
+
+    return Nomad(processes, options.port, options.schedulers)
+
+
+def time_placements(system: System, processes: Processes, limit_seconds: int) -> dict[str, object]:
+    before = after = processes.usage()
+    seen = system.progress()
+    begun = last = time.monotonic()
+    first = None
+    system.schedule()
+    while time.monotonic() < min(last + (QUIET_SECONDS if first else FIRST_SECONDS_MAX), begun + limit_seconds):
+        processes.require_running()
+        if (progress := system.progress()) != seen:
+            seen, last, after = progress, time.monotonic(), processes.usage()
+            first = first or last
+        time.sleep(POLL_SECONDS)
+    placed = system.placed()
+    if first is None or placed == 0:
+        raise TimeoutError("no job was placed")
+    used = {name: seconds - before.seconds.get(name, 0) for name, seconds in after.seconds.items()}
+    return {
+        "placed": placed,
+        "seconds": round(last - begun, 1),
+        "first_after": round(first - begun, 1),
+        "per_second": round(placed / (last - begun), 1),
+        "processor_seconds": round(sum(used.values()), 1),
+        "processor_seconds_of": {name: round(seconds, 1) for name, seconds in used.items()},
+        "processor_millis_per_job": round(1000 * sum(used.values()) / placed, 2),
+        "mib": after.mib,
+    }
+
+
+def measure(options: argparse.Namespace, processes: Processes) -> dict[str, object]:
+    nodes = read_sizes(options.nodes, "sn", options)
+    jobs = read_sizes(options.pods, "name", options)
+    system = start_system(options, processes)
+    empty_mib = processes.usage().mib
+    print(f"registering {len(nodes)} nodes", file=sys.stderr)
+    for_each(system.add_node, nodes)
+    print(f"submitting {len(jobs)} jobs", file=sys.stderr)
+    system.submit(jobs)
+    print("scheduling", file=sys.stderr)
+    work = {"system": options.system, "schedulers": options.schedulers, "nodes": len(nodes), "jobs": len(jobs)}
+    return work | time_placements(system, processes, options.limit) | {"empty_mib": empty_mib}
+
+
+def main() -> None:
+    options = parse_options()
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+    with tempfile.TemporaryDirectory(prefix="queue-place-") as folder:
+        processes = Processes(options.program.absolute(), Path(folder))
+        try:
+            print(json.dumps(measure(options, processes)))
+        except (OSError, ValueError, ImportError, subprocess.CalledProcessError) as failure:
+            processes.print_logs()
+            sys.exit(f"queue-place.py: {failure}")
+        finally:
+            processes.stop()
+
+
+if __name__ == "__main__":
+    main()

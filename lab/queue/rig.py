@@ -1,0 +1,122 @@
+"""What the measurements of both systems share: the work, the processes, and HTTP on loopback."""
+
+import json
+import os
+import subprocess
+import sys
+import time
+import urllib.request
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, NamedTuple, Protocol, TypeVar
+
+T = TypeVar("T")
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class Size(NamedTuple):
+    """A node or a job."""
+
+    name: str
+    cpu: int
+    memory: int
+
+
+class System(Protocol):
+    """A scheduler with its store."""
+
+    def add_node(self, node: Size) -> None: ...
+
+    def submit(self, jobs: list[Size]) -> None:
+        """Queues the jobs, and places none."""
+
+    def schedule(self) -> None: ...
+
+    def progress(self) -> int:
+        """A number that grows with placements, and is cheap to ask for."""
+
+    def placed(self) -> int: ...
+
+
+class Usage(NamedTuple):
+    """Processor seconds by program, and the resident MiB of all."""
+
+    seconds: dict[str, float]
+    mib: int
+
+
+class Processes:
+    """Runs one executable several times in a folder."""
+
+    def __init__(self, program: Path, folder: Path) -> None:
+        self.program = program
+        self.folder = folder
+        self._started: dict[str, subprocess.Popen[bytes]] = {}
+
+    def start(self, name: str, *arguments: str) -> None:
+        with (self.folder / f"{name}.log").open("w") as log:
+            self._started[name] = subprocess.Popen([self.program, *arguments], cwd=self.folder, stdout=log, stderr=log)
+
+    def require_running(self) -> None:
+        for name, process in self._started.items():
+            if process.poll() is not None:
+                raise ChildProcessError(f"{name} has ended with code {process.returncode}")
+
+    def until(self, ask: Callable[[], T]) -> T:
+        """Repeats a question for two minutes, until it has an answer."""
+        for _ in range(600):
+            self.require_running()
+            with suppress(OSError):
+                if answer := ask():
+                    return answer
+            time.sleep(0.2)
+        raise TimeoutError("a server did not answer within two minutes")
+
+    def usage(self) -> Usage:
+        seconds = dict.fromkeys(self._started, 0.0)
+        pages = 0
+        for name, process in self._started.items():
+            for pid in family(process.pid):
+                with suppress(OSError):  # A launcher's helper has ended meanwhile.
+                    stat = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+                    seconds[name] += (int(stat[11]) + int(stat[12])) / os.sysconf("SC_CLK_TCK")
+                    pages += int(stat[21])
+        return Usage(seconds, pages * os.sysconf("SC_PAGE_SIZE") >> 20)
+
+    def print_logs(self) -> None:
+        for log in sorted(self.folder.glob("*.log")):
+            print(f"== {log.name}\n{log.read_text(errors='replace')[-3000:]}", file=sys.stderr)
+
+    def stop(self) -> None:
+        for process in reversed(self._started.values()):
+            process.terminate()
+            try:
+                process.wait(20)
+            except subprocess.TimeoutExpired:
+                process.kill()
+                process.wait()
+
+
+def family(pid: int) -> list[int]:
+    """A process and all its descendants."""
+    pids = [pid]
+    with suppress(OSError):
+        for thread in Path(f"/proc/{pid}/task").iterdir():
+            with suppress(OSError):
+                for child in (thread / "children").read_text().split():
+                    pids += family(int(child))
+    return pids
+
+
+def http(port: int, path: str, body: object = None, headers: dict[str, str] | None = None) -> Any:
+    data = None if body is None else json.dumps(body).encode()
+    request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", data, headers or {})
+    with OPENER.open(request, timeout=120) as reply:
+        return json.load(reply)
+
+
+def for_each(action: Callable[[T], object], items: Iterable[T]) -> None:
+    with ThreadPoolExecutor(8) as pool:
+        list(pool.map(action, items))
