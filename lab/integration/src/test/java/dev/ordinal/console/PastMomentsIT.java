@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -220,5 +221,21 @@ class PastMomentsIT {
         .isEqualTo(750);
     assertThat(visitor.view("task" + then + "&id=" + task).path("gpus").asString())
         .isEqualTo("0.25 of g0");
+  }
+
+  @Test
+  void aJobWithoutAnyTaskSaysWhyItWaits() {
+    TaskSettings large = new TaskSettings(null, 3000, null, null, null, null);
+    try (ClusterStore store = new ClusterStore(client)) {
+      JobRequest gang =
+          new JobRequest("default", "web", List.of(), 2, true, 0, "default", 0, 0, large);
+      var _ = new Jobs(store, InstantSource.system()).submit("pair", gang);
+    }
+
+    assertThat(visitor.view("jobs?cluster=default&at=" + now()).path("total").asInt()).isOne();
+    assertThat(visitor.view("job?cluster=default&name=pair").at("/size/memory").asInt())
+        .isEqualTo(3000);
+    assertThat(visitor.view("diagnosis?cluster=default&name=pair").toString())
+        .contains("2 tasks left to start", "room for 1 of 2 tasks", "too little memory is free");
   }
 }

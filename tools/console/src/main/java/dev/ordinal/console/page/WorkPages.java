@@ -76,7 +76,7 @@ record WorkPages(Sources sources) {
   Paged<JobLine> jobs(PageRequest request) {
     String cluster = request.readableCluster();
     SearchText text = new SearchText(request.text("text"));
-    return JobLine.find(scene(request).catalog(), cluster, text, request.offset());
+    return JobLine.find(scene(request).jobs(cluster), text, request.offset());
   }
 
   JobLine.Detail job(PageRequest request) {

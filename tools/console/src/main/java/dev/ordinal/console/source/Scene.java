@@ -4,8 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.console.past.PastCatalog;
 import dev.ordinal.console.view.InstanceIndex;
+import dev.ordinal.console.view.JobLine;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.console.view.TaskIndex;
@@ -34,6 +36,8 @@ public final class Scene {
   private final Map<String, InstanceIndex> instances = new ConcurrentHashMap<>();
   private final Map<String, List<ServiceViews.Line>> services = new ConcurrentHashMap<>();
   private final Map<String, TaskIndex> tasks = new ConcurrentHashMap<>();
+
+  private final Map<String, List<JobState>> jobs = new ConcurrentHashMap<>();
 
   /** Makes the task index of a cluster that has inherited none. */
   private final Function<String, TaskIndex> taskReader;
@@ -98,6 +102,12 @@ public final class Scene {
     return exists(cluster)
         ? services.computeIfAbsent(
             cluster, _ -> ServiceViews.lines(catalog, cluster, tasks(cluster)))
+        : List.of();
+  }
+
+  public List<JobState> jobs(String cluster) {
+    return exists(cluster)
+        ? jobs.computeIfAbsent(cluster, _ -> JobLine.all(catalog, cluster))
         : List.of();
   }
 

@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
 import java.util.Comparator;
@@ -30,26 +31,45 @@ public record JobLine(
     boolean gang,
     Moment submittedAt,
     @Nullable End end) {
-  /** A job, and whether it has not ended while no job scheduler runs. */
-  public record Detail(JobLine job, boolean lacksScheduler) {
+  /**
+   * A job, and whether it has not ended while no job scheduler runs.
+   *
+   * @param size what each task gets, as far as the job names it
+   */
+  public record Detail(JobLine job, boolean lacksScheduler, Size size) {
     public static Detail of(Catalog catalog, JobState job) {
       boolean hasScheduler =
           catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
-      return new Detail(JobLine.of(job), !job.job().isOver() && !hasScheduler);
+      return new Detail(
+          JobLine.of(job),
+          !job.job().isOver() && !hasScheduler,
+          Size.of(job.job().wish().settingsOrNone()));
     }
   }
 
-  /** The jobs of a cluster with this text in their names, the newest first. */
-  public static Paged<JobLine> find(Catalog catalog, String cluster, SearchText text, long offset) {
-    List<JobState> jobs =
-        JobRows.all(catalog, "")
-            .filter(
-                job -> job.job().wish().cluster().equals(cluster) && text.isIn(job.job().name()))
-            .sorted(
-                Comparator.comparingLong((JobState job) -> job.job().submittedAt().millis())
-                    .reversed())
-            .toList();
-    return Paged.of(jobs, offset).map(JobLine::of);
+  /** The settings of a job without its variables, which may hold secrets. */
+  public record Size(
+      @Nullable Integer cpu,
+      @Nullable Integer memory,
+      @Nullable String gpus,
+      @Nullable List<String> gpuModels) {
+    static Size of(TaskSettings settings) {
+      return new Size(settings.cpu(), settings.memory(), settings.gpus(), settings.gpuModels());
+    }
+  }
+
+  /** The jobs of a cluster, the newest first. */
+  public static List<JobState> all(Catalog catalog, String cluster) {
+    return JobRows.all(catalog, "")
+        .filter(state -> state.job().wish().cluster().equals(cluster))
+        .sorted(Comparator.comparingLong(state -> -state.job().submittedAt().millis()))
+        .toList();
+  }
+
+  /** One page of those with this text in their names. */
+  public static Paged<JobLine> find(List<JobState> all, SearchText text, long offset) {
+    return Paged.of(all.stream().filter(state -> text.isIn(state.job().name())).toList(), offset)
+        .map(JobLine::of);
   }
 
   private static JobLine of(JobState state) {

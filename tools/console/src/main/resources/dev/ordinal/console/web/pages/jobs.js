@@ -2,6 +2,7 @@ import { number, time } from '../core/format.js';
 import { h, prose, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
+import { Diagnosis } from '../ui/diagnosis.js';
 import { Logs } from '../ui/logs.js';
 import { Heading, badge, bar, card, facts, search } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
@@ -47,10 +48,15 @@ export function JobPage({ cluster, params, pulse }) {
   return [
     h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.job.state }),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ job, lacksScheduler }) => [
+    loaded(view, ({ job, lacksScheduler, size }) => [
       lacksScheduler && notice('warn', 'No job scheduler is running', prose('Start one with `./ordinal batch run`.')),
+      !at && !lacksScheduler && !job.end && h(Diagnosis, { cluster, name: job.group }),
       card({}, div({ class: 'stack' }, progress(job), facts([
         ['Definition', job.definition],
+        ['CPU of a task', size.cpu && `${number(size.cpu)} units`],
+        ['Memory of a task', size.memory && `${number(size.memory)} MiB`],
+        ['GPUs of a task', size.gpus],
+        ['GPU models', size.gpuModels?.join(', ')],
         ['Tasks start', job.gang ? 'All together' : 'One by one'],
         ['Priority', String(job.priority)],
         ['Failures', number(job.failures)],

@@ -1,0 +1,54 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.diagnosis.ClusterEvidence;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.diagnosis.TaskDiagnosis;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.inspect.JobWaits;
+import dev.ordinal.manager.model.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives {@code cluster why} the reason that {@code batch explain} prints. */
+public final class JobDiagnosis implements JobWaits {
+  @Override
+  public Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String name, Moment now) {
+    return JobRows.find(catalog, name)
+        .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
+        .filter(state -> state.count(JobTask.State.WAITING) > 0)
+        .map(state -> findings(catalog, state.job(), now).after(summary(state)));
+  }
+
+  private static String summary(JobState state) {
+    return "Job %s has %s left to start."
+        .formatted(state.job().name(), Phrases.count(state.count(JobTask.State.WAITING), "task"));
+  }
+
+  private static Diagnosis findings(Catalog catalog, Job job, Moment now) {
+    String cluster = job.wish().cluster();
+    List<Diagnosis> found = new ArrayList<>();
+    if (catalog.schedulers().stream().noneMatch(each -> each.scheduler().equals(Job.SCHEDULER))) {
+      found.add(
+          Diagnosis.of(
+              Diagnosis.Cause.NO_SCHEDULER,
+              "No job scheduler is running. Start one with 'ordinal batch run'."));
+    }
+    Forecast.of(catalog, cluster, now).reason(job.name()).map(Diagnosis::of).ifPresent(found::add);
+    ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
+    catalog
+        .groupFrom(cluster, job.group(), "")
+        .map(task -> TaskDiagnosis.of(task, evidence))
+        .filter(each -> each.cause().isProblem())
+        .findFirst()
+        .ifPresent(found::add);
+    return found.stream()
+        .reduce(Diagnosis::and)
+        .orElse(Diagnosis.of(Diagnosis.Cause.STARTING, "Nothing is wrong so far."));
+  }
+}
