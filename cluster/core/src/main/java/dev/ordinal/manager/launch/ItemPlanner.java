@@ -47,6 +47,7 @@ public final class ItemPlanner {
   private final InstantSource clock;
   private final RandomGenerator chance;
   private final IdentityHashMap<TaskDefinition, Need> needs = new IdentityHashMap<>();
+  private final ConflictRate conflicts = new ConflictRate();
   private Map<Need, Integer> expected = Map.of();
 
   /**
@@ -80,6 +81,10 @@ public final class ItemPlanner {
     return settings;
   }
 
+  ConflictRate conflicts() {
+    return conflicts;
+  }
+
   void expect(Map<Need, Integer> waiting) {
     expected = ImmutableMap.copyOf(waiting);
   }
@@ -99,7 +104,12 @@ public final class ItemPlanner {
     for (NewTask task : item.tasks()) {
       Need need = need(task.template());
       List<Instance> places =
-          places(new Planner(fleet, chance), task, need, placesMax(item, task), attempts > 0);
+          places(
+              new Planner(fleet, chance),
+              task,
+              need,
+              placesMax(item, task, attempts),
+              attempts > 0);
       if (places.isEmpty()) {
         NoPlace why = new NoPlace(task, need, candidates(fleet, task));
         return new Planned(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, why));
@@ -163,10 +173,15 @@ public final class ItemPlanner {
   /**
    * The changes of an item must know its places, and cannot depend on several choices of the store.
    */
-  private int placesMax(WorkItem item, NewTask task) {
+  private int placesMax(WorkItem item, NewTask task, int attempts) {
     boolean isFixed =
         task.template().dependsOnTasks() || (item.changes() != null && item.tasks().size() > 1);
-    return isFixed ? 1 : settings.alternatives();
+    boolean canRetryCheaply =
+        attempts == 0
+            && settings.attemptsMax() > 1
+            && item.tasks().size() == 1
+            && task.where() instanceof Where.Best;
+    return isFixed || (canRetryCheaply && !conflicts.isHigh()) ? 1 : settings.alternatives();
   }
 
   /** The instances that the launch names, the best first. */

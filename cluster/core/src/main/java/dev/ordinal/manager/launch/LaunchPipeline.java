@@ -1,9 +1,11 @@
 package dev.ordinal.manager.launch;
 
+import com.google.common.collect.Sets;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ItemWrites;
+import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LaunchTransaction;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Fleet;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 
 /**
  * The core of the engine: a state machine that turns work items into transactions. It has no thread
@@ -162,6 +165,7 @@ public final class LaunchPipeline {
             .orElseThrow();
     batch.judgedAt = LaunchTransaction.judgedAt(outcome);
     List<Optional<List<Task>>> placed = transaction.placed(outcome);
+    countConflicts(transaction, placed);
     for (int index = 0; index < placed.size(); index++) {
       Entry entry = batch.entries.get(index);
       Optional<List<Task>> tasks = placed.get(index);
@@ -176,6 +180,14 @@ public final class LaunchPipeline {
       }
     }
     retire();
+  }
+
+  private void countConflicts(LaunchTransaction transaction, List<Optional<List<Task>>> placed) {
+    Set<Task> stored = Sets.newIdentityHashSet();
+    placed.forEach(tasks -> tasks.ifPresent(stored::addAll));
+    for (Launch launch : transaction.launches()) {
+      planner.conflicts().record(!stored.contains(launch.places().getFirst()));
+    }
   }
 
   /** Plans on {@code seen} from now on, if it is newer than the last catalog. */

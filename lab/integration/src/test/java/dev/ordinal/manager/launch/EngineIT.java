@@ -175,6 +175,27 @@ class EngineIT {
   }
 
   @Test
+  void aRoundWithoutConflictsNamesAlternativesOnlyAfterARefusal() {
+    instances(3);
+    Round round = round(100, 3);
+    for (int index = 0; index < 30; index++) {
+      var _ = round.offer(WorkItem.of(task("small" + index, 1)));
+    }
+    var _ = round.finish();
+    List<Task> named = new ArrayList<>();
+    var _ =
+        round.offer(
+            appending(WorkItem.of(new NewTask(task("a", 600).template(), "a")))
+                .writing((_, tasks) -> named.addAll(tasks)));
+    assertThat(named).hasSize(1);
+
+    store.update(draft -> draft.put(NOTES, cluster, new Note("rival")));
+
+    assertThat(round.finish()).map(ItemResult::attempts).containsExactly(2);
+    assertThat(named).hasSize(1 + 3);
+  }
+
+  @Test
   void theRowsOfAnItemNameTheInstanceThatTheStoreChose() {
     instances(2);
     Round round = round(100, 2);

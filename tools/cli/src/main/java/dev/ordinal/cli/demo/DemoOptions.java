@@ -81,8 +81,8 @@ final class DemoOptions {
       names = "--alternatives",
       paramLabel = "N",
       description =
-          "Most nodes named for a task, 1 to 10: what the policy chose, then others if that is"
-              + " nearly full; the store takes the first that still fits"
+          "Most nodes named for a task, 1 to 10: what the policy chose, then others if a"
+              + " conflict is likely; the store takes the first that still fits"
               + " (default: ${DEFAULT-VALUE}).")
   private int alternatives = 1;
 

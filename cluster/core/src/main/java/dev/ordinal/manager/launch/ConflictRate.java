@@ -1,0 +1,22 @@
+package dev.ordinal.manager.launch;
+
+/**
+ * The share of recent tasks that did not get their first instance, as an exponential moving
+ * average. An alternative costs as much as a second attempt, so alternatives pay only while this
+ * share is high.
+ */
+final class ConflictRate {
+  private static final double WEIGHT = 1.0 / 32;
+  private static final double HIGH = 0.5;
+
+  /** It starts high, so a short round, such as a request, saves its round trips. */
+  private double rate = 1;
+
+  void record(boolean isLost) {
+    rate += WEIGHT * ((isLost ? 1 : 0) - rate);
+  }
+
+  boolean isHigh() {
+    return rate >= HIGH;
+  }
+}
