@@ -93,11 +93,6 @@ public final class Round {
     return pipeline.fleet();
   }
 
-  /** Sends the offered items, even if they do not fill a batch. */
-  public void flush() {
-    pipeline.flush();
-  }
-
   /**
    * Waits until every item has its result, and {@link ClusterStore#latest} shows all commits. The
    * round can take more items afterwards.
