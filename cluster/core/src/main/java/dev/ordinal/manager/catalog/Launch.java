@@ -114,11 +114,11 @@ public record Launch(
       group.read(new Group.ReadKey(record, seen.view().order()));
     }
     // The store mostly takes the first, so that one is written last and stays in the cache.
-    places.reversed().stream()
-        .map(task -> alternative(seen, task))
-        .toList()
-        .reversed()
-        .forEach(group::alternative);
+    List<Alternative> alternatives = new ArrayList<>();
+    for (int place = places.size() - 1; place >= 0; place--) {
+      alternatives.addFirst(alternative(seen, place));
+    }
+    alternatives.forEach(group::alternative);
     if (looksAtTasks) {
       for (Task place : places) {
         KeyRange tasks = Keys.PLACED.under(place.clusterName(), place.instanceId());
@@ -128,7 +128,8 @@ public record Launch(
     return group.build();
   }
 
-  private Alternative alternative(Catalog seen, Task task) {
+  private Alternative alternative(Catalog seen, int place) {
+    Task task = places.get(place);
     String cluster = task.clusterName();
     String instance = task.instanceId();
     String id = task.id();
@@ -154,11 +155,11 @@ public record Launch(
       operations.add(put(taken, Value.of(id)));
     }
     if (need.gpus() > 0) {
-      Alternative gpus = Gpus.claim(seen, task, need, rooms.get(places.indexOf(task)));
+      Alternative gpus = Gpus.claim(seen, task, need, rooms.get(place));
       guards.addAll(gpus.guards());
       operations.addAll(gpus.operations());
     } else if (!rooms.isEmpty()) {
-      Free planned = rooms.get(places.indexOf(task));
+      Free planned = rooms.get(place);
       if (planned.gpuMilli() > 0) {
         guards.add(Guard.counterAtLeast(Keys.freeCpu(cluster, instance), planned.cpu()));
       }

@@ -61,10 +61,11 @@ final class AssumedFleet {
   }
 
   /** Gives back the room of a launch that was refused, or that went to another instance. */
+  @SuppressWarnings("ReferenceEquality") // Comparing whole tasks is slow.
   void forget(Launch launch) {
     String id = instanceOf(launch);
     List<Launch> there = assumed.get(id);
-    if (there != null && there.remove(launch)) {
+    if (there != null && there.removeIf(each -> each == launch)) {
       rebuild(id);
     }
   }
