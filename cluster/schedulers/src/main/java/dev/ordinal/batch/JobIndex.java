@@ -59,7 +59,7 @@ final class JobIndex {
             .isPresent();
     if (!isKnown) {
       replace(seen, job.name(), Optional.of(stored));
-    } else if (stored.present() > 0 && !job.isOver()) {
+    } else if (!job.isOver() && stored.present() != seen.liveTaskCount(cluster, job.group())) {
       agenda.add(stored);
     }
   }

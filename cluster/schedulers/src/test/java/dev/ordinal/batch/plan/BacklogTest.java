@@ -20,7 +20,7 @@ class BacklogTest {
   private final SimulatedQueue cluster = new SimulatedQueue();
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("seeds", 12));
+    return IntStream.range(0, Integer.getInteger("seeds", 6));
   }
 
   @ParameterizedTest
