@@ -1,17 +1,19 @@
 package dev.ordinal.services;
 
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.NewTask;
+import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.NetworkConfiguration;
-import dev.ordinal.manager.model.PlacementFailure;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
@@ -19,11 +21,9 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,28 +32,12 @@ import java.util.stream.Stream;
  * Starts the tasks of services. Several schedulers may do so at the same time: each task has a
  * number in its deployment and is started once.
  */
-public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
-  /** In the order of the checks; constraints are checked last. */
-  private static final List<String> CHECKS =
-      List.of(
-          "INACTIVE", "AGENT", "ATTRIBUTE", "RESOURCE:CPU", "RESOURCE:MEMORY", "RESOURCE:PORTS");
+public record ServiceTasks(Engine engine, InstantSource clock) {
 
   /** The limit of starts for one service in one pass, so that others get their turn. */
   static final int STARTS_MAX = 500;
 
-  /** In one transaction. */
-  private static final int BATCH = 100;
-
   private static final long HOUR_MILLIS = 3_600_000;
-
-  /**
-   * The result of a start.
-   *
-   * @param tasks the IDs of those that were started
-   * @param obstacle why others were not; empty: all were
-   * @param details what the closest instance lacks; may be empty
-   */
-  public record Result(List<String> tasks, String obstacle, String details) {}
 
   /**
    * Starts this copy's share of some tasks, until no instance has room. They get the first numbers
@@ -62,63 +46,51 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
    *
    * @param others how many of the free numbers belong to other starts of the same decision
    */
-  public Result start(
+  public List<String> start(
       Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
     Service service = managed.service();
     TaskTemplate tasks = template(seen, managed, starts.deployment());
-    return switch (starts) {
-      case Starts.Anywhere(_, int count) -> {
-        List<String> ids =
-            free(seen, service, "")
-                .skip(others)
-                .limit(count)
-                .filter(shares::has)
-                .limit(STARTS_MAX)
-                .toList();
-        yield inBatches(service, ids, some -> launcher.start(tasks, some, false));
-      }
-      case Starts.OneOnEach(_, List<String> instances) -> {
-        SequencedMap<String, String> places = new LinkedHashMap<>();
-        instances.stream()
-            .filter(instance -> shares.has(service.serviceArn() + instance))
-            .limit(STARTS_MAX)
-            .forEach(instance ->
-                places.put(
-                    free(seen, service, instance + "/").findFirst().orElseThrow(), instance));
-        yield inBatches(
-            service,
-            List.copyOf(places.keySet()),
-            some ->
-                launcher.startOn(
-                    tasks, new LinkedHashMap<>(Maps.filterKeys(places, some::contains))));
-      }
-    };
-  }
-
-  /** Starts one batch after the other, until none of a batch has room or the service changes. */
-  private Result inBatches(
-      Service service, List<String> ids, Function<List<String>, TaskLauncher.Started> start) {
-    List<String> started = new ArrayList<>();
-    Result last = new Result(List.of(), "", "");
-    for (List<String> batch : Lists.partition(ids, BATCH)) {
-      Result result = result(batch.size(), start.apply(batch));
-      started.addAll(result.tasks());
-      last = result.obstacle().isEmpty() ? last : result;
-      if (result.tasks().isEmpty() || !isAsSeen(service)) {
+    Stream<NewTask> wanted =
+        switch (starts) {
+          case Starts.Anywhere(_, int count) ->
+              free(seen, service, "")
+                  .skip(others)
+                  .limit(count)
+                  .filter(shares::has)
+                  .map(id -> new NewTask(tasks, id));
+          case Starts.OneOnEach(_, List<String> instances) ->
+              instances.stream()
+                  .filter(instance -> shares.has(service.serviceArn() + instance))
+                  .map(instance ->
+                      new NewTask(
+                          tasks,
+                          free(seen, service, instance + "/").findFirst().orElseThrow(),
+                          new Where.On(List.of(instance))));
+        };
+    Round round = engine.round(service.clusterName());
+    int placed = 0;
+    for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
+      boolean isBlocked =
+          round.offer(WorkItem.of(rest.next())).orElse(null) instanceof ItemResult.Blocked;
+      placed += isBlocked ? 0 : 1;
+      if ((isBlocked && starts instanceof Starts.Anywhere) || hasChanged(seen, service)) {
         break;
       }
     }
-    return new Result(started, last.obstacle(), last.details());
+    return round.finish().stream()
+        .filter(each -> each instanceof ItemResult.Committed || each instanceof ItemResult.Obsolete)
+        .map(each -> each.item().name())
+        .toList();
   }
 
-  private boolean isAsSeen(Service seen) {
-    return launcher
-        .store()
-        .latest()
-        .service(seen.clusterName(), seen.serviceName())
-        .filter(now -> now.isActive() && now.deployments().equals(seen.deployments()))
-        .filter(now -> now.desiredCount() == seen.desiredCount())
-        .isPresent();
+  /** This is no premise of the items, because the events of other copies change the same record. */
+  private boolean hasChanged(Catalog seen, Service service) {
+    Function<Catalog, Optional<List<?>>> goal =
+        catalog ->
+            catalog
+                .service(service.clusterName(), service.serviceName())
+                .map(each -> List.of(each.isActive(), each.deployments(), each.desiredCount()));
+    return !goal.apply(engine.store().latest()).equals(goal.apply(seen));
   }
 
   /**
@@ -163,25 +135,5 @@ public record ServiceTasks(TaskLauncher launcher, InstantSource clock) {
             ServiceDemand.of(service, definition).rules(),
             deployment)
         .with(options);
-  }
-
-  /** Describes the instance that passed the most checks, as ECS does. */
-  private static Result result(int wanted, TaskLauncher.Started started) {
-    if (started.tasks().size() >= wanted) {
-      return new Result(started.tasks(), "", "");
-    }
-    return started.reasons().entrySet().stream()
-        .max(Comparator.comparingInt(each -> rank(each.getValue())))
-        .map(closest ->
-            new Result(
-                started.tasks(),
-                PlacementFailure.sentence(closest.getKey(), closest.getValue()),
-                started.details().getOrDefault(closest.getKey(), "")))
-        .orElse(new Result(started.tasks(), PlacementFailure.NO_INSTANCES, ""));
-  }
-
-  private static int rank(String reason) {
-    int check = CHECKS.indexOf(reason);
-    return check < 0 ? CHECKS.size() : check;
   }
 }

@@ -68,6 +68,13 @@ class ModuleEdgesTest {
   }
 
   @Test
+  void aUsersSchedulerNeedsNoHttpServerAndNoApi() {
+    assertThat(builtWith("packaging/scheduler-kit"))
+        .contains("cluster/core", "cluster/model")
+        .doesNotContain("base/http", "cluster/api", "cluster/schedulers");
+  }
+
+  @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
     String upper = "(tools|lab|packaging)/.*|chaos-tests";
     assertThat(modules)
@@ -80,7 +87,8 @@ class ModuleEdgesTest {
   @Test
   void theDemoBuildsOnlyWhatItRuns() {
     assertThat(builtWith("tools/cli"))
-        .contains("consensus")
+        .contains("consensus", "cluster/core")
+        .filteredOn(to -> !to.matches("cluster/(core|model)"))
         .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/(console|backup)"));
   }
 

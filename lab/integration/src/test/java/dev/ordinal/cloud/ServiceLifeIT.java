@@ -8,7 +8,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -174,11 +174,8 @@ class ServiceLifeIT {
       Service newer = seen.deploying("site:1", new Moment(2));
       String first = seen.deployments().getFirst().id();
       String second = newer.deployments().getFirst().id();
-      assertThat(start(tasks, before, seen, new Starts.OneOnEach(first, instance)).tasks())
-          .hasSize(1);
-      assertThat(start(tasks, before, newer, new Starts.OneOnEach(second, instance)))
-          .returns(List.of(), ServiceTasks.Result::tasks)
-          .returns(true, result -> result.obstacle().contains("DistinctInstance"));
+      assertThat(start(tasks, before, seen, new Starts.OneOnEach(first, instance))).hasSize(1);
+      assertThat(start(tasks, before, newer, new Starts.OneOnEach(second, instance))).isEmpty();
     }
   }
 
@@ -205,11 +202,10 @@ class ServiceLifeIT {
   }
 
   private ServiceTasks tasks(ClusterStore store, InstantSource clock, int seed) {
-    return new ServiceTasks(
-        new TaskLauncher(store, manager.realm(), clock, new Random(seed)), clock);
+    return new ServiceTasks(new Engine(store, manager.realm(), clock, new Random(seed)), clock);
   }
 
-  private static ServiceTasks.Result start(
+  private static List<String> start(
       ServiceTasks tasks, Catalog seen, Service service, Starts starts) {
     return tasks.start(seen, ManagedService.of(service), starts, 0, Shares.ALL);
   }

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
@@ -190,5 +192,50 @@ class PastMomentsIT {
     var _ = client.commit(Transaction.blind().put(junk, Value.of("?")).build()).orThrow();
 
     assertThat(tasks("&at=" + now())).isEqualTo(1);
+  }
+
+  @Test
+  void aShareOfAGpuShowsOnItsInstanceAndItsTask() {
+    ecs.call(
+        "RegisterContainerInstance",
+        """
+        {'containerInstanceArn': '%s', 'platformDevices': [{'id': 'g0', 'type': 'GPU'}],
+         'totalResources': [{'name': 'CPU', 'integerValue': 4096},
+                            {'name': 'MEMORY', 'integerValue': 4096}]}
+        """
+            .formatted(instance.arn()));
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'web', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 8,
+          'resourceRequirements': [{'type': 'GPU', 'value': '0.25'}]}]}
+        """);
+    String task = Realm.name(Realm.Kind.TASK, run());
+    String then = "?cluster=default&at=" + now();
+    String _ = run();
+
+    assertThat(visitor.view("fleet?cluster=default&at=" + now()).at("/map/totals/gpu/used").asInt())
+        .isEqualTo(500);
+    String id = Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance.arn());
+    assertThat(visitor.view("instance" + then + "&id=" + id).at("/gpus/0/freeMilli").asInt())
+        .isEqualTo(750);
+    assertThat(visitor.view("task" + then + "&id=" + task).path("gpus").asString())
+        .isEqualTo("0.25 of g0");
+  }
+
+  @Test
+  void aJobWithoutAnyTaskSaysWhyItWaits() {
+    TaskSettings large = new TaskSettings(null, 3000, null, null, null, null);
+    try (ClusterStore store = new ClusterStore(client)) {
+      JobRequest gang =
+          new JobRequest("default", "web", List.of(), 2, true, 0, "default", 0, 0, large);
+      var _ = new Jobs(store, InstantSource.system()).submit("pair", gang);
+    }
+
+    assertThat(visitor.view("jobs?cluster=default&at=" + now()).path("total").asInt()).isOne();
+    assertThat(visitor.view("job?cluster=default&name=pair").at("/size/memory").asInt())
+        .isEqualTo(3000);
+    assertThat(visitor.view("diagnosis?cluster=default&name=pair").toString())
+        .contains("2 tasks left to start", "room for 1 of 2 tasks", "too little memory is free");
   }
 }

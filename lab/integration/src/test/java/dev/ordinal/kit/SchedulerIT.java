@@ -9,15 +9,20 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -77,15 +82,39 @@ class SchedulerIT {
     Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
     try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> queue.get())) {
       await().until(() -> scheduler.waiting().size() == 2);
+      assertThat(scheduler.waiting().get("gang"))
+          .contains("room for 2 of 3 tasks", "On 1 instance, too little CPU is free");
       assertThat(scheduler.waiting())
-          .containsEntry("gang", "1 instances: 1 × RESOURCE:CPU")
-          .containsEntry("typo", "there is no task definition helo");
+          .containsEntry("typo", "It cannot start: there is no task definition helo.");
+      await().until(() -> WaitRecords.all(store.latest(), "default").size() == 2);
+      assertThat(
+              String.join(
+                  " ",
+                  new Inspector(store.latest(), new Moment(0))
+                      .diagnose(null, "scheduler:own")
+                      .sentences()))
+          .contains(scheduler.waiting().values());
       assertThat(tasks(store.current())).extracting(Task::startedBy).containsExactly("own");
 
       Task first = tasks(store.current()).getFirst();
       queue.set(List.of(Wish.stop(first), queue.get().get(1)));
       await().until(() -> tasks(store.latest()).size() == 4);
+      await().until(() -> WaitRecords.all(store.latest(), "default").isEmpty());
       assertThat(scheduler.figures().conflicts()).isEmpty();
+    }
+  }
+
+  @Test
+  void aWishNamesItsGpusAndItsStrategy() {
+    Choice packed = Choice.by(new Strategy.LeastFragmented());
+    List<Wish> wishes =
+        List.of(
+            Wish.run("share", "hello", packed).withGpus(GpuNeed.share(250)).times(2),
+            Wish.run("plain", "hello", packed));
+    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
+    try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> wishes)) {
+      await().until(() -> scheduler.waiting().size() == 1 && tasks(store.latest()).size() == 1);
+      assertThat(scheduler.waiting().get("share")).contains("0.25 of one GPU");
     }
   }
 
@@ -110,15 +139,14 @@ class SchedulerIT {
   }
 
   private Launch launch(String name) {
-    TaskLauncher launcher =
-        new TaskLauncher(store, manager.realm(), InstantSource.system(), new Random(0));
+    Engine engine = new Engine(store, manager.realm(), InstantSource.system(), new Random(0));
     TaskTemplate tasks =
         TaskTemplate.of(
             "default",
             store.current().definition("hello").orElseThrow(),
             new Rules("test", List.of(), false, List.of()),
             "test");
-    return launcher.launch(tasks, name, List.of(instance()));
+    return engine.launch(tasks, name, List.of(instance()));
   }
 
   private String instance() {

@@ -6,6 +6,7 @@ import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
@@ -89,6 +90,12 @@ public final class Draft extends Catalog {
     view.operation(
         Operation.createCounter(Keys.freeMemory(cluster, id), new Counter(memory, 0, memory)));
     taken.forEach(port -> view.put(Keys.port(cluster, id, port), SYSTEM));
+  }
+
+  /** Marks a simulated instance as connected for good. Real agents use {@link Presence}. */
+  @Internal
+  public void putSimulatedAgent(String cluster, String id) {
+    view.put(Keys.AGENTS.key(cluster, id), Value.of("simulated"));
   }
 
   /** Changes the amounts of an instance; what its tasks use stays the same. */
@@ -202,6 +209,17 @@ public final class Draft extends Catalog {
     view.delete(Keys.POSTED.key(name));
   }
 
+  /** Gives back the room that {@code holder} has in {@code seen}. Later writes can use it. */
+  @Internal
+  public void giveBack(Catalog seen, String cluster, String holder) {
+    RoomReservation.of(seen, cluster, holder)
+        .end()
+        .alternatives()
+        .getFirst()
+        .operations()
+        .forEach(view::operation);
+  }
+
   /** Stops a task for a scheduler, unless it is stopping or no longer known. */
   public void stop(Task task) {
     String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
@@ -238,17 +256,20 @@ public final class Draft extends Catalog {
       return;
     }
     if (after.isStopped()) {
-      Need need = Needs.of(before, definition(before.taskDefinitionArn()).orElseThrow());
+      Need need = need(before);
       view.delete(Keys.PLACED.key(cluster, instance, task.id()));
       view.add(Keys.freeCpu(cluster, instance), need.cpu());
       view.add(Keys.freeMemory(cluster, instance), need.memory());
       need.ports().forEach(port -> view.delete(Keys.port(cluster, instance, port)));
-      if (need.gpus() > 0) {
-        Gpus.heldBy(this, task).forEach(view::delete);
-      }
+      Gpus.release(view, before, need.gpu());
     } else {
-      view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(Placed.of(task)));
+      Placed placed = Placed.of(task, task.gpuIds().isEmpty() ? null : need(task));
+      view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(placed));
     }
+  }
+
+  private Need need(Task task) {
+    return Needs.of(task, definition(task.taskDefinitionArn()).orElseThrow());
   }
 
   private void count(String cluster, TaskStatus status, long more) {

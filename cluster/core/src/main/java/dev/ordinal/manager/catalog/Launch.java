@@ -4,13 +4,18 @@ import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.GpuRequirements;
+import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
@@ -22,14 +27,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param places the task on each of them, the best first; the store takes the first that has room
  * @param isAlone whether no other task of its group may run on the instance
- * @param looksAtTasks whether the choice depends on all tasks of the first instance
+ * @param looksAtTasks whether the choice depends on all tasks of these instances
  * @param tags of the task
+ * @param rooms what was free on each instance in the plan; empty: the launch does not depend on it
  */
 public record Launch(
-    List<Task> places, Need need, boolean isAlone, boolean looksAtTasks, List<Tag> tags) {
+    List<Task> places,
+    Need need,
+    boolean isAlone,
+    boolean looksAtTasks,
+    List<Tag> tags,
+    List<Free> rooms) {
   public Launch {
     places = List.copyOf(places);
     tags = List.copyOf(tags);
+    rooms = List.copyOf(rooms);
+  }
+
+  /** The GPUs are chosen at the commit. */
+  public Launch(
+      List<Task> places, Need need, boolean isAlone, boolean looksAtTasks, List<Tag> tags) {
+    this(places, need, isAlone, looksAtTasks, tags, List.of());
   }
 
   /** Without tags. */
@@ -44,12 +62,39 @@ public record Launch(
 
   /** The same without a choice for the store. */
   Launch onFirst() {
-    return on(task());
+    return new Launch(
+        List.of(task()), need, isAlone, looksAtTasks, tags, rooms.stream().limit(1).toList());
   }
 
-  /** The same with only this place. */
-  Launch on(Task place) {
-    return new Launch(List.of(place), need, isAlone, looksAtTasks, tags);
+  /**
+   * Chooses the task's GPUs in each place.
+   *
+   * @param definition with the task's overrides
+   * @param planned what is free in each place, with the launches that come before this one
+   */
+  @Internal
+  public Launch withGpus(TaskDefinition definition, List<Free> planned) {
+    if (need.gpus() == 0) {
+      return this;
+    }
+    List<Task> given = new ArrayList<>();
+    for (Task place : places) {
+      given.add(
+          GpuRequirements.assign(place, definition, planned.get(given.size()).gpusFor(need.gpu())));
+    }
+    return new Launch(given, need, isAlone, looksAtTasks, tags, planned);
+  }
+
+  /**
+   * The same, but it skips an instance with free GPUs if a rival has taken CPU there. Otherwise all
+   * rivals would take the same spare CPU, and strand those GPUs. Tasks with GPUs need no such
+   * guard, because they collide on the device.
+   *
+   * @param planned as for {@link #withGpus}
+   */
+  @Internal
+  public Launch sparingCpu(List<Free> planned) {
+    return new Launch(places, need, isAlone, looksAtTasks, tags, planned);
   }
 
   /**
@@ -65,21 +110,26 @@ public record Launch(
     Group.Builder group =
         Group.builder().require(Guard.absent(Keys.TASKS.key(first.clusterName(), first.id())));
     if (places.size() == 1) {
-      group.read(Keys.INSTANCES.key(first.clusterName(), first.instanceId()));
+      Key record = Keys.INSTANCES.key(first.clusterName(), first.instanceId());
+      group.read(new Group.ReadKey(record, seen.view().order()));
     }
     // The store mostly takes the first, so that one is written last and stays in the cache.
-    places.reversed().stream()
-        .map(task -> alternative(seen, task))
-        .toList()
-        .reversed()
-        .forEach(group::alternative);
+    List<Alternative> alternatives = new ArrayList<>();
+    for (int place = places.size() - 1; place >= 0; place--) {
+      alternatives.addFirst(alternative(seen, place));
+    }
+    alternatives.forEach(group::alternative);
     if (looksAtTasks) {
-      group.read(Keys.PLACED.under(first.clusterName(), first.instanceId()));
+      for (Task place : places) {
+        KeyRange tasks = Keys.PLACED.under(place.clusterName(), place.instanceId());
+        group.read(new Group.ReadRange(tasks, seen.view().order()));
+      }
     }
     return group.build();
   }
 
-  private Alternative alternative(Catalog seen, Task task) {
+  private Alternative alternative(Catalog seen, int place) {
+    Task task = places.get(place);
     String cluster = task.clusterName();
     String instance = task.instanceId();
     String id = task.id();
@@ -94,7 +144,8 @@ public record Launch(
     operations.add(Operation.add(Keys.freeMemory(cluster, instance), -need.memory()));
     operations.add(Operation.add(Keys.count(cluster, ClusterCounter.PENDING), 1));
     operations.add(put(key, seen.documents().write(key, task)));
-    operations.add(put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task))));
+    operations.add(
+        put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task, need))));
     if (!tags.isEmpty()) {
       operations.add(put(Keys.tags(ResourceName.of(task)), Documents.write(new StoredTags(tags))));
     }
@@ -103,13 +154,15 @@ public record Launch(
       guards.add(Guard.absent(taken));
       operations.add(put(taken, Value.of(id)));
     }
-    List<Key> gpus = Gpus.wantedBy(task);
-    for (Key gpu : gpus) {
-      guards.add(Guard.absent(gpu));
-      operations.add(put(gpu, Value.of(id)));
-    }
-    if (gpus.size() < need.gpus()) {
-      guards.add(Gpus.shortage(task));
+    if (need.gpus() > 0) {
+      Alternative gpus = Gpus.claim(seen, task, need, rooms.get(place));
+      guards.addAll(gpus.guards());
+      operations.addAll(gpus.operations());
+    } else if (!rooms.isEmpty()) {
+      Free planned = rooms.get(place);
+      if (planned.gpuMilli() > 0) {
+        guards.add(Guard.counterAtLeast(Keys.freeCpu(cluster, instance), planned.cpu()));
+      }
     }
     Key lastStart = Keys.alone(cluster, instance, task.group());
     operations.add(put(lastStart, Value.of(id)));
@@ -133,6 +186,10 @@ public record Launch(
 
   /** The conflict behind a refusal of this group. */
   static Conflict conflict(Refusal refusal) {
+    Key key = refusal.key();
+    if (key != null && Keys.GPUS.under().contains(key)) {
+      return Conflict.ROOM;
+    }
     return switch (refusal.kind()) {
       case BOUND -> Conflict.ROOM;
       case PHANTOM -> Conflict.TASKS;
@@ -154,7 +211,7 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
-    } else if (Keys.GPUS.has(key)) {
+    } else if (Keys.FREE.has(key)) {
       return Conflict.ROOM;
     } else if (Keys.TASKS.has(key)) {
       return Conflict.STARTED;

@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,15 +32,17 @@ record Leftovers(Catalog seen) {
         .filter(key -> seen.instance(cluster, Keys.last(key)).orElseThrow().isGoneSince(moment));
   }
 
-  /** Last starts, protections and tags whose task or resource is no longer stored. */
+  /** Last starts, protections, tags and wait reasons whose subject is no longer stored. */
   List<Key> orphans() {
-    return Stream.of(
-            rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
-            rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
-            rows(Keys.TAGS).filter(this::lacksResource))
-        .flatMap(Function.identity())
-        .map(Row::key)
-        .toList();
+    Stream<Key> keys =
+        Stream.of(
+                rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
+                rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
+                rows(Keys.GPUS).filter(row -> Gpus.freeMilli(row) == Gpu.WHOLE), // idle counters
+                rows(Keys.TAGS).filter(this::lacksResource))
+            .flatMap(Function.identity())
+            .map(Row::key);
+    return Stream.concat(keys, WaitRecords.orphans(seen)).toList();
   }
 
   private boolean lacksTask(Row row, String task) {

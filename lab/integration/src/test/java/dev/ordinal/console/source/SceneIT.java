@@ -12,19 +12,24 @@ import dev.ordinal.client.Value;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.TaskLine;
+import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.RewoundCatalog;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.services.ServiceReconciler;
+import dev.ordinal.services.ServiceScheduler;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +44,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A scene that is derived from others shows the same as one that reads everything. */
@@ -91,8 +95,7 @@ class SceneIT {
       history.add(present().catalog());
       checkSometimes(mirror.latest(), history.getLast());
     }
-    Scene oldest = mirror.at(OptionalLong.of(history.getFirst().order()));
-    assertThat(oldest.catalog() instanceof RewoundCatalog)
+    assertThat(mirror.history().coverage().oldest() <= history.getFirst().order())
         .isEqualTo(historyBytes == Long.MAX_VALUE);
     Collections.shuffle(history, chance);
     history.forEach(then -> checkSometimes(mirror.at(OptionalLong.of(then.order())), then));
@@ -176,7 +179,7 @@ class SceneIT {
     ServiceViews.Line blog = scene.services(CLUSTER).getFirst();
 
     assertThat(blog.running()).isEqualTo(blog.desired());
-    assertThat(blog.state()).isEqualTo(ServiceViews.State.DEPLOYING);
+    assertThat(blog.state()).isEqualTo(ServiceStanding.State.DEPLOYING);
     assertThat(
             ServiceViews.detail(scene.catalog(), CLUSTER, blog, scene.tasks(CLUSTER)).deployments())
         .extracting(ServiceViews.Rollout::tasks)
@@ -184,83 +187,52 @@ class SceneIT {
   }
 
   @Test
-  void aNewServiceThatFindsNoPlaceLacksTasks() {
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEGRADED);
-    assertThat(present().services(CLUSTER).getLast().state())
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateIsBlockedUntilAStartLetsItStopATask(ServiceAction obstacle) {
-    updateBlog();
-
-    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    launch("blog", 1);
-    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.DEPLOYING);
-    report(live.getLast(), "RUNNING");
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"UNPLACED", "STUCK"})
-  void anUpdateStaysBlockedAfterAStartThatOnlyFillsAGap(ServiceAction obstacle) {
-    updateBlog();
-    assertThat(stateAfter(obstacle.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    report(live.getFirst(), "STOPPED");
-    launch("blog", 1);
-    report(live.getLast(), "RUNNING");
-
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.BLOCKED);
-  }
-
-  @Test
-  void anUpdateThatHasFoundRoomForAllTasksIsNotBlockedAfterAStop() {
-    updateBlog();
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.BLOCKED);
-    launch("blog", 9);
-    live.subList(9, 18).forEach(task -> report(task, "RUNNING"));
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
-
-    report(live.getFirst(), "STOPPED");
-
-    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-  }
-
-  @Test
-  void anUpdateThatFitsOnlyOnceIsBlockedWhenTheReplacedTaskHasStopped() {
-    updateBlog();
-    launch("blog", 1);
-    report(live.getLast(), "RUNNING");
-    assertThat(stateAfter(Service.STARTED)).isEqualTo(ServiceViews.State.DEPLOYING);
-    assertThat(stateAfter(ServiceAction.UNPLACED.text())).isEqualTo(ServiceViews.State.DEPLOYING);
-    ecs.call("StopTask", "{'task': '%s'}".formatted(live.getFirst()));
-    assertThat(stateAfter(ServiceAction.TASKS_STOPPED.text()))
-        .isEqualTo(ServiceViews.State.DEPLOYING);
-
-    report(live.getFirst(), "STOPPED");
-
-    assertThat(stateOfBlog()).isEqualTo(ServiceViews.State.BLOCKED);
-  }
-
-  private void updateBlog() {
+  void aBlockedUpdateHasTheSameWordsInItsPageItsEventAndItsDiagnosis() {
     launch("blog", 9);
     live.forEach(task -> report(task, "RUNNING"));
-    ecs.call("UpdateService", "{'service': 'blog', 'forceNewDeployment': true}");
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'big', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 9999}]}");
+    ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'big'}");
+
+    ServiceViews.Detail blocked = blog(reconcileBlog());
+    long then = present().catalog().order();
+
+    assertThat(blocked.service().state()).isEqualTo(ServiceStanding.State.BLOCKED);
+    assertThat(blocked.waiting().getLast()).startsWith("On 2 instances, too little memory is free");
+    assertThat(blocked.events().getFirst().message()).contains(blocked.waiting());
+    assertThat(
+            new Inspector(present().catalog(), new Moment(0)).diagnose(CLUSTER, "blog").sentences())
+        .containsAll(blocked.waiting());
+    assertThat(
+            ecs.call("DescribeServices", "{'services': ['blog']}")
+                .at("/services/0/events/0")
+                .propertyNames())
+        .containsExactly("id", "createdAt", "message");
+    assertThat(reconcileBlog().catalog().order())
+        .as("a second pass writes nothing")
+        .isEqualTo(then);
+
+    ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
+
+    assertThat(blog(reconcileBlog()).waiting()).isEmpty();
+    assertThat(blog(mirror.at(OptionalLong.of(then)))).isEqualTo(blocked);
   }
 
-  /** Adds an event to the service "blog", and returns its state. */
-  private ServiceViews.State stateAfter(String event) {
-    Service blog = present().catalog().service(CLUSTER, "blog").orElseThrow();
-    Moment time = blog.deployments().getFirst().updatedAt();
-    Service told = blog.telling(event, time, "(service blog) " + event);
-    mirror.store().update(draft -> draft.put(CLUSTER, told));
-    return stateOfBlog();
+  private Scene reconcileBlog() {
+    ServiceScheduler.Pace pace = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
+    try (ServiceReconciler services =
+        new ServiceReconciler(new Engine(mirror.store(), manager.realm()), pace)) {
+      var _ =
+          services.reconcile(
+              mirror.store().current(), new Touched.Name(CLUSTER, "blog"), Shares.ALL);
+    }
+    return present();
   }
 
-  private ServiceViews.State stateOfBlog() {
-    return present().services(CLUSTER).getFirst().state();
+  private static ServiceViews.Detail blog(Scene scene) {
+    return ServiceViews.detail(
+        scene.catalog(), CLUSTER, scene.services(CLUSTER).getFirst(), scene.tasks(CLUSTER));
   }
 
   @ParameterizedTest
@@ -278,13 +250,13 @@ class SceneIT {
     var _ = client.commit(Transaction.blind().put(details, failing).build()).orThrow();
 
     assertThat(present().services(CLUSTER).getFirst().state())
-        .isEqualTo(ServiceViews.State.CRASHING);
+        .isEqualTo(ServiceStanding.State.CRASHING);
   }
 
   @Test
-  void aMomentThatWasReadFromTheJournalIsGoneBelowTheFloor() {
+  void aMomentBeforeTheIndexIsGoneBelowTheFloor() {
     OptionalLong early = OptionalLong.of(mirror.history().coverage().oldest() - 2);
-    assertThat(mirror.at(early).catalog()).isNotInstanceOf(RewoundCatalog.class);
+    assertThat(mirror.at(early).catalog().order()).isEqualTo(early.getAsLong());
 
     var _ = client.retention().moveFloor(client.snapshot().order());
     boolean _ = mirror.history().maintain();
@@ -296,7 +268,7 @@ class SceneIT {
   }
 
   @Test
-  void anUnindexedMomentShowsAlthoughItsNearestSceneIsNoLongerRetained() {
+  void anUnindexedMomentShowsAlthoughAnEarlierOneIsNoLongerRetained() {
     mirror.close();
     mirror = new ClusterMirror(client, 0);
     long oldest = present().catalog().order();
@@ -400,7 +372,10 @@ class SceneIT {
         TaskTemplate.of(CLUSTER, web, PlacementRules.of("service:" + service, web), deployment);
     List<String> ids =
         Stream.generate(() -> new UUID(chance.nextLong(), 0).toString()).limit(count).toList();
-    live.addAll(new TaskLauncher(mirror.store(), manager.realm()).start(tasks, ids, true).tasks());
+    live.addAll(
+        new TaskRequests(new Engine(mirror.store(), manager.realm()))
+            .start(tasks, ids, true)
+            .tasks());
   }
 
   private void report(String task, String status) {

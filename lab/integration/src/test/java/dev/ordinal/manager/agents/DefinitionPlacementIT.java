@@ -3,18 +3,29 @@ package dev.ordinal.manager.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.PlacementExplanation;
-import dev.ordinal.manager.launch.TaskLauncher;
+import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
@@ -23,7 +34,10 @@ import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -125,7 +139,7 @@ class DefinitionPlacementIT {
     register("ports", "'networkMode': 'host'", port);
     JsonNode onHost = run("ports", 2);
     assertThat(onHost.path("tasks")).hasSize(1);
-    assertThat(failure(onHost)).isEqualTo("RESOURCE:PORTS: port 80/tcp is in use");
+    assertThat(failure(onHost)).isEqualTo("RESOURCE:PORTS: a host port is in use: 80/tcp");
   }
 
   @Test
@@ -133,7 +147,7 @@ class DefinitionPlacementIT {
     String id = cluster("old", OLD_DOCKER);
     register("old", "'networkMode': 'awsvpc', " + LASTING.formatted("local"), "'memory': 8");
     String missing =
-        "the instance lacks the attributes ecs.capability.ordinal.task-network,"
+        "an attribute is missing: ecs.capability.ordinal.task-network,"
             + " ecs.capability.docker-plugin.local, ecs.capability.efs";
     assertThat(failure(run("old", 1))).isEqualTo("ATTRIBUTE: " + missing);
     assertThat(PlacementExplanation.of(store.current(), "old", "old", List.of()).details())
@@ -241,8 +255,7 @@ class DefinitionPlacementIT {
   void aTaskThatAnOldSchedulerPlacedWithoutItsGpusIsStopped() {
     String id = cluster("blind", List.of());
     register("blind", "'memory': '8'", ONE_GPU);
-    Launch launch =
-        new TaskLauncher(store, manager.realm()).launch(template("blind"), "t", List.of(id));
+    Launch launch = new Engine(store, manager.realm()).launch(template("blind"), "t", List.of(id));
     Launch old = new Launch(launch.places(), new Need(0, 8, List.of(), List.of()), false, false);
     assertThat(store.launch(store.current(), List.of(old), true)).isTrue();
     TaskMessages messages =
@@ -271,14 +284,15 @@ class DefinitionPlacementIT {
                         List.of(),
                         List.of(),
                         new TaskRequest(new ClientToken("t", digest), null, null)));
-    TaskLauncher rival = new TaskLauncher(store, manager.realm());
-    // A launcher reads its clock after it has looked for existing tasks, and before it commits.
+    TaskRequests rival = new TaskRequests(new Engine(store, manager.realm()));
+    // An engine reads its clock after it has looked for existing tasks, and before it commits.
     InstantSource overtaking =
         () -> {
           var _ = rival.start(request.apply("one"), List.of("0"), false);
           return Instant.EPOCH;
         };
-    TaskLauncher slow = new TaskLauncher(store, manager.realm(), overtaking, new Random(1));
+    TaskRequests slow =
+        new TaskRequests(new Engine(store, manager.realm(), overtaking, new Random(1)));
     assertThatThrownBy(() -> slow.start(request.apply("three"), List.of("0", "1", "2"), false))
         .hasMessageContaining("was used by a different request");
     assertThat(store.current().tasksOn("token", id)).hasSize(1);
@@ -288,7 +302,7 @@ class DefinitionPlacementIT {
   void aTaskNeedsItsPlatform() {
     cluster("arm", Capabilities.ofDocker(), Capabilities.architecture("aarch64"));
     register("arm", "'runtimePlatform': {'cpuArchitecture': 'X86_64'}", "'memory': 8");
-    assertThat(failure(run("arm", 1))).endsWith("the attribute ecs.cpu-architecture=x86_64");
+    assertThat(failure(run("arm", 1))).endsWith("is missing: ecs.cpu-architecture=x86_64");
     register("arm", "'runtimePlatform': {'cpuArchitecture': 'ARM64'}", "'memory': 8");
     assertThat(run("arm", 1).path("tasks")).hasSize(1);
   }
@@ -325,15 +339,100 @@ class DefinitionPlacementIT {
     register("race", "'memory': '8'", ONE_GPU);
     Catalog seen = store.current();
     TaskTemplate tasks = template("race");
-    TaskLauncher launcher = new TaskLauncher(store, manager.realm());
+    Engine engine = new Engine(store, manager.realm());
     List<Launch> launches =
         List.of("a", "b", "c", "d").stream()
-            .map(task -> launcher.launch(tasks, task, List.of(id)))
+            .map(task -> engine.launch(tasks, task, List.of(id)))
             .toList();
     assertThat(store.launch(seen, launches, true)).as("four tasks on three GPUs").isFalse();
     assertThat(store.launch(seen, launches.subList(0, 1), true)).isTrue();
     assertThat(store.launch(seen, launches.subList(1, 2), true)).isFalse();
     assertThat(store.launch(store.current(), launches.subList(1, 3), true)).isTrue();
+  }
+
+  private static String gpus(String amount) {
+    return ONE_GPU.replace("'1'", "'" + amount + "'");
+  }
+
+  private static void stopAll(String cluster, JsonNode started) {
+    for (JsonNode task : started.path("tasks")) {
+      ecs.call(
+          "SubmitTaskStateChange",
+          "{'cluster': '%s', 'task': '%s', 'status': 'STOPPED'}"
+              .formatted(cluster, task.path("taskArn").asString()));
+    }
+  }
+
+  @Test
+  void aGpuIsSharedUntilItIsFullAndIsWholeAgainAfterItsLastShare() {
+    String id = cluster("shares", List.of());
+    register("shares", "'memory': '8'", gpus("0.4"));
+    JsonNode shares = run("shares", 7);
+    assertThat(shares.findValues("gpuIds"))
+        .map(ids -> ids.get(0).asString())
+        .containsExactly("a", "a", "b/1", "b/1", "c", "c");
+    assertThat(failure(shares)).startsWith("RESOURCE:GPU");
+    assertThat(store.current().fleet("shares").instance(id).orElseThrow().gpuTasks()).hasSize(6);
+    register("shares", "'memory': '8'", ONE_GPU);
+    assertThat(failure(run("shares", 1))).startsWith("RESOURCE:GPU");
+    stopAll("shares", shares);
+    assertThat(run("shares", 1).findValues("gpuIds")).hasToString("[[\"a\"]]");
+    register("shares", "'memory': '8'", gpus("0.4"));
+    assertThat(run("shares", 1).findValues("gpuIds")).hasToString("[[\"b/1\"]]");
+    int _ = store.forget(new Moment(0));
+    assertThat(
+            client
+                .<List<Content>>transact(view ->
+                    view.scan(KeyRange.prefix("ecs/gpus/shares/")).map(Row::content).toList())
+                .value())
+        .as("the idle counter is gone, so that schedulers of 0.3.0 can take that GPU")
+        .hasSize(2)
+        .contains(new Counter(600, 0, 1_000));
+  }
+
+  @Test
+  void theContainersOfATaskShareOneGpuOfTheirModel() {
+    String id = cluster("models", List.of(), Attribute.of(Gpu.MODEL, "T4"));
+    String two =
+        gpus("0.25")
+            + "}, {'name': 'b', 'image': 'i', 'resourceRequirements':"
+            + " [{'type': 'GPU', 'value': '%s'}, {'type': 'GPU_MODEL', 'value': '%s'}]";
+    assertThatThrownBy(() -> register("models", "'memory': '8'", two.formatted("1", "T4")))
+        .hasMessageContaining("0.25 + 1");
+    register("models", "'memory': '8'", two.formatted("0.5", "A10"));
+    assertThat(failure(run("models", 1))).startsWith("ATTRIBUTE").contains("A10");
+    register("models", "'memory': '8'", two.formatted("0.5", "A10|T4"));
+    JsonNode started =
+        ecs.call(
+            "RunTask",
+            """
+            {'cluster': 'models', 'taskDefinition': 'models',
+             'placementStrategy': [{'type': 'least-fragmented'}]}
+            """);
+    assertThat(started.findValues("gpuIds")).hasToString("[[\"a\"], [\"a\"]]");
+    Catalog now = store.current();
+    assertThat(now.instanceState("models", id).orElseThrow().free().gpuMilli()).isEqualTo(2_250);
+    TaskMessages messages =
+        new TaskMessages(store, now, new SecretReader(client, Optional.empty()));
+    assertThat(
+            Payloads.frame(
+                "", messages.of(now.tasksOn("models", id).getFirst().value()).orElseThrow()))
+        .contains("\"ORDINAL_GPU_SHARE\":\"0.25\"", "\"ORDINAL_GPU_SHARE\":\"0.5\"");
+  }
+
+  @Test
+  void rivalsThatPackDoNotTakeTheSameSpareCpuBesideFreeGpus() {
+    cluster("spare", List.of());
+    register("spare", "'memory': '8'", "'cpu': 100");
+    Where packed = new Where.Chosen(Choice.by(new Strategy.LeastFragmented()));
+    TaskTemplate tasks = template("spare");
+    Round round = new Engine(store, manager.realm()).round("spare");
+    var _ = round.offer(WorkItem.of(new NewTask(tasks, "late", packed)));
+    run("spare", 1);
+    assertThat(round.finish())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            ItemResult.Committed.class, result -> assertThat(result.attempts()).isEqualTo(2));
   }
 
   @Test

@@ -4,13 +4,15 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.console.past.PastCatalog;
 import dev.ordinal.console.view.InstanceIndex;
+import dev.ordinal.console.view.JobLine;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.RewoundCatalog;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,8 @@ public final class Scene {
   private final Map<String, List<ServiceViews.Line>> services = new ConcurrentHashMap<>();
   private final Map<String, TaskIndex> tasks = new ConcurrentHashMap<>();
 
+  private final Map<String, List<JobState>> jobs = new ConcurrentHashMap<>();
+
   /** Makes the task index of a cluster that has inherited none. */
   private final Function<String, TaskIndex> taskReader;
 
@@ -48,7 +52,7 @@ public final class Scene {
   }
 
   /** The scene of a state that was rewound from this one. No other is derived from it in turn. */
-  Scene rewoundTo(RewoundCatalog<TaskEntry> past) {
+  Scene rewoundTo(PastCatalog<TaskEntry> past) {
     Scene rewound = new Scene(past, cluster -> tasks(cluster).rewound(past));
     rewound.inheritInstances(this);
     return rewound;
@@ -59,7 +63,7 @@ public final class Scene {
     inheritedInstances.putAll(other.instances);
   }
 
-  /** The scene of an earlier or later state, in which no other tasks differ than these. */
+  /** The scene of a later state, in which no other tasks differ than these. */
   Scene movedTo(Catalog other, Set<Name> changedTasks) {
     Scene moved = new Scene(other);
     moved.inheritInstances(this);
@@ -98,6 +102,12 @@ public final class Scene {
     return exists(cluster)
         ? services.computeIfAbsent(
             cluster, _ -> ServiceViews.lines(catalog, cluster, tasks(cluster)))
+        : List.of();
+  }
+
+  public List<JobState> jobs(String cluster) {
+    return exists(cluster)
+        ? jobs.computeIfAbsent(cluster, _ -> JobLine.all(catalog, cluster))
         : List.of();
   }
 

@@ -1,0 +1,64 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.diagnosis.ClusterEvidence;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.ServiceDiagnosis;
+import dev.ordinal.manager.diagnosis.TaskDiagnosis;
+import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the evidence for diagnoses from one state of the store. */
+public record Inspector(Catalog catalog, Moment now) {
+  /**
+   * Diagnoses a service, a task, something that waits, or the most telling task of a job.
+   *
+   * @param name as in {@link TaskSelection#of}, or {@code daemon:NAME} or {@code scheduler:NAME}
+   */
+  public Diagnosis diagnose(@Nullable String cluster, String name) {
+    return catalog
+        .cluster(Cluster.nameIn(cluster))
+        .filter(Cluster::isActive)
+        .flatMap(active -> new WaitingItems(catalog, active.clusterName(), now).diagnose(name))
+        .orElseGet(() -> diagnose(TaskSelection.of(catalog, cluster, name)));
+  }
+
+  private Diagnosis diagnose(TaskSelection found) {
+    ClusterEvidence evidence = evidence(found.cluster());
+    return switch (found.kind()) {
+      case TASK -> TaskDiagnosis.of(found.tasks().getFirst(), evidence);
+      case JOB ->
+          found.tasks().stream()
+              .map(task -> TaskDiagnosis.of(task, evidence))
+              .filter(each -> each.cause().isProblem())
+              .findFirst()
+              .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
+      case SERVICE ->
+          examine(
+                  catalog.service(found.cluster(), found.name()).orElseThrow(),
+                  found.tasks(),
+                  evidence)
+              .diagnose();
+    };
+  }
+
+  ServiceDiagnosis examine(Service service, List<Task> tasks, ClusterEvidence evidence) {
+    List<Task> live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
+    int running = Math.toIntExact(live.stream().filter(Task::isRunning).count());
+    return new ServiceDiagnosis(
+        ServiceRecords.standing(catalog, service, running, live.size() - running), tasks, evidence);
+  }
+
+  public ClusterEvidence evidence(String cluster) {
+    return new ClusterEvidence(
+        now,
+        instance -> catalog.isConnected(cluster, instance),
+        catalog::definition,
+        catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Service.SCHEDULER)));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.ordinal.kit;
+
+import com.google.common.collect.Maps;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.manager.waiting.Waiting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the wishes of a {@link Policy}. Wishes whose tasks exist are not planned again. */
+final class PolicyReconciler implements Reconciler {
+  private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+  private final ClusterStore store;
+  private final Scheduler.Identity self;
+  private final Policy policy;
+  private final Engine engine;
+  private final Name group;
+  private volatile SortedMap<String, WaitReason> waiting = Collections.emptySortedMap();
+
+  /** The wishes of the last pass whose tasks all exist. */
+  private Set<Tasks> fulfilled = Set.of();
+
+  /** The tasks that a wish asks for. */
+  private record Tasks(String wish, int count) {}
+
+  PolicyReconciler(ClusterStore store, Scheduler.Identity self, Policy policy) {
+    this.store = store;
+    this.self = self;
+    this.policy = policy;
+    this.engine = new Engine(store, self.realm());
+    this.group = new Name(self.cluster(), self.group());
+  }
+
+  /** Why wishes had to wait in the last pass, by name. */
+  SortedMap<String, String> waiting() {
+    return Maps.transformValues(waiting, WaitWords::line);
+  }
+
+  @Override
+  public List<Name> all(Catalog seen) {
+    fulfilled = Set.of();
+    return List.of(group);
+  }
+
+  @Override
+  public List<Name> affected(Catalog seen, Touched change) {
+    if (change.groups().contains(group)
+        && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
+      return all(seen);
+    }
+    return policy.isAffectedBy(change) ? List.of(group) : List.of();
+  }
+
+  /** A policy may wait for a time, so it is asked once a second. */
+  @Override
+  public Duration pauseMax() {
+    return Duration.ofSeconds(1);
+  }
+
+  @Override
+  public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+    List<Task> unwanted = new ArrayList<>();
+    List<Wish.Run> open = new ArrayList<>();
+    Set<Tasks> done = new HashSet<>();
+
+    for (Wish wish : policy.wishes(seen)) {
+      switch (wish) {
+        case Wish.Stop(Task task) -> unwanted.add(task);
+        case Wish.Run run when isFulfilled(seen, run) ->
+            done.add(new Tasks(run.name(), run.count()));
+        case Wish.Run run -> open.add(run);
+      }
+    }
+    fulfilled = done;
+    WishRound round = new WishRound(engine, seen, self, shares);
+    boolean hasActed = round.start(open);
+    hasActed |= stop(unwanted);
+    tell(round.waiting());
+    return hasActed ? Revisit.NEXT : Revisit.SOON;
+  }
+
+  private boolean isFulfilled(Catalog seen, Wish.Run wish) {
+    return fulfilled.contains(new Tasks(wish.name(), wish.count()))
+        || IntStream.range(0, wish.count())
+            .allMatch(index -> seen.hasTask(self.cluster(), self.taskId(wish.name(), index)));
+  }
+
+  /** Returns whether there was anything to stop. */
+  private boolean stop(List<Task> unwanted) {
+    List<Task> running =
+        unwanted.stream()
+            .filter(task -> !task.progress().isToStop())
+            .limit(Wish.Run.COUNT_MAX)
+            .toList();
+    if (!running.isEmpty()) {
+      store.update(draft -> running.forEach(draft::stop));
+    }
+    return !running.isEmpty();
+  }
+
+  private void tell(SortedMap<String, WaitReason> reasons) {
+    reasons.forEach((wish, reason) -> {
+      WaitReason before = waiting.get(wish);
+      if (before == null || !reason.isLike(before)) {
+        LOG.atInfo()
+            .addKeyValue("wish", wish)
+            .addKeyValue("reason", WaitWords.line(reason))
+            .log("no place");
+      }
+    });
+    waiting = Collections.unmodifiableSortedMap(reasons);
+    WaitRecords.recorder(store, self.cluster(), Waiting.Kind.WISH)
+        .recordAll(self.name(), reasons, new Moment(engine.clock().millis()));
+  }
+}

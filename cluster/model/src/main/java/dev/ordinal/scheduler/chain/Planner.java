@@ -1,0 +1,329 @@
+package dev.ordinal.scheduler.chain;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.scheduler.query.InstanceQuery;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places one task after the other, each seeing those before it. The order is that of the ECS
+ * developer guide, "Amazon ECS task placement": what the task needs, constraints, strategies,
+ * choice.
+ *
+ * <p>The strategies of ECS are exact, and use a {@link Ranking}. Without a strategy, the planner
+ * draws instances until one fits, and ranks them only if few do.
+ */
+public final class Planner {
+  /**
+   * Schedulers that want the same instance at the same time seldom want the same three. More would
+   * only make transactions larger.
+   */
+  private static final int OTHERS_MAX = 2;
+
+  /** The sample from which an alternative to the best fit is chosen. */
+  private static final int ALTERNATIVE_SAMPLES = 8;
+
+  private static final Need NOTHING = new Need(0, 0, List.of(), List.of());
+
+  private final RandomGenerator chance;
+  private Fleet fleet;
+
+  /** For what was placed last: most often the next task is of the same kind. */
+  private @Nullable Ranking ranking;
+
+  /** Likewise for the last task that found no place. Any change of the fleet discards it. */
+  private @Nullable Failure failure;
+
+  /** Only if the fleet's cache lends none. */
+  private @Nullable Packer packer;
+
+  private record Failure(Ranking.Criteria criteria, Decision.Nowhere decision) {}
+
+  public Planner(Collection<Instance> instances, RandomGenerator chance) {
+    this(Fleet.of(instances), chance);
+  }
+
+  /** Takes constant time. */
+  public Planner(Fleet fleet, RandomGenerator chance) {
+    this.fleet = fleet;
+    this.chance = chance;
+  }
+
+  /** A copy. Neither sees what the other places from now on. */
+  public Planner copy() {
+    Planner copy = new Planner(fleet, chance);
+    copy.ranking = ranking;
+    copy.packer = packer;
+    return copy;
+  }
+
+  /** The instances with everything that was placed so far. */
+  public Fleet fleet() {
+    return fleet;
+  }
+
+  /**
+   * Frees room on an instance. Does nothing if the planner does not know the instance.
+   *
+   * @param cpu units, 1,024 a core
+   * @param memory MiB
+   */
+  public void giveBack(String id, long cpu, long memory) {
+    fleet.instance(id).ifPresent(instance -> know(instance.withRoom(cpu, memory)));
+  }
+
+  private void know(Instance instance) {
+    fleet = fleet.with(instance);
+    failure = null;
+  }
+
+  /** Finds the best instance for a task and reserves its place there. */
+  public Decision place(Need need, Rules rules) {
+    return place(need, rules, choice(rules));
+  }
+
+  /** The choice that the strategies of {@code rules} make. */
+  public Choice choice(Rules rules) {
+    return new ByStrategies(this, rules);
+  }
+
+  /** The planner recognises this choice, and then uses its ranking instead of a list. */
+  private record ByStrategies(Planner planner, Rules rules) implements Choice {
+    @Override
+    public Optional<Instance> among(List<Instance> fitting) {
+      List<Instance> best =
+          Scoring.deciding(rules).isEmpty()
+              ? fitting
+              : Scoring.lowest(fitting, Scoring.of(planner.fleet, rules)::score);
+      if (Scoring.last(rules) instanceof Strategy.Packing packing) {
+        Fleet tied = Fleet.of(best);
+        return new Planner(tied, planner.chance)
+            .pack(packing, new Candidates(tied, NOTHING, _ -> true, planner.chance), 0);
+      }
+      return Optional.of(best.get(planner.chance.nextInt(best.size())));
+    }
+  }
+
+  /** The same, but {@code choice} chooses, not the strategies of {@code rules}. */
+  public Decision place(Need need, Rules rules, Choice choice) {
+    return tryPlace(need, rules, choice)
+        .<Decision>map(Decision.Placed::new)
+        .orElseGet(() -> nowhere(need, rules));
+  }
+
+  /**
+   * The same, but faster if there is no place, because it does not find out why.
+   *
+   * @return the instance as it was before
+   */
+  public Optional<Instance> tryPlace(Need need, Rules rules, Choice choice) {
+    Optional<Instance> chosen = choose(need, rules, choice, List.of());
+    if (chosen.isPresent() && !isCandidate(chosen.get(), need, rules)) {
+      throw new IllegalArgumentException("the task does not fit on " + chosen.get().id());
+    }
+    chosen.ifPresent(instance -> know(instance.with(need, rules.group())));
+    return chosen;
+  }
+
+  /**
+   * Like {@link #place(Need, Rules)}, but chooses among the {@code preferred} instances if the task
+   * fits on one. It examines all instances only if few are preferred.
+   */
+  public Decision placePreferring(Need need, Rules rules, Predicate<Instance> preferred) {
+    return best(need, rules, preferred, 0)
+        .or(() -> best(need, rules, _ -> true, 0))
+        .map(chosen -> placed(chosen, need, rules))
+        .orElseGet(() -> nowhere(need, rules));
+  }
+
+  private boolean isCandidate(Instance instance, Need need, Rules rules) {
+    return fleet.instance(instance.id()).filter(instance::equals).isPresent()
+        && obstacle(instance, need, rules) == null;
+  }
+
+  /**
+   * Two instances that a task could have instead of the one just {@code chosen}, or fewer, the best
+   * first. Reserves no place.
+   */
+  public List<Instance> others(Need need, Rules rules, Choice choice, Instance chosen) {
+    List<Instance> taken = new ArrayList<>(fleet.instance(chosen.id()).stream().toList());
+    List<Instance> others = new ArrayList<>();
+    while (others.size() < OTHERS_MAX) {
+      Optional<Instance> next = choose(need, rules, choice, taken);
+      if (next.isEmpty() || taken.contains(next.get()) || !isCandidate(next.get(), need, rules)) {
+        break;
+      }
+      others.add(next.get());
+      taken.add(next.get());
+    }
+    return others;
+  }
+
+  /**
+   * Chooses an instance and reserves nothing.
+   *
+   * @param taken the instances that the task has already, if this is to be an alternative
+   */
+  @Internal
+  public Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
+    if (choice instanceof StrategyChoice(List<Strategy> strategies)) {
+      return best(need, rules.with(strategies), noneOf(taken), taken.size());
+    } else if (choice.equals(choice(rules))) {
+      return best(need, rules, noneOf(taken), taken.size());
+    }
+    Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
+    List<Instance> fitting = ranking(criteria).without(taken).fitting();
+    return fitting.isEmpty()
+        ? Optional.empty()
+        : choice.among(Collections.unmodifiableList(fitting));
+  }
+
+  private static Predicate<Instance> noneOf(List<Instance> taken) {
+    if (taken.isEmpty()) {
+      return _ -> true;
+    }
+    List<String> ids = taken.stream().map(Instance::id).toList();
+    return instance -> !ids.contains(instance.id());
+  }
+
+  /**
+   * Applies the strategies to the {@code wanted} instances.
+   *
+   * @param rank 0 for a task's first choice, then 1 and so on for its alternatives
+   */
+  private Optional<Instance> best(Need need, Rules rules, Predicate<Instance> wanted, int rank) {
+    Predicate<Instance> allowed = each -> obstacle(each, need, rules) == null && wanted.test(each);
+    Strategy last = Scoring.last(rules);
+    if (Scoring.deciding(rules).isEmpty()) {
+      Candidates all = new Candidates(fleet, need, allowed, chance);
+      if (last instanceof Strategy.Packing packing) {
+        return pack(packing, all, rank);
+      }
+      Optional<Instance> drawn = all.draw();
+      if (drawn.isPresent()) {
+        return drawn;
+      }
+    }
+    Ranking ranked = ranking(Ranking.Criteria.of(need.withoutAmounts(), rules));
+    Optional<Instance> best = ranked.best(Dimensions.of(need), wanted, chance);
+    if (best.isPresent() && last instanceof Strategy.Packing packing) {
+      Predicate<Instance> tied = allowed.and(ranked.tiedWith(best.get()));
+      return pack(packing, new Candidates(fleet, need, tied, chance), rank);
+    }
+    return best;
+  }
+
+  /**
+   * Rivals that agree on the first or best fit would agree on the next ones too. So an alternative
+   * is a full instance of a sample, and then any instance.
+   */
+  private Optional<Instance> pack(Strategy.Packing strategy, Candidates among, int rank) {
+    return switch (strategy) {
+      case Strategy.LeastFragmented() -> leastFragmented(among);
+      case Strategy.FirstFit() when rank == 0 -> among.first();
+      case Strategy.BestFit(Strategy.Scale scale) when rank == 0 -> among.fullest(scale);
+      case Strategy.BestFit(Strategy.Scale scale) when rank == 1 ->
+          among.fullestOf(ALTERNATIVE_SAMPLES, scale);
+      case Strategy.FullestOf(int samples, Strategy.Scale scale) when rank <= 1 ->
+          among.fullestOf(samples, scale);
+      case Strategy.FirstFit _, Strategy.BestFit _, Strategy.FullestOf _ -> among.any();
+    };
+  }
+
+  /** A packer that fails is not returned, because it may be inconsistent. */
+  private Optional<Instance> leastFragmented(Candidates among) {
+    Packer borrowed = fleet.cache().borrowPacker();
+    if (borrowed == null) {
+      packer = Objects.requireNonNullElseGet(packer, Packer::new);
+      return packer.choose(among);
+    }
+    Optional<Instance> chosen = borrowed.choose(among);
+    fleet.cache().returnPacker(borrowed);
+    return chosen;
+  }
+
+  private Ranking ranking(Ranking.Criteria criteria) {
+    Ranking last = ranking;
+    Ranking now =
+        last != null && last.criteria().equals(criteria) ? last.on(fleet) : fleet.ranking(criteria);
+    ranking = now;
+    return now;
+  }
+
+  /** The answer has an entry for every instance, so it is kept for the next task. */
+  private Decision nowhere(Need need, Rules rules) {
+    Ranking.Criteria criteria = Ranking.Criteria.of(need, rules);
+    Failure last = failure;
+    if (last != null && last.criteria().equals(criteria)) {
+      return last.decision();
+    }
+    Decision.Nowhere decision = nowhere(fleet.instances(), need, rules);
+    failure = new Failure(criteria, decision);
+    return decision;
+  }
+
+  private static Decision.Nowhere nowhere(List<Instance> instances, Need need, Rules rules) {
+    SortedMap<String, Obstacle> obstacles = new TreeMap<>();
+    for (Instance instance : instances) {
+      Obstacle obstacle = obstacle(instance, need, rules);
+      if (obstacle != null) {
+        obstacles.put(instance.id(), obstacle);
+      }
+    }
+    return new Decision.Nowhere(obstacles);
+  }
+
+  /** The same on one chosen instance, which the planner must know. */
+  public Decision placeOn(String id, Need need, Rules rules) {
+    Instance instance =
+        fleet
+            .instance(id)
+            .orElseThrow(() -> new IllegalArgumentException("there is no instance " + id));
+    return obstacle(instance, need, rules) == null
+        ? placed(instance, need, rules)
+        : nowhere(List.of(instance), need, rules);
+  }
+
+  private Decision placed(Instance instance, Need need, Rules rules) {
+    know(instance.with(need, rules.group()));
+    return new Decision.Placed(instance);
+  }
+
+  /** Why a task cannot go to {@code instance}; null if it can. */
+  public static @Nullable Obstacle obstacle(Instance instance, Need need, Rules rules) {
+    Free free = instance.free();
+    if (!instance.takesTasks()) {
+      return Obstacle.INACTIVE;
+    } else if (!instance.isAgentConnected()) {
+      return Obstacle.AGENT;
+    } else if (!instance.hasAttributesFor(need)) {
+      return Obstacle.ATTRIBUTE;
+    } else if (free.cpu() < need.cpu()) {
+      return Obstacle.CPU;
+    } else if (free.memory() < need.memory()) {
+      return Obstacle.MEMORY;
+    } else if (!Collections.disjoint(free.takenPorts(), need.ports())) {
+      return Obstacle.PORTS;
+    } else if (!matchesAll(instance, rules.queries())) {
+      return Obstacle.MEMBER_OF;
+    } else if (rules.distinctInstance() && instance.tasksOf(rules.group()) > 0) {
+      return Obstacle.DISTINCT_INSTANCE;
+    } else if (need.gpus() > 0 && free.largestGpuMilli() < need.gpu().totalMilli()) {
+      return Obstacle.GPU;
+    }
+    return null;
+  }
+
+  private static boolean matchesAll(Instance instance, List<InstanceQuery> queries) {
+    return queries.isEmpty() || queries.stream().allMatch(query -> query.matches(instance));
+  }
+}
