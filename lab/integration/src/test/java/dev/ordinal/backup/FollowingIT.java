@@ -10,11 +10,16 @@ import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.format.Facts;
 import dev.ordinal.backup.save.FollowPolicy;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Lease;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.local.Ports;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
@@ -27,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +135,38 @@ class FollowingIT {
       await().until(() -> backup("list", saved()).out().contains("restores order ID " + order));
       await().until(() -> Files.exists(saved().resolve(Archive.IDENTITY)));
     }
+  }
+
+  @Test
+  @Tag("long")
+  void itCarriesTheLargestLeaseAndTheLargestDeletion() {
+    Random random = new Random(1);
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+      await()
+          .until(() ->
+              store.server(1).replica().journal().head().settings().level() == FeatureLevel.NEWEST);
+      Lease lease = client.lease(Duration.ofHours(1));
+      for (int keys = 0; keys < Limits.BULK_KEYS_MAX; keys += 1_024) {
+        Transaction.Builder puts = Transaction.blind();
+        for (int i = 0; i < 1_024; i++) {
+          byte[] key = new byte[Math.toIntExact(Limits.BULK_KEY_BYTES_MAX / Limits.BULK_KEYS_MAX)];
+          random.nextBytes(key);
+          key[0] = 'k';
+          puts.put(Key.of(key), Value.of("v"), Tenure.leased(lease));
+        }
+        assertThat(client.commit(puts.build())).isInstanceOf(Outcome.Committed.class);
+      }
+      try (Following following = follow(store, Following.USUAL)) {
+        Transaction all = Transaction.blind().deleteRange(KeyRange.prefix(Key.of("k"))).build();
+        assertThat(client.commit(all)).isInstanceOf(Outcome.Committed.class);
+        following.awaitOrder(client.snapshot().order().value());
+      }
+      backup("save", saved(), "--addresses", store.addresses().getFirst()).endedWith(0);
+    }
+    assertThat(backup("verify", saved()).endedWith(0))
+        .contains("%,d rows".formatted(Limits.BULK_KEYS_MAX))
+        .containsPattern("and journal .*: 0 rows, .* as in the store");
   }
 
   @Test
