@@ -18,9 +18,13 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.journal.retention.Retention;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.local.Ports;
+import dev.ordinal.proto.backup.v1.BackupGrpc;
+import dev.ordinal.proto.backup.v1.BackupHold;
+import dev.ordinal.proto.backup.v1.TrackRequest;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -167,6 +171,25 @@ class FollowingIT {
     assertThat(backup("verify", saved()).endedWith(0))
         .contains("%,d rows".formatted(Limits.BULK_KEYS_MAX))
         .containsPattern("and journal .*: 0 rows, .* as in the store");
+  }
+
+  @Test
+  void aRefusedBaseDoesNotEndIt() {
+    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        Following following = follow(store, Following.brisk(Duration.ZERO, Optional.empty()))) {
+      for (int i = 1; i < Retention.HOLDS_MAX; i++) {
+        TrackRequest hold =
+            TrackRequest.newBuilder()
+                .setName("other-" + i)
+                .setHold(BackupHold.getDefaultInstance())
+                .build();
+        var _ = BackupGrpc.newBlockingStub(store.channel(1)).track(hold);
+      }
+      put(client);
+      following.awaitSaid("holds already");
+      following.awaitOrder(put(client));
+    }
   }
 
   @Test

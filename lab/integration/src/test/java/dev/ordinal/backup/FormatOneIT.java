@@ -63,7 +63,7 @@ class FormatOneIT {
   private void read() throws InterruptedException {
     try (Archive archive = Archive.open(new FolderDestination(copy("")), key)) {
       RestorePoint point =
-          new MomentFinder(archive, new Inspector(archive).catalog())
+          new MomentFinder(archive, new Inspector(archive).inspect())
               .find(new MomentArgument.Latest(), Long.MAX_VALUE);
       ChainReader reader = new ChainReader(archive, _ -> {});
       reader.readBase(point.chain().base(), _ -> {});

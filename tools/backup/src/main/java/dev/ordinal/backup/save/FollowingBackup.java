@@ -79,7 +79,7 @@ public final class FollowingBackup {
   public long run() throws InterruptedException {
     takeOver();
     FollowPace pace = policy.pace();
-    try (FollowChores chores = new FollowChores(pace.retry(), this::failed)) {
+    try (FollowChores chores = new FollowChores(pace.retry(), this::choreFailed)) {
       chores.every(pace::report, "track", this::track);
       chores.every(upkeep::inspectionInterval, "inspect", this::inspect);
       chores.every(pace::segment, "base", this::renewBase);
@@ -300,14 +300,29 @@ public final class FollowingBackup {
     }
   }
 
+  /** The store may refuse a base, for example for too many holds, and still send its changes. */
+  private void choreFailed(RuntimeException failure) {
+    if (failure instanceof OrdinalException) {
+      willRetry(failure);
+    } else {
+      failed(failure);
+    }
+  }
+
   private void failed(RuntimeException failure) {
     if (isStopped) {
       return;
     }
-    if (!Retries.mayPass(failure)) {
+    if (Retries.mayPass(failure)) {
+      willRetry(failure);
+    } else {
       fatal = failure;
       stop();
-    } else if (failure instanceof OrdinalException) {
+    }
+  }
+
+  private void willRetry(RuntimeException failure) {
+    if (failure instanceof OrdinalException) {
       report.retrying("a call to the store failed: " + failure.getMessage());
     } else {
       upkeep.requestPruning();
