@@ -65,14 +65,14 @@ class Processes:
                 raise ChildProcessError(f"{name} has ended with code {process.returncode}")
 
     def until(self, ask: Callable[[], T]) -> T:
-        """Repeats a question for two minutes, until it has an answer."""
-        for _ in range(600):
+        """Repeats a question for five minutes, until it has an answer."""
+        for _ in range(1500):
             self.require_running()
             with suppress(OSError):
                 if answer := ask():
                     return answer
             time.sleep(0.2)
-        raise TimeoutError("a server did not answer within two minutes")
+        raise TimeoutError("a server did not answer within five minutes")
 
     def usage(self) -> Usage:
         seconds = dict.fromkeys(self._started, 0.0)
