@@ -266,9 +266,9 @@ public final class Journal implements AutoCloseable {
     return store.lease(lease);
   }
 
-  /** The keys and claimed counters of {@code lease} in {@code range}. It reads no others. */
-  public List<Key> leasedKeys(long lease, KeyRange range) {
-    LeaseImage part = store.lease(lease, range);
+  /** The keys and claimed counters of {@code lease} in ascending, disjoint {@code ranges}. */
+  public List<Key> leasedKeys(long lease, List<KeyRange> ranges) {
+    LeaseImage part = store.lease(lease, ranges);
     return part == null
         ? List.of()
         : Stream.concat(part.keys().stream(), part.claims().keySet().stream()).toList();

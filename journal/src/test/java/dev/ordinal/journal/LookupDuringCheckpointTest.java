@@ -20,8 +20,10 @@ import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.Horizon;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +71,23 @@ class LookupDuringCheckpointTest {
     assertThat(journal.lease(3)).isNull();
   }
 
+  /** A busy store saves during every read of a large lease. */
+  @Test
+  void aSaveDoesNotRestartTheReadOfALease() {
+    AtomicInteger reads = new AtomicInteger();
+    disk.onLeaseSeek =
+        () -> {
+          assertThat(reads.incrementAndGet()).isOne();
+          apply(put("other", "", Tenure.FOREVER));
+          long _ = journal.flush();
+        };
+
+    assertThat(journal.lease(1))
+        .extracting(LeaseImage::keys)
+        .isEqualTo(List.of(Key.of("detached"), Key.of("saved")));
+    assertThat(reads).hasValue(1);
+  }
+
   @Test
   void aSessionIsFoundWhileASlotWaitsForTheDisk() {
     apply(new Command.OpenSession(TTL, "unsaved", 2));
@@ -111,10 +130,11 @@ class LookupDuringCheckpointTest {
   }
 
   private static final class StalledDisk implements StateDatabase {
-    private final StateDatabase rows = new MemoryDatabase();
+    private final MemoryDatabase rows = new MemoryDatabase();
     private final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
     private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     private volatile boolean stalls;
+    private Runnable onLeaseSeek = () -> {};
 
     /** Set before the writer starts. */
     private int writesBeforeStall;
@@ -135,7 +155,17 @@ class LookupDuringCheckpointTest {
 
     @Override
     public Cursor cursor(StateFamily family, byte @Nullable [] end) {
-      return rows.cursor(family, end);
+      Cursor snapshot = rows.copy().cursor(family, end);
+      return (Cursor)
+          Proxy.newProxyInstance(
+              Cursor.class.getClassLoader(),
+              new Class<?>[] {Cursor.class},
+              (_, method, arguments) -> {
+                if (family == StateFamily.LEASE && method.getName().equals("seek")) {
+                  onLeaseSeek.run();
+                }
+                return method.invoke(snapshot, arguments);
+              });
     }
 
     @Override

@@ -51,20 +51,6 @@ public record Selection(List<KeyRange> ranges) {
   }
 
   public boolean admits(Key key) {
-    int low = 0;
-    int high = ranges.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      KeyRange range = ranges.get(middle);
-      if (range.contains(key)) {
-        return true;
-      }
-      if (key.compareTo(range.start()) < 0) {
-        high = middle - 1;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return false;
+    return KeyRange.anyContains(ranges, key);
   }
 }

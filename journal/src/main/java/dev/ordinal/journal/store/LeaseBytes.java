@@ -35,26 +35,38 @@ final class LeaseBytes {
     return rows.images();
   }
 
-  /** One lease with its keys and claims in {@code keys}; null if it has no header. */
-  static @Nullable LeaseImage image(StateDatabase database, long lease, KeyRange keys) {
-    byte[] header = database.get(StateFamily.LEASE, headerRow(lease));
-    if (header == null) {
-      return null;
+  /** One lease with its keys and claims in {@code ranges}. {@code rows} only moves forward. */
+  static LeaseImage image(
+      long lease, byte[] header, List<KeyRange> ranges, StateDatabase.Cursor rows) {
+    Reader reader = new Reader();
+    byte[] row = headerRow(lease);
+    boolean _ = reader.add(row, header);
+    for (KeyRange range : ranges) {
+      // The row of the empty key would be the header.
+      byte[] start =
+          keyRow(lease, range.start().length() == 0 ? Key.EMPTY.successor() : range.start());
+      if (row != null && Arrays.compareUnsigned(row, start) < 0) {
+        row = rows.seek(start) ? rows.row() : null;
+      }
+      while (row != null && range.contains(keyOf(row))) {
+        boolean _ = reader.add(row, rows.value());
+        row = rows.next() ? rows.row() : null;
+      }
     }
-    Reader rows = new Reader();
-    boolean _ = rows.add(headerRow(lease), header);
-    // The row of the empty key would be the header.
-    Key start = keys.start().length() == 0 ? Key.EMPTY.successor() : keys.start();
-    if (keys.contains(start)) {
-      byte[] nextLease = lease == -1 ? null : headerRow(lease + 1);
-      Key end = keys.end();
-      database.scan(
-          StateFamily.LEASE,
-          keyRow(lease, start),
-          end == null ? nextLease : keyRow(lease, end),
-          rows::add);
+    return reader.images().getFirst();
+  }
+
+  /** Where the cursor for {@link #image} must end; null: with the last row. */
+  static byte @Nullable [] endRow(long lease, List<KeyRange> ranges) {
+    Key end = ranges.isEmpty() ? Key.EMPTY : ranges.getLast().end();
+    if (end != null) {
+      return keyRow(lease, end);
     }
-    return rows.images().getFirst();
+    return lease == -1 ? null : headerRow(lease + 1);
+  }
+
+  private static Key keyOf(byte[] row) {
+    return Key.wrap(Arrays.copyOfRange(row, Long.BYTES, row.length));
   }
 
   static byte[] headerRow(long lease) {
@@ -86,7 +98,7 @@ final class LeaseBytes {
     /** Always returns true, so that the scan continues. */
     boolean add(byte[] row, byte[] value) {
       if (row.length > Long.BYTES) {
-        attach(Key.wrap(Arrays.copyOfRange(row, Long.BYTES, row.length)), value);
+        attach(keyOf(row), value);
       } else if (value.length != 2 * Long.BYTES && value.length != 3 * Long.BYTES) {
         throw StorageFailure.unreadable("a lease's header", value.length + " bytes long");
       } else {

@@ -259,18 +259,22 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   @Override
   public @Nullable LeaseHeader leaseHeader(long lease) {
-    LeaseImage image = lease(lease, new KeyRange(Key.EMPTY, Key.EMPTY));
+    LeaseImage image = lease(lease, List.of());
     return image == null ? null : image.header();
   }
 
   @Override
-  public @Nullable LeaseImage lease(long lease, KeyRange keys) {
+  public @Nullable LeaseImage lease(long lease, List<KeyRange> ranges) {
     while (true) {
       WriteBuffer unsaved = writer.unsaved();
-      LeaseImage saved = LeaseBytes.image(database, lease, keys);
-      // If another save began meanwhile, the database may be ahead of these changes.
-      if (writer.unsaved().equals(unsaved)) {
-        return unsaved.lease(lease, keys, saved);
+      byte[] header = database.get(StateFamily.LEASE, LeaseBytes.headerRow(lease));
+      try (var rows = database.cursor(StateFamily.LEASE, LeaseBytes.endRow(lease, ranges))) {
+        // If another save began meanwhile, the database may be ahead of these changes. Later saves
+        // do not reach the cursor, and a long read would never fit between two of them.
+        if (writer.unsaved().equals(unsaved)) {
+          LeaseImage saved = header == null ? null : LeaseBytes.image(lease, header, ranges, rows);
+          return unsaved.lease(lease, ranges, saved);
+        }
       }
     }
   }

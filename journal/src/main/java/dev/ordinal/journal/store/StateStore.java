@@ -79,11 +79,14 @@ public interface StateStore extends StateView, AutoCloseable {
 
   /** The lease of this number with its keys; null if it is not alive. Never waits for a write. */
   default @Nullable LeaseImage lease(long lease) {
-    return lease(lease, KeyRange.EVERYTHING);
+    return lease(lease, List.of(KeyRange.EVERYTHING));
   }
 
-  /** The same with only the keys and claims in {@code keys}. It does not read the others. */
-  @Nullable LeaseImage lease(long lease, KeyRange keys);
+  /**
+   * The same with only the keys and claims in {@code ranges}, which are ascending and disjoint.
+   * Each call passes all unsaved changes of the lease, so ask for many ranges at once.
+   */
+  @Nullable LeaseImage lease(long lease, List<KeyRange> ranges);
 
   /** The header of {@link #lease}. Prefer it: it does not read the saved keys. */
   default @Nullable LeaseHeader leaseHeader(long lease) {

@@ -68,11 +68,11 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
   }
 
   /**
-   * The lease {@code id} with its unsaved changes in {@code range}; null: it has ended. The result
+   * The lease {@code id} with its unsaved changes in {@code ranges}; null: it has ended. The result
    * is the same whether {@code saved} was read before or after the sealed delta reached the
    * database.
    */
-  @Nullable LeaseImage lease(long id, KeyRange range, @Nullable LeaseImage saved) {
+  @Nullable LeaseImage lease(long id, List<KeyRange> ranges, @Nullable LeaseImage saved) {
     LeaseHeader header = saved == null ? null : saved.header();
     NavigableSet<Key> keys = new TreeSet<>(saved == null ? List.of() : saved.keys());
     NavigableMap<Key, Long> claims = new TreeMap<>(saved == null ? Map.of() : saved.claims());
@@ -82,8 +82,9 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
       switch (change) {
         case LeaseChange.Saved(LeaseHeader next) -> header = next;
         case LeaseChange.Removed _ -> header = null;
-        case LeaseChange.Attached(_, Key key) when !range.contains(key) -> {}
-        case LeaseChange.Claimed(_, Key counter, _) when !range.contains(counter) -> {}
+        case LeaseChange.Attached(_, Key key) when !KeyRange.anyContains(ranges, key) -> {}
+        case LeaseChange.Claimed(_, Key counter, _)
+            when !KeyRange.anyContains(ranges, counter) -> {}
         case LeaseChange.Attached(_, Key key) -> {
           claims.remove(key);
           keys.add(key);

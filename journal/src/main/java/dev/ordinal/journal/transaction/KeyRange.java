@@ -1,6 +1,7 @@
 package dev.ordinal.journal.transaction;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The keys from {@code start} up to but not including {@code end}; without end, all from start. */
@@ -36,6 +37,25 @@ public record KeyRange(Key start, @Nullable Key end) {
 
   public boolean contains(Key key) {
     return key.compareTo(start) >= 0 && (end == null || key.compareTo(end) < 0);
+  }
+
+  /** Whether one of {@code ranges}, which are ascending and disjoint, contains {@code key}. */
+  public static boolean anyContains(List<KeyRange> ranges, Key key) {
+    int low = 0;
+    int high = ranges.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      KeyRange range = ranges.get(middle);
+      if (range.contains(key)) {
+        return true;
+      }
+      if (key.compareTo(range.start()) < 0) {
+        high = middle - 1;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return false;
   }
 
   /** Whether some key is in both. */

@@ -102,8 +102,8 @@ class OverStore implements StateStore {
   }
 
   @Override
-  public @Nullable LeaseImage lease(long id, KeyRange keys) {
-    return inner.lease(id, keys);
+  public @Nullable LeaseImage lease(long id, List<KeyRange> ranges) {
+    return inner.lease(id, ranges);
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,15 +184,16 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
-  public synchronized @Nullable LeaseImage lease(long lease, KeyRange keys) {
+  public synchronized @Nullable LeaseImage lease(long lease, List<KeyRange> ranges) {
     LeaseHeader header = tables.leases.get(lease);
     if (header == null) {
       return null;
     }
     LeaseImage whole = image(header);
     NavigableMap<Key, Long> claims = new TreeMap<>(whole.claims());
-    claims.keySet().removeIf(key -> !keys.contains(key));
-    return new LeaseImage(header, whole.keys().stream().filter(keys::contains).toList(), claims);
+    Predicate<Key> asked = key -> ranges.stream().anyMatch(range -> range.contains(key));
+    claims.keySet().removeIf(asked.negate());
+    return new LeaseImage(header, whole.keys().stream().filter(asked).toList(), claims);
   }
 
   @Override

@@ -216,8 +216,15 @@ class StateStoreConformanceTest {
         LeaseImage whole = memory.lease(id);
         Key cut = whole == null || whole.keys().isEmpty() ? Key.EMPTY : whole.keys().getLast();
         KeyRange below = new KeyRange(Key.EMPTY, cut);
-        assertThat(disk.lease(id, below)).isEqualTo(memory.lease(id, below));
-        assertThat(disk.lease(id, KeyRange.of(cut))).isEqualTo(memory.lease(id, KeyRange.of(cut)));
+        KeyRange above = new KeyRange(cut.successor(), null);
+        for (List<KeyRange> ranges :
+            List.of(
+                List.of(below),
+                List.of(KeyRange.of(cut)),
+                List.of(below, above),
+                List.of(below, KeyRange.of(cut), above))) {
+          assertThat(disk.lease(id, ranges)).isEqualTo(memory.lease(id, ranges));
+        }
         assertThat(disk.leaseHeader(id)).isEqualTo(memory.leaseHeader(id));
         assertThat(disk.session(id)).isEqualTo(memory.session(id));
       }

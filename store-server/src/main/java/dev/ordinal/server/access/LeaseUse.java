@@ -1,5 +1,7 @@
 package dev.ordinal.server.access;
 
+import com.google.common.collect.Multimap;
+import com.google.common.collect.TreeMultimap;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
@@ -38,6 +40,13 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
       Transaction transaction, LongPredicate isCounted, BiPredicate<Long, Key> isAttached) {
     return of(
         transaction, false, (lease, key) -> !isCounted.test(lease) || isAttached.test(lease, key));
+  }
+
+  /** The keys that {@code transaction} may attach to each granted lease, ascending. */
+  public static Multimap<Long, Key> keysByLease(Transaction transaction) {
+    Multimap<Long, Key> keys = TreeMultimap.create();
+    LeaseUse _ = of(transaction, keys::put);
+    return keys;
   }
 
   /** What {@code keys} take, attached to one lease. */

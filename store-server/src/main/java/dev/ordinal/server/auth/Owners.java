@@ -60,9 +60,8 @@ public final class Owners {
     if (isLeaseOf(identity, lease)) {
       return true;
     }
-    return journal.leasedKeys(lease, Ownership.LEASE_KEYS).isEmpty()
-        && rights.gaps(Right.WRITE).stream()
-            .flatMap(gap -> journal.leasedKeys(lease, gap).stream())
+    return journal.leasedKeys(lease, List.of(Ownership.LEASE_KEYS)).isEmpty()
+        && journal.leasedKeys(lease, rights.gaps(Right.WRITE)).stream()
             .allMatch(key -> rights.allow(RequiredRight.of(Right.WRITE, key)));
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.server.commit;
 
+import com.google.common.collect.Multimap;
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
@@ -23,8 +24,12 @@ import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,7 +120,7 @@ final class TransactionGate {
     access.shares().requireRoomForOutcome(author.who(), transaction.origin());
     LeaseUse use = LeaseUse.of(transaction, (_, _) -> false);
     if (use.keys() > 0 && !access.shares().hasRoom(author.who(), IdentityQuotas.Amounts.of(use))) {
-      use = LeaseUse.of(transaction, this::isAttached);
+      use = LeaseUse.of(transaction, attachments(transaction));
     }
     IdentityQuotas.Reservation pooled =
         use.keys() == 0 ? IdentityQuotas.Reservation.NONE : reserveOwnerless(author, transaction);
@@ -143,7 +148,7 @@ final class TransactionGate {
         LeaseUse.ofGranted(
             transaction,
             lease -> ownerless.computeIfAbsent(lease, id -> isOwnerless(author.who(), id)),
-            this::isAttached);
+            attachments(transaction));
     return use.keys() == 0
         ? IdentityQuotas.Reservation.NONE
         : access.reserve(author, Principal.OWNERLESS, IdentityQuotas.Amounts.of(use));
@@ -152,14 +157,20 @@ final class TransactionGate {
   private boolean isOwnerless(Principal author, long lease) {
     return !access.isLeaseOf(author.name(), lease)
         && journal.leaseHeader(lease) != null
-        && journal.leasedKeys(lease, Ownership.LEASE_KEYS).isEmpty();
+        && journal.leasedKeys(lease, List.of(Ownership.LEASE_KEYS)).isEmpty();
   }
 
   /**
    * Tells whether a lease has a key already. It reads the leases, which is slow, but it lets an
    * identity with a full share update its keys and return its claims.
    */
-  private boolean isAttached(long lease, Key key) {
-    return !journal.leasedKeys(lease, KeyRange.of(key)).isEmpty();
+  private BiPredicate<Long, Key> attachments(Transaction transaction) {
+    Multimap<Long, Key> named = LeaseUse.keysByLease(transaction);
+    Function<Long, Set<Key>> read =
+        lease ->
+            new HashSet<>(
+                journal.leasedKeys(lease, named.get(lease).stream().map(KeyRange::of).toList()));
+    Map<Long, Set<Key>> attached = new HashMap<>();
+    return (lease, key) -> attached.computeIfAbsent(lease, read).contains(key);
   }
 }
