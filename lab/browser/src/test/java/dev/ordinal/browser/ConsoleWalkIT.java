@@ -143,7 +143,7 @@ class ConsoleWalkIT {
   void anInstanceTellsWhyADefinitionDoesNotFitAndDrainsOnRequest() {
     browser.open("/cluster?fit=huge", "huge fits on 0 of 3 instances");
     browser.press("a.instance", Keys.ENTER);
-    check("huge does not fit here", "Too little free memory", "attributes");
+    check("huge does not fit here", "Too little memory is free", "attributes");
     browser.click("Drain…");
     browser.see("The instance gets no new tasks.");
     browser.click("Drain instance");
