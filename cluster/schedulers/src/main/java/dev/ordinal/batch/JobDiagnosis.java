@@ -18,6 +18,11 @@ import java.util.Optional;
 /** Gives {@code cluster why} the reason that {@code batch explain} prints. */
 public final class JobDiagnosis implements JobWaits {
   @Override
+  public long count(Catalog catalog) {
+    return JobRows.count(catalog);
+  }
+
+  @Override
   public Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String name, Moment now) {
     return JobRows.find(catalog, name)
         .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())

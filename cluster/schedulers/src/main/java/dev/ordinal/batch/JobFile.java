@@ -28,9 +28,8 @@ final class JobFile {
           + " memory, gpus, gpuModels, strategy and env";
 
   /** All jobs are in memory, so that none is submitted before the last is checked. */
-  private static final int JOBS_MAX = 200_000;
-
   private static final int CHARACTERS_MAX = 100_000_000;
+
   private static final int LINE_BYTES_MAX = 64 << 10;
 
   private static final JsonMapper MAPPER =
@@ -97,9 +96,10 @@ final class JobFile {
         if (!text.isBlank()) {
           add(wishes, parse(text.strip()), cluster);
         }
-        if (wishes.size() > JOBS_MAX || characters > CHARACTERS_MAX) {
+        if (wishes.size() > Jobs.JOBS_MAX || characters > CHARACTERS_MAX) {
           throw new IllegalArgumentException(
-              "a file has at most %d jobs and %d characters".formatted(JOBS_MAX, CHARACTERS_MAX));
+              "a file has at most %d jobs and %d characters"
+                  .formatted(Jobs.JOBS_MAX, CHARACTERS_MAX));
         }
       }
     } catch (IllegalArgumentException wrong) {

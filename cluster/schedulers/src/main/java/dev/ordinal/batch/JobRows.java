@@ -28,6 +28,11 @@ public final class JobRows {
     return Job.SHELF.names(seen, prefix).flatMap(name -> find(seen, name).stream());
   }
 
+  /** Counts the jobs of all clusters, and parses none. */
+  static long count(Catalog seen) {
+    return Job.SHELF.names(seen, "").count();
+  }
+
   /** A job with all its slices. */
   public static Optional<JobState> find(Catalog seen, String name) {
     return head(seen, name)

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 
 /** Submits, cancels and deletes the jobs in a store. */
 public record Jobs(ClusterStore store, InstantSource clock) {
+  /** Of one store. Every manager and scheduler keeps them in memory. */
+  static final int JOBS_MAX = 200_000;
+
   /** So many of the largest jobs or tasks fit into one transaction. */
   private static final int ROWS_MAX = 200;
 
@@ -44,9 +47,11 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   /**
    * Adds a job to the queue of its cluster.
    *
-   * @throws EcsException if the job exists, or the cluster or task definition does not
+   * @throws EcsException if the job exists, the cluster or task definition does not, or the store
+   *     has too many jobs
    */
   public Job submit(String name, JobRequest wish) {
+    requireRoom(store.current(), 1);
     return store.change(draft -> {
       Job job = checked(draft, Job.submitted(name, wish, now(), 0));
       add(draft, job);
@@ -59,10 +64,12 @@ public record Jobs(ClusterStore store, InstantSource clock) {
    * exists with the same request, so an interrupted submission can be repeated.
    *
    * @param wishes by name
-   * @throws EcsException that names the first job that is not valid
+   * @throws EcsException that names the first job that is not valid, or if they are too many
    */
   public List<Job> prepare(SequencedMap<String, JobRequest> wishes) {
     Catalog seen = store.current();
+    requireRoom(
+        seen, wishes.keySet().stream().filter(name -> JobRows.head(seen, name).isEmpty()).count());
     Moment now = now();
     List<Job> jobs = new ArrayList<>();
     wishes.forEach((name, wish) -> {
@@ -91,6 +98,17 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   private static void add(Draft draft, Job job) {
     requireNew(draft, job.name());
     draft.put(Job.SHELF, job.name(), job);
+  }
+
+  /** No transaction checks this, so that submissions do not conflict with each other. */
+  private static void requireRoom(Catalog seen, long more) {
+    long stored = JobRows.count(seen);
+    if (more > 0 && stored + more > JOBS_MAX) {
+      throw EcsException.client(
+          "A store holds at most %d jobs. It has %d, and cannot take %d more."
+              + " Delete those that have ended with 'ordinal batch clean'.",
+          JOBS_MAX, stored, more);
+    }
   }
 
   private static void requireNew(Catalog seen, String name) {
@@ -122,6 +140,7 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     Catalog seen = store.current();
     JobState job = JobState.of(checked(seen, Job.submitted(name, wish, now(), 0)));
     requireNew(seen, name);
+    requireRoom(seen, 1);
     return Forecast.of(
         seen, wish.cluster(), Stream.concat(JobRows.all(seen, ""), Stream.of(job)), now());
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.SimulatedFleet;
@@ -29,7 +30,9 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +40,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,6 +254,27 @@ class BatchLifeIT {
     assertThat(command("submit-file", file.toString())).isZero();
     assertThat(Forecast.of(store.current(), "default", jobs.now()).turns().keySet())
         .containsExactly("z", "a");
+  }
+
+  @Test
+  void theJobsOfAStoreAreLimitedAndCounted() {
+    JobRequest wish = wish(1, false, "x");
+    jobs.submit("first", wish);
+    SequencedMap<String, JobRequest> file = new LinkedHashMap<>(Map.of("first", wish));
+    for (int i = 0; i < Jobs.JOBS_MAX; i++) {
+      file.put("job-" + i, wish);
+    }
+
+    assertThatThrownBy(() -> jobs.prepare(file))
+        .hasMessageContainingAll("It has 1, and cannot take 200000 more", "batch clean");
+    await().until(this::metrics, text -> text.contains("\nordinal_manager_jobs 1\n"));
+  }
+
+  private String metrics() throws IOException {
+    URI page = URI.create("http://127.0.0.1:" + manager.port() + "/metrics");
+    try (InputStream in = page.toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   @Test

@@ -4,11 +4,16 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.model.Moment;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
-/**
- * Tells why a job waits. The job scheduler provides it, through {@link java.util.ServiceLoader}.
- */
+/** Tells why a job waits. The job scheduler provides it, through {@link ServiceLoader}. */
 public interface JobWaits {
+  /** Empty if the job scheduler is not on the class path. */
+  Optional<JobWaits> PROVIDER = ServiceLoader.load(JobWaits.class).findFirst();
+
+  /** The number of jobs in all clusters, including those that have ended. */
+  long count(Catalog catalog);
+
   /** Describes a job that has tasks to start; empty for any other name. */
   Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String job, Moment now);
 }

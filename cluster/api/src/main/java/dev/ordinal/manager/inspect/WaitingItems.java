@@ -8,12 +8,9 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.Waiting;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 
 /** Diagnoses jobs, daemons of Blox and wishes, which may have no task to look at. */
 record WaitingItems(Catalog catalog, String cluster, Moment now) {
-  private static final Optional<JobWaits> JOBS = ServiceLoader.load(JobWaits.class).findFirst();
-
   /** Empty if the name means none of them, or a job that does not wait. */
   Optional<Diagnosis> diagnose(String text) {
     String name = text.substring(text.indexOf(':') + 1);
@@ -30,7 +27,7 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
   }
 
   private Optional<Diagnosis> job(String name) {
-    return JOBS.flatMap(jobs -> jobs.diagnose(catalog, cluster, name, now));
+    return JobWaits.PROVIDER.flatMap(jobs -> jobs.diagnose(catalog, cluster, name, now));
   }
 
   private Optional<Diagnosis> daemon(String name) {

@@ -7,8 +7,10 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
+import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -28,7 +30,7 @@ final class ApiHandler {
   private final CloudWatchLogs logs;
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
-  private final TaskUpdates reports;
+  private final ClusterStore store;
   private final Repeats repeats = new Repeats();
 
   ApiHandler(ApiContext site, AgentChannels agents, Authorizer authorizer) {
@@ -36,11 +38,13 @@ final class ApiHandler {
     this.api = new EcsApi(site);
     this.webhooks = new WebhookHandler(new WebhookCalls(site.store()));
     this.authorizer = authorizer;
-    this.reports = site.store().taskUpdates();
+    this.store = site.store();
   }
 
   /** In the text format of Prometheus. */
   String metrics() {
+    TaskUpdates reports = store.taskUpdates();
+    long jobs = JobWaits.PROVIDER.map(each -> each.count(store.latest())).orElse(0L);
     return """
     # HELP ordinal_manager_reports_total Reports of agents that changed a task.
     # TYPE ordinal_manager_reports_total counter
@@ -51,8 +55,11 @@ final class ApiHandler {
     # HELP ordinal_manager_reports_waiting Reports that are not stored yet.
     # TYPE ordinal_manager_reports_waiting gauge
     ordinal_manager_reports_waiting %d
+    # HELP ordinal_manager_jobs Jobs in the store, including those that have ended.
+    # TYPE ordinal_manager_jobs gauge
+    ordinal_manager_jobs %d
     """
-        .formatted(reports.stored(), reports.commits(), reports.waiting());
+        .formatted(reports.stored(), reports.commits(), reports.waiting(), jobs);
   }
 
   /**
