@@ -185,6 +185,7 @@ public final class EnvironmentReview {
                 Rollout.fits(
                     at(place),
                     Needs.of(task, definitions.apply(task.taskDefinitionArn())),
+                    task.gpuIds(),
                     demand.need()));
   }
 

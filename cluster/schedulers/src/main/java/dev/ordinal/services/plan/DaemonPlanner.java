@@ -68,7 +68,8 @@ final class DaemonPlanner {
     List<Task> ready =
         running.stream()
             .filter(task -> situation.isReached(task) && !situation.isProtected(task))
-            .filter(task -> Rollout.fits(situation.instance(task), taken.apply(task), need))
+            .filter(task ->
+                Rollout.fits(situation.instance(task), taken.apply(task), task.gpuIds(), need))
             .toList();
     long healthy = current.stream().filter(situation.health()::isHealthy).count();
     long spare = healthy + running.size() - service.deploymentConfiguration().least(places.size());
@@ -152,7 +153,7 @@ final class DaemonPlanner {
 
   private boolean hasRoom(String place) {
     Instance instance = situation.instances().get(place);
-    return instance != null && Rollout.fits(instance, NOTHING, need);
+    return instance != null && Rollout.fits(instance, NOTHING, List.of(), need);
   }
 
   /** Whether the newest deployment has replaced all others. */

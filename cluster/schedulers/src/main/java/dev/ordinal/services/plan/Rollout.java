@@ -121,14 +121,14 @@ public final class Rollout {
   }
 
   /**
-   * Whether {@code instance} has room for {@code need} once a task that uses {@code before} has
-   * ended.
+   * Whether {@code instance} has room for {@code need} once a task that uses {@code before} on the
+   * GPUs {@code gpuIds} has ended.
    */
-  public static boolean fits(Instance instance, Need before, Need need) {
+  public static boolean fits(Instance instance, Need before, List<String> gpuIds, Need need) {
     Free free = instance.free();
     return free.cpu() + before.cpu() >= need.cpu()
         && free.memory() + before.memory() >= need.memory()
-        && instance.without(before, "").free().largestGpuMilli() >= need.gpu().totalMilli()
+        && instance.without(before, "", gpuIds).free().largestGpuMilli() >= need.gpu().totalMilli()
         && need.ports().stream()
             .allMatch(port -> before.ports().contains(port) || !free.takenPorts().contains(port))
         && instance.lacks(need).isEmpty();

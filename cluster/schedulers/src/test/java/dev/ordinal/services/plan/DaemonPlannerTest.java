@@ -2,6 +2,7 @@ package dev.ordinal.services.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
@@ -11,6 +12,8 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
@@ -106,6 +109,38 @@ class DaemonPlannerTest {
         tasks,
         _ -> DEMAND.need(),
         new Situation(instances, new TreeSet<>(List.of(givenUp)), health));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"half, 1", "full, 0"})
+  void aDaemonGivesWayToALargerShareIfItsOwnGpuHasRoom(String gpu, int stops) {
+    Free free =
+        new Free(10, 10, new TreeSet<>(), List.of(new Gpu("full", 0), new Gpu("half", 500)));
+    Instance.Agent agent = new Instance.Agent(true, "", "", 0);
+    instances.put(
+        "a",
+        new Instance(
+            "a", true, agent, free, new TreeMap<>(Map.of("stack", "prod")), new TreeMap<>()));
+    task("a", OLD, TaskStatus.RUNNING);
+    Container container =
+        new Container("arn", "arn", "log", TaskStatus.PENDING, null, null, List.of());
+    Task.Progress running =
+        Task.Progress.begun(List.of(container.withGpus(List.of(gpu))))
+            .after(new TaskReport(TaskStatus.RUNNING, null, List.of()), new Moment(0));
+
+    ServicePlan plan =
+        ServicePlanner.plan(
+            ManagedService.of(service(0)),
+            new ServiceDemand(share(750), DEMAND.rules()),
+            List.of(tasks.getFirst().with(running)),
+            _ -> share(500),
+            new Situation(instances, new TreeSet<>(), new Health(NOW, Health.HEALTHY_AFTER)));
+
+    assertThat(plan.stops()).hasSize(stops);
+  }
+
+  private static Need share(int milli) {
+    return new Need(1, 1, List.of(), List.of(), GpuNeed.share(milli), List.of());
   }
 
   @Test
