@@ -34,6 +34,9 @@ final class PolicyReconciler implements Reconciler {
   private final Name group;
   private volatile SortedMap<String, WaitReason> waiting = Collections.emptySortedMap();
 
+  /** When this copy records its reasons again; 0: in this pass. */
+  private long recordAtMillis;
+
   /** The wishes of the last pass whose tasks all exist. */
   private Set<Tasks> fulfilled = Set.of();
 
@@ -119,14 +122,23 @@ final class PolicyReconciler implements Reconciler {
     reasons.forEach((wish, reason) -> {
       WaitReason before = waiting.get(wish);
       if (before == null || !reason.isLike(before)) {
+        recordAtMillis = 0;
         LOG.atInfo()
             .addKeyValue("wish", wish)
             .addKeyValue("reason", WaitWords.line(reason))
             .log("no place");
       }
     });
+    if (reasons.size() != waiting.size()) {
+      recordAtMillis = 0;
+    }
     waiting = Collections.unmodifiableSortedMap(reasons);
-    WaitRecords.recorder(store, self.cluster(), Waiting.Kind.WISH)
-        .recordAll(self.name(), reasons, new Moment(engine.clock().millis()));
+    // Copies with different wishes must not answer each other's records with commits.
+    long now = engine.clock().millis();
+    if (now >= recordAtMillis) {
+      WaitRecords.recorder(store, self.cluster(), Waiting.Kind.WISH)
+          .recordAll(self.name(), reasons, new Moment(now));
+      recordAtMillis = now + Waiting.REFRESH_MILLIS;
+    }
   }
 }

@@ -19,6 +19,7 @@ import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Rules;
@@ -102,6 +103,22 @@ class SchedulerIT {
       await().until(() -> WaitRecords.all(store.latest(), "default").isEmpty());
       assertThat(scheduler.figures().conflicts()).isEmpty();
     }
+  }
+
+  @Test
+  void copiesWithDifferentWishesDoNotKeepRewritingTheirReasons() {
+    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
+    Reconciler one = new PolicyReconciler(store, self, _ -> List.of(Wish.run("a", "no", FIRST)));
+    Reconciler other = new PolicyReconciler(store, self, _ -> List.of(Wish.run("b", "no", FIRST)));
+
+    for (Reconciler copy : List.of(one, other, one)) {
+      Catalog seen = store.current();
+      var _ = copy.reconcile(seen, copy.all(seen).getFirst(), Shares.ALL);
+    }
+
+    assertThat(WaitRecords.all(store.current(), "default"))
+        .extracting(Waiting::name)
+        .containsExactly("own/b");
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.Locale;
 public record Waiting(
     String cluster, Kind kind, String name, Moment recordedAt, WaitReason reason) {
   /** In a busy cluster the numbers change with every task. That must not cause a commit each. */
-  private static final long REFRESH_MILLIS = 30_000;
+  public static final long REFRESH_MILLIS = 30_000;
 
   /** Whose reasons are stored. That of a job changes with its whole queue, so it is computed. */
   public enum Kind {
