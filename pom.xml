@@ -255,12 +255,12 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-cluster</artifactId>
+        <artifactId>ordinal-cluster-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-cluster-api</artifactId>
+        <artifactId>ordinal-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

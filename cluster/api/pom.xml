@@ -8,7 +8,8 @@
     <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ordinal-cluster-api</artifactId>
+  <!-- Projects of 0.3.0 get the model, the engine and the client by this name. -->
+  <artifactId>ordinal-cluster</artifactId>
   <name>Ordinal: ECS API</name>
   <description>The operations of the ECS API, and its client</description>
 
@@ -27,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
+      <artifactId>ordinal-cluster-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -44,10 +45,6 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-auth-aws</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

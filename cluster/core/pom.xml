@@ -8,7 +8,7 @@
     <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ordinal-cluster</artifactId>
+  <artifactId>ordinal-cluster-engine</artifactId>
   <name>Ordinal: cluster engine</name>
   <description>The scheduling engine on the store, and the kit for your own scheduler</description>
 
@@ -44,6 +44,10 @@
     <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>http-auth-aws</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

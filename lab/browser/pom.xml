@@ -61,7 +61,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
+      <artifactId>ordinal-cluster-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -95,9 +95,9 @@
     <publish module="client"/>
     <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
-    <publish module="cluster" folder="cluster/core"/>
+    <publish module="cluster-engine" folder="cluster/core"/>
     <publish module="cluster-model" folder="cluster/model"/>
-    <publish module="cluster-api" folder="cluster/api"/>
+    <publish module="cluster" folder="cluster/api"/>
     <publish module="http" folder="base/http"/>
     <publish module="terminal" folder="base/terminal"/>
     <publish module="common" folder="base/common"/>

@@ -10,12 +10,12 @@
   </parent>
   <artifactId>ordinal-scheduler-kit</artifactId>
   <name>Ordinal: scheduler kit</name>
-  <description>The name by which other projects depend on the kit, which is part of ordinal-cluster</description>
+  <description>The name by which other projects depend on the kit, which is part of ordinal-cluster-engine</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
+      <artifactId>ordinal-cluster-engine</artifactId>
     </dependency>
   </dependencies>
 

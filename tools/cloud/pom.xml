@@ -31,11 +31,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
+      <artifactId>ordinal-cluster-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-api</artifactId>
+      <artifactId>ordinal-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
+      <artifactId>ordinal-cluster-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Other people's projects build with the client from the repository that we hand out, and run. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -94,9 +96,13 @@ class MavenProjectsIT {
         .contains("the store says hello");
   }
 
-  @Test
-  void aSchedulerBuildsWithTheKitOfTheRepository() throws Exception {
-    Path project = Files.createDirectories(folder.resolve("kit"));
+  @ParameterizedTest
+  @CsvSource({
+    "ordinal-scheduler-kit, dev.ordinal.kit.Policy",
+    "ordinal-cluster, dev.ordinal.manager.logs.LogReader"
+  })
+  void aReleasedArtifactHasItsDocumentedClasses(String artifact, String type) throws Exception {
+    Path project = Files.createDirectories(folder.resolve(artifact));
     String version;
     try (Stream<Path> versions = Files.list(repository.resolve("dev/ordinal/ordinal-bom"))) {
       version = versions.findFirst().orElseThrow().getFileName().toString();
@@ -105,17 +111,17 @@ class MavenProjectsIT {
         """
         <dependency>
           <groupId>dev.ordinal</groupId>
-          <artifactId>ordinal-scheduler-kit</artifactId>
+          <artifactId>%s</artifactId>
           <version>%s</version>
         </dependency>
         """
-            .formatted(version);
+            .formatted(artifact, version);
     Files.writeString(project.resolve("pom.xml"), pom(dependency));
     maven(project, "dependency:copy-dependencies");
     Path policy =
         Files.writeString(
             project.resolve("Idle.java"),
-            PROGRAM.replace("class Hello {", "class Hello { dev.ordinal.kit.Policy policy;"));
+            PROGRAM.replace("class Hello {", "class Hello { " + type + " used;"));
     String address = store.addresses().getFirst();
     String[] java = {JAVA.toString(), "-cp", "target/dependency/*", policy.toString(), address};
     assertThat(Program.run(0, Program.of(project, java))).contains("the store says hello");

@@ -15,7 +15,7 @@ import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
 import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.channel.ManagerChannels;
-import dev.ordinal.manager.channel.Signer;
+import dev.ordinal.manager.program.Signer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

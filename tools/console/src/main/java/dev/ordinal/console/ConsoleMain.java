@@ -2,9 +2,9 @@ package dev.ordinal.console;
 
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.local.LocalConsole;
-import dev.ordinal.manager.channel.Signer;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.manager.program.Signer;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;

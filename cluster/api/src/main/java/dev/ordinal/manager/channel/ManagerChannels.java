@@ -1,5 +1,6 @@
 package dev.ordinal.manager.channel;
 
+import dev.ordinal.manager.program.Signer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,9 +2,9 @@ package dev.ordinal.manager.client;
 
 import dev.ordinal.common.Backoff;
 import dev.ordinal.manager.channel.ManagerChannels;
-import dev.ordinal.manager.channel.Signer;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.Signer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

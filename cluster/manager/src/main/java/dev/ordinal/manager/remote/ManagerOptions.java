@@ -1,7 +1,7 @@
 package dev.ordinal.manager.remote;
 
 import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.manager.channel.Signer;
+import dev.ordinal.manager.program.Signer;
 import dev.ordinal.terminal.FromFile;
 import dev.ordinal.terminal.TlsOptions;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package dev.ordinal.manager.remote;
 
 import dev.ordinal.manager.channel.ManagerChannels;
-import dev.ordinal.manager.channel.Signer;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.inspect.NamedTasks;
+import dev.ordinal.manager.program.Signer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;

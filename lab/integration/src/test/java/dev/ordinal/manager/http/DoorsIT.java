@@ -8,7 +8,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.channel.Signer;
+import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.stream.LineStream;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;

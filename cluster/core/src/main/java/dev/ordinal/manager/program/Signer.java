@@ -1,4 +1,4 @@
-package dev.ordinal.manager.channel;
+package dev.ordinal.manager.program;
 
 import java.net.URI;
 import java.util.Map;
