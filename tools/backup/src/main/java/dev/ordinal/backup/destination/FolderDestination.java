@@ -100,10 +100,11 @@ public final class FolderDestination implements Destination {
       requireMounted();
       createFolderOf(draft);
       device = deviceOf(root);
-      createFolderOf(file);
       try {
         writeSynced(draft, content);
         inheritOwner(draft);
+        // Any earlier, each attempt at a base on a full volume would leave an empty folder.
+        createFolderOf(file);
         publication.publish(draft, file);
       } finally {
         Files.deleteIfExists(draft);

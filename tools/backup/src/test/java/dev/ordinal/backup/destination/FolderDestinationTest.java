@@ -1,6 +1,7 @@
 package dev.ordinal.backup.destination;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.backup.destination.Destination.StoredObject;
@@ -24,6 +25,21 @@ class FolderDestinationTest {
     for (String made : List.of("drafts", "bases", "bases/one", "bases/one/piece")) {
       assertThat(Files.getAttribute(folder.resolve(made), "unix:uid")).as(made).isEqualTo(SERVICE);
     }
+  }
+
+  @Test
+  void aFailedWriteLeavesNoFolder() {
+    FolderDestination destination = new FolderDestination(folder);
+    destination.put("bases/one/piece", new byte[1]);
+    // An interrupt fails the write of the content, as a full volume does.
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> destination.put("bases/two/piece", new byte[1]))
+          .hasMessageContaining("cannot write");
+    } finally {
+      boolean _ = Thread.interrupted();
+    }
+    assertThat(folder.resolve("bases/two")).doesNotExist();
   }
 
   @Test
