@@ -251,6 +251,28 @@ class SaveAndRestoreIT {
   }
 
   @Test
+  void aSingleSaveThatIsLostWholeIsNamedUntilTheNextOne() {
+    Path copy = copy();
+    try (Archive archive = Archive.open(new FolderDestination(copy), null)) {
+      String oldest = archive.listing().bases().getFirst().toString();
+      archive.listing().names().stream()
+          .filter(name -> !name.startsWith(oldest))
+          .forEach(archive.destination()::delete);
+      save(copy).endedWith(0);
+      backup("list", copy).endedWith(0);
+      BaseName newest = archive.listing().bases().getLast();
+      archive.listing().piecesOf(newest).forEach(archive.destination()::delete);
+    }
+    String loss = "order ID %d was saved, but no base leads to it".formatted(last);
+    assertThat(backup("list", copy).endedWith(6)).contains(loss);
+    assertThat(backup("verify", copy).endedWith(6)).contains(loss);
+    assertThat(backup("verify", copy, "--latest").endedWith(6)).contains(loss);
+    assertThat(backup("restore", copy, "--to", "latest", "--dry-run").endedWith(0)).contains(loss);
+    save(copy).endedWith(0);
+    backup("list", copy).endedWith(0);
+  }
+
+  @Test
   void pruningTouchesNoForeignFile() throws IOException {
     Path copy = copy();
     BaseName oldest = Archive.open(new FolderDestination(copy), null).listing().bases().getFirst();

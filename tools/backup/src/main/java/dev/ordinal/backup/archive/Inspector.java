@@ -55,11 +55,11 @@ public final class Inspector {
 
   /** Lists the backup, and reads only its small pieces. */
   public BackupCatalog catalog() {
-    BackupCatalog catalog = assess(list());
+    BackupCatalog catalog = assess();
     List<String> before = List.of();
     for (int i = 1; i < LISTINGS_MAX && !before.containsAll(catalog.problems()); i++) {
       before = catalog.problems();
-      catalog = assess(list());
+      catalog = assess();
     }
     return catalog;
   }
@@ -121,7 +121,10 @@ public final class Inspector {
     }
   }
 
-  private BackupCatalog assess(BackupCatalog listing) {
+  private BackupCatalog assess() {
+    // In this order, the listing has all that the receipt counts.
+    long recorded = archive.receipt();
+    BackupCatalog listing = list();
     Map<String, String> defects = new HashMap<>();
     for (Chain chain : listing.chains()) {
       mismatch(chain.base(), listing)
@@ -129,6 +132,12 @@ public final class Inspector {
     }
     if (!listing.has(Archive.IDENTITY)) {
       defects.put(Archive.IDENTITY, Archive.IDENTITY + " is missing");
+    }
+    if (recorded > listing.lastOrder() && listing.losses().isEmpty()) {
+      defects.put(
+          BaseName.FOLDER,
+          "%s* is missing: order ID %,d was saved, but no base leads to it"
+              .formatted(BaseName.FOLDER, recorded));
     }
     defects.putAll(archive.damage());
     return listing.with(defects);

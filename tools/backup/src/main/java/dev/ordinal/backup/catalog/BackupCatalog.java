@@ -27,7 +27,7 @@ public final class BackupCatalog {
   /**
    * @param sizes the stored bytes of each object, by name
    * @param head as it was before the objects were listed; null if there is none
-   * @param defects what is wrong, by the name of a piece or of a base
+   * @param defects what is wrong, by the name of a piece, of a base, or of the folder of all bases
    */
   public BackupCatalog(
       Map<String, Long> sizes, @Nullable JournalHead head, Map<String, String> defects) {
@@ -107,6 +107,11 @@ public final class BackupCatalog {
     }
     String missing = JournalHead.NAME + " is missing, so the end of the journal is unknown";
     return Optional.of(defects.getOrDefault(JournalHead.NAME, missing));
+  }
+
+  /** The newest base can be lost whole, so that no name shows the loss. */
+  public Optional<String> missingNewestBase() {
+    return Optional.ofNullable(defects.get(BaseName.FOLDER));
   }
 
   /** The highest order ID that the backup is known to have reached. */

@@ -90,6 +90,7 @@ public final class Verifier {
     BackupCatalog catalog = verifyUnpruned(all -> all.chainAt(Long.MAX_VALUE).stream().toList());
     List<String> losses = new ArrayList<>();
     catalog.missingHead().ifPresent(losses::add);
+    catalog.missingNewestBase().ifPresent(losses::add);
     catalog.lossOf(catalog.bases().getLast()).ifPresent(losses::add);
     if (catalog.resumption(0).isEmpty()) {
       losses.addAll(catalog.losses());
