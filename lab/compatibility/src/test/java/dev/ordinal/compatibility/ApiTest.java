@@ -1,5 +1,6 @@
 package dev.ordinal.compatibility;
 
+import japicmp.output.OutputFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,15 +54,18 @@ class ApiTest {
             .map(jar -> new JApiCmpArchive(jar.toFile(), release.name()))
             .toList();
     JApiCmpArchive now = new JApiCmpArchive(archive(api).toFile(), "this build");
-    List<JApiClass> broken =
-        new JarArchiveComparator(how)
-            .compare(before, List.of(now)).stream()
+    List<JApiClass> compared = new JarArchiveComparator(how).compare(before, List.of(now));
+// Drops members that no program can call. japicmp counts some package-private constructors.
+new OutputFilter(Options.newDefault()).filter(compared);
+List<JApiClass> broken = compared.stream()
                 .filter(type -> api.contains(type.getFullyQualifiedName()))
                 .filter(type -> !type.isBinaryCompatible())
                 .toList();
     Options shown = Options.newDefault();
     shown.setOutputOnlyBinaryIncompatibleModifications(true);
-    assertThat(broken).as(() -> new StdoutOutputGenerator(shown, broken).generate()).isEmpty();
+    assertThat(broken)
+        .as(() -> new StdoutOutputGenerator(shown, new ArrayList<>(broken)).generate())
+        .isEmpty();
   }
 
   @Test
