@@ -70,6 +70,10 @@ final class WaitVerb implements Callable<Integer> {
             ? filter.select(first, at.cluster())
             : names.stream().map(name -> Jobs.known(first, name));
     Set<String> all = chosen.map(each -> each.job().name()).collect(Collectors.toSet());
+    if (all.isEmpty() && filter.isGiven()) {
+      throw new IllegalArgumentException(
+          "the options select no job of cluster '%s'; see 'batch list'".formatted(at.cluster()));
+    }
     Set<String> changed = ConcurrentHashMap.newKeySet();
     store.watch(change -> changed.addAll(change.everything() ? all : change.on(Job.SHELF)));
     Map<String, JobState.Status> states = new HashMap<>();

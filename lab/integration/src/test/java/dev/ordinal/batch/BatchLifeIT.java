@@ -234,6 +234,7 @@ class BatchLifeIT {
         awaitStarted("large", 256);
       }
       assertThat(command("wait", "--timeout=1ms")).isOne();
+      assertThat(command("wait", "--prefix=mistyped")).isEqualTo(2);
       assertThat(command("cancel-all", "--share=x")).isZero();
       assertThat(tasks(store.current()))
           .hasSize(256)
