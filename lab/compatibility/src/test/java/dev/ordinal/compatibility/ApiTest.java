@@ -1,6 +1,5 @@
 package dev.ordinal.compatibility;
 
-import japicmp.output.OutputFilter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
@@ -16,6 +15,7 @@ import japicmp.filter.AnnotationBehaviorFilter;
 import japicmp.filter.AnnotationFieldFilter;
 import japicmp.filter.BehaviorFilter;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,12 +55,13 @@ class ApiTest {
             .toList();
     JApiCmpArchive now = new JApiCmpArchive(archive(api).toFile(), "this build");
     List<JApiClass> compared = new JarArchiveComparator(how).compare(before, List.of(now));
-// Drops members that no program can call. japicmp counts some package-private constructors.
-new OutputFilter(Options.newDefault()).filter(compared);
-List<JApiClass> broken = compared.stream()
-                .filter(type -> api.contains(type.getFullyQualifiedName()))
-                .filter(type -> !type.isBinaryCompatible())
-                .toList();
+    // Drops members that no program can call. japicmp counts some package-private constructors.
+    new OutputFilter(Options.newDefault()).filter(compared);
+    List<JApiClass> broken =
+        compared.stream()
+            .filter(type -> api.contains(type.getFullyQualifiedName()))
+            .filter(type -> !type.isBinaryCompatible())
+            .toList();
     Options shown = Options.newDefault();
     shown.setOutputOnlyBinaryIncompatibleModifications(true);
     assertThat(broken)

@@ -135,14 +135,14 @@ class VerbsIT {
   }
 
   @Test
-  void aMistypedHoldOrPrefixIsRefused() {
+  void aMistypedHoldIsNamedAndAMistypedPrefixRefused() {
     List<String> holds = List.of("report-1", "report-2", "nightly/af31");
     holds.forEach(name -> assertThat(run("journal", "hold", name)).isZero());
     for (String typed : List.of("reprot-1", "REPORT-1", "nightly", "nightly/a", "af31")) {
-      assertThat(run("journal", "release", typed)).as(typed).isOne();
+      assertThat(run("journal", "release", typed)).as(typed).isZero();
+      assertThat(said.toString()).contains("there is no hold '%s' (did you mean".formatted(typed));
     }
     assertThat(said.toString()).contains("did you mean 'nightly/af31'?");
-    assertThat(run("journal", "release", "nightly", "--ignore-missing")).isZero();
     for (String name : holds) {
       assertThat(run("journal", "release", name)).isZero();
       assertThat(run("journal", "release", name)).as("repeated").isZero();

@@ -225,26 +225,20 @@ public final class JournalVerb extends StoreVerb {
   @Command(
       name = "release",
       mixinStandardHelpOptions = true,
-      description =
-          "Releases a hold. A missing hold is an error only if another has a similar name.")
+      description = "Releases a hold. A missing hold is not an error.")
   int release(
       @Mixin Store store,
-      @Parameters(paramLabel = "NAME", description = "The hold's name.") String name,
-      @Option(names = "--ignore-missing", description = "Succeed even if the name looks mistyped.")
-          boolean ignoresMissing) {
+      @Parameters(paramLabel = "NAME", description = "The hold's name.") String name) {
     return store.run((client, out) -> {
       OrderId _ = client.snapshot().order(); // The replica that is asked next has then caught up.
       List<String> held =
           client.retention().status().holds().stream().map(RetentionStatus.Hold::name).toList();
       var _ = client.retention().release(name);
-      if (!ignoresMissing && !held.contains(name)) {
+      if (!held.contains(name)) {
         Optional<String> meant = HoldNames.meant(name, held);
         store.say(
             "there is no hold '%s'%s"
                 .formatted(name, meant.map(" (did you mean '%s'?)"::formatted).orElse("")));
-        if (meant.isPresent()) {
-          return ExitCode.REFUSED;
-        }
       }
       return RetentionView.show(client, out);
     });
