@@ -294,7 +294,11 @@ class ServiceDeploymentIT {
     update("daemon", "'taskDefinition': 'daemon:2'");
     await()
         .atMost(Duration.ofMinutes(2))
-        .until(() -> service("daemon").path("events").toString().contains("task: ecs.os-type"));
+        .until(() ->
+            service("daemon")
+                .path("events")
+                .toString()
+                .contains("an attribute is missing: ecs.os-type"));
     assertThat(tasks("daemon")).hasSize(1).isEqualTo(good);
     assertThat(history("daemon").at("/0/status").asString()).isEqualTo("IN_PROGRESS");
   }

@@ -280,9 +280,12 @@ class VerbsIT {
     }
   }
 
+  /** Without the record of revoked rules, which other tests leave. */
   private static List<String> keys() {
     try (Stream<Row> rows = client.snapshot().scan(KeyRange.all())) {
-      return rows.map(row -> row.key().text()).toList();
+      return rows.map(row -> row.key().text())
+          .filter(key -> !key.equals("ordinal.access/revoked"))
+          .toList();
     }
   }
 
