@@ -13,10 +13,10 @@ import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Channel;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,14 +62,28 @@ class KeepAliveCostTest {
           Proxy.newProxyInstance(
               StateDatabase.class.getClassLoader(),
               new Class<?>[] {StateDatabase.class},
-              (_, method, arguments) -> {
-                if (method.getName().equals("scan") && arguments[0] == StateFamily.LEASE) {
-                  BiPredicate<byte[], byte[]> count = (_, _) -> leaseRowsRead.incrementAndGet() > 0;
-                  database.scan(
-                      StateFamily.LEASE, (byte[]) arguments[1], (byte[]) arguments[2], count);
+              (proxy, method, arguments) -> {
+                if (method.getName().equals("scan")) {
+                  return InvocationHandler.invokeDefault(proxy, method, arguments);
                 }
-                return method.invoke(database, arguments);
+                Object result = method.invoke(database, arguments);
+                return result instanceof StateDatabase.Cursor rows
+                        && arguments[0] == StateFamily.LEASE
+                    ? counting(rows)
+                    : result;
               });
+    }
+
+    private Object counting(StateDatabase.Cursor rows) {
+      return Proxy.newProxyInstance(
+          StateDatabase.class.getClassLoader(),
+          new Class<?>[] {StateDatabase.Cursor.class},
+          (_, method, arguments) -> {
+            if (method.getName().equals("row")) {
+              leaseRowsRead.incrementAndGet();
+            }
+            return method.invoke(rows, arguments);
+          });
     }
   }
 }
