@@ -36,11 +36,14 @@
     <module>cluster/schedulers</module>
     <module>packaging/scheduler-kit</module>
     <module>base/local-cluster</module>
+    <module>store-embedded</module>
+    <module>cluster/testkit</module>
     <module>tools/console</module>
     <module>tools/cloud</module>
     <module>tools/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
+    <module>tools/replay</module>
     <module>lab/architecture</module>
     <module>lab/browser</module>
     <module>lab/bench</module>
@@ -287,6 +290,21 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-scheduler-kit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-store-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-replay</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

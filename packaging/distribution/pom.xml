@@ -203,5 +203,23 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>replay</id>
+      <activation>
+        <property>
+          <name>!only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-replay</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-backup</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

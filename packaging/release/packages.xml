@@ -94,6 +94,14 @@
     <!-- The BOM's other artifacts, those of earlier releases, and those that they depend on. -->
     <publish module="client"/>
     <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
+    <publish module="testkit" folder="cluster/testkit"/>
+    <publish module="store-embedded"/>
+    <publish module="store-server"/>
+    <publish module="consensus"/>
+    <publish module="journal"/>
+    <publish module="local-cluster" folder="base/local-cluster"/>
+    <publish module="cluster-manager" folder="cluster/manager"/>
+    <publish module="agent" folder="cluster/agent"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster-engine" folder="cluster/core"/>
     <publish module="cluster-model" folder="cluster/model"/>

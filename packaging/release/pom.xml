@@ -48,6 +48,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-replay</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client-shaded</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -1,0 +1,5 @@
+/** A store inside the JVM of another program. */
+@NullMarked
+package dev.ordinal.embedded;
+
+import org.jspecify.annotations.NullMarked;
