@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /** Carries out the wishes of a {@link Policy}. Wishes whose tasks exist are not planned again. */
 final class PolicyReconciler implements Reconciler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+  private static final WaitReason NAME_IS_USED =
+      new WaitReason.Invalid("a wish of this name has run already; choose another name");
 
   private final ClusterStore store;
   private final Scheduler.Identity self;
@@ -68,7 +72,13 @@ final class PolicyReconciler implements Reconciler {
         && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
       return all(seen);
     }
-    return policy.isAffectedBy(change) ? List.of(group) : List.of();
+    return policy.isAffectedBy(change) || !change.on(queue().shelf()).isEmpty()
+        ? List.of(group)
+        : List.of();
+  }
+
+  private TaskQueue queue() {
+    return new TaskQueue(self.cluster(), self.name());
   }
 
   /** A policy may wait for a time, so it is asked once a second. */
@@ -82,12 +92,19 @@ final class PolicyReconciler implements Reconciler {
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
     Set<Tasks> done = new HashSet<>();
-
-    for (Wish wish : policy.wishes(seen)) {
+    SortedMap<String, WaitReason> reasons = new TreeMap<>();
+    List<WaitingTask> queued =
+        queue()
+            .waiting(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
+    for (Wish wish : policy.wishes(seen, queued)) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
-        case Wish.Run run when isFulfilled(seen, run) ->
-            done.add(new Tasks(run.name(), run.count()));
+        case Wish.Run run when isFulfilled(seen, run) -> {
+          done.add(new Tasks(run.name(), run.count()));
+          if (!run.changes().stream().allMatch(change -> change.isDoneIn(seen))) {
+            reasons.put(run.name(), NAME_IS_USED);
+          }
+        }
         case Wish.Run run -> open.add(run);
       }
     }
@@ -95,7 +112,8 @@ final class PolicyReconciler implements Reconciler {
     WishRound round = new WishRound(engine, seen, self, shares);
     boolean hasActed = round.start(open);
     hasActed |= stop(unwanted);
-    tell(round.waiting());
+    reasons.putAll(round.waiting());
+    tell(reasons);
     return hasActed ? Revisit.NEXT : Revisit.SOON;
   }
 

@@ -44,7 +44,7 @@ public final class Scheduler implements AutoCloseable {
      * The group of its tasks in placement ({@link dev.ordinal.scheduler.chain.Instance#groups}).
      */
     public String group() {
-      return "scheduler:" + name;
+      return Templates.group(name);
     }
 
     /** The ID of the {@code index}th task, from 0, of the wish with this name. */

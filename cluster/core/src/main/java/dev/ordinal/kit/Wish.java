@@ -1,9 +1,12 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** Something that a scheduler wants. It happens once, however often any copy repeats it. */
 public sealed interface Wish {
@@ -30,7 +33,7 @@ public sealed interface Wish {
    * @param together start all or none
    * @param looksAtTasks whether the start is refused if the instance's tasks have changed since
    *     {@code choice}
-   * @param gpus replaces the GPUs of the definition's first container; null: as defined
+   * @param changes commit with the tasks, which then start together
    */
   record Run(
       String name,
@@ -39,19 +42,22 @@ public sealed interface Wish {
       boolean together,
       boolean looksAtTasks,
       Choice choice,
-      @Nullable GpuNeed gpus)
+      TaskSpec spec,
+      List<RowChange<?>> changes)
       implements Wish {
     /** The number of tasks that one transaction can start. */
     public static final int COUNT_MAX = 100;
 
     public Run {
-      if (count < 1 || count > COUNT_MAX) {
-        throw new IllegalArgumentException(
-            "%s: the count must be 1 to %d, was %d".formatted(name, COUNT_MAX, count));
-      }
+      checkCount(name, count);
+      // These often come from a row that lacks the field. Such a wish must not fail the others.
+      name = String.valueOf(name);
+      definition = String.valueOf(definition);
+      changes = List.copyOf(changes);
+      together |= !changes.isEmpty();
     }
 
-    /** With the GPUs of the definition. */
+    /** As defined, and without changes of rows. */
     public Run(
         String name,
         String definition,
@@ -59,23 +65,71 @@ public sealed interface Wish {
         boolean together,
         boolean looksAtTasks,
         Choice choice) {
-      this(name, definition, count, together, looksAtTasks, choice, null);
+      this(name, definition, count, together, looksAtTasks, choice, TaskSpec.NONE, List.of());
+    }
+
+    static void checkCount(String name, int count) {
+      if (count < 1 || count > COUNT_MAX) {
+        throw new IllegalArgumentException(
+            "%s: the count must be 1 to %d, was %d".formatted(name, COUNT_MAX, count));
+      }
+    }
+
+    public Run with(TaskSpec other) {
+      return new Run(name, definition, count, together, looksAtTasks, choice, other, changes);
+    }
+
+    public Run withSize(int cpuUnits, int memoryMib) {
+      return with(spec.withSize(cpuUnits, memoryMib));
     }
 
     public Run withGpus(GpuNeed need) {
-      return new Run(name, definition, count, together, looksAtTasks, choice, need);
+      return with(spec.withGpus(need));
+    }
+
+    public Run withCommand(String... words) {
+      return with(spec.withCommand(words));
+    }
+
+    public Run withEnvironment(String variable, String value) {
+      return with(spec.withEnvironment(variable, value));
+    }
+
+    public Run withTag(String key, String value) {
+      return with(spec.withTag(key, value));
+    }
+
+    /**
+     * Writes a row in the transaction that starts the tasks. Nothing happens if that row has
+     * changed since the policy's catalog; the policy is then asked again.
+     *
+     * @param shelf one of {@link Shelf#user}
+     */
+    public <T> Run updating(Shelf<T> shelf, String row, T value) {
+      return changing(new RowChange<>(shelf, row, Objects.requireNonNull(value)));
+    }
+
+    /** As {@link #updating}, but deletes the row. */
+    public <T> Run deleting(Shelf<T> shelf, String row) {
+      return changing(new RowChange<T>(shelf, row, null));
+    }
+
+    private Run changing(RowChange<?> change) {
+      List<RowChange<?>> all = new ArrayList<>(changes);
+      all.add(change);
+      return new Run(name, definition, count, together, looksAtTasks, choice, spec, all);
     }
 
     public Run times(int tasks) {
-      return new Run(name, definition, tasks, together, looksAtTasks, choice, gpus);
+      return new Run(name, definition, tasks, together, looksAtTasks, choice, spec, changes);
     }
 
     public Run allOrNone() {
-      return new Run(name, definition, count, true, looksAtTasks, choice, gpus);
+      return new Run(name, definition, count, true, looksAtTasks, choice, spec, changes);
     }
 
     public Run lookingAtTasks() {
-      return new Run(name, definition, count, together, true, choice, gpus);
+      return new Run(name, definition, count, together, true, choice, spec, changes);
     }
   }
 

@@ -11,21 +11,12 @@ import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
-import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.GpuRequirements;
-import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.waiting.WaitReason;
-import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Need;
-import dev.ordinal.scheduler.chain.Rules;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -39,17 +30,21 @@ final class WishRound {
   private final Scheduler.Identity self;
   private final Shares shares;
   private final Round round;
+  private final Templates templates;
   private final SortedMap<String, WaitReason> waiting = new TreeMap<>();
 
-  /** Wishes for the same definition share the reason, until another task is placed. */
-  private final Map<TaskTemplate, WaitReason> reasons = new HashMap<>();
+  /** Wishes of the same shape share the reason, until another task is placed. */
+  private final Map<Shape, WaitReason> reasons = new HashMap<>();
 
   private int offered;
+
+  private record Shape(String definition, Need need) {}
 
   WishRound(Engine engine, Catalog seen, Scheduler.Identity self, Shares shares) {
     this.seen = seen;
     this.self = self;
     this.shares = shares;
+    this.templates = new Templates(seen, self.cluster(), self.name());
     // A choice may depend on the policy's catalog, so the policy is asked again after a refusal.
     this.round = engine.round(self.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
   }
@@ -63,14 +58,19 @@ final class WishRound {
   boolean start(List<Wish.Run> wishes) {
     Map<Need, Integer> sizes = new LinkedHashMap<>();
     for (Wish.Run wish : wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))) {
-      template(wish)
-          .ifPresent(
-              tasks -> sizes.merge(Needs.of(tasks.definition()), wish.count(), Integer::sum));
+      if (templates.resolve(wish.definition(), wish.spec()) instanceof Templates.Valid valid) {
+        sizes.merge(valid.need(), wish.count(), Integer::sum);
+      }
     }
     round.expect(sizes);
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
-      template(wish).ifPresent(tasks -> offer(wish, missing(wish, tasks)));
+      switch (resolve(wish)) {
+        case Templates.Valid(TaskTemplate tasks, _) ->
+            offer(wish, missing(wish, wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks));
+        case Templates.Invalid(String problem) ->
+            waiting.put(wish.name(), new WaitReason.Invalid(problem));
+      }
     }
     var _ = round.finish();
     return offered > 0;
@@ -85,20 +85,18 @@ final class WishRound {
   }
 
   private void offer(Wish.Run wish, List<NewTask> tasks) {
-
     List<WorkItem> items =
-        wish.together()
-            ? List.of(WorkItem.of(wish.name(), tasks))
-            : tasks.stream().map(WorkItem::of).toList();
+        wish.together() ? List.of(whole(wish, tasks)) : tasks.stream().map(WorkItem::of).toList();
     for (WorkItem item : items) {
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
       if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
         waiting.put(
             wish.name(),
-            wish.together()
+            item.tasks().size() > 1
                 ? why.reason().forGang(tasks.indexOf(why.task()), tasks.size())
-                : reasons.computeIfAbsent(why.task().template(), _ -> why.reason()));
+                : reasons.computeIfAbsent(
+                    new Shape(wish.definition(), why.need()), _ -> why.reason()));
         return;
       } else if (result == null) {
         reasons.clear();
@@ -107,32 +105,20 @@ final class WishRound {
     }
   }
 
-  /** Empty if the wish is not valid; it waits then. */
-  private Optional<TaskTemplate> template(Wish.Run wish) {
-    String problem = "there is no task definition " + wish.definition();
-    try {
-      Optional<TaskDefinition> definition = seen.definition(wish.definition());
-      if (definition.isPresent()) {
-        return Optional.of(template(wish, definition.get()));
-      }
-    } catch (EcsException invalid) {
-      problem = String.valueOf(invalid.getMessage()).replaceFirst("\\.$", "");
+  private WorkItem whole(Wish.Run wish, List<NewTask> tasks) {
+    WorkItem item = WorkItem.of(wish.name(), tasks);
+    for (RowChange<?> change : wish.changes()) {
+      item = change.addTo(item, seen);
     }
-    waiting.put(wish.name(), new WaitReason.Invalid(problem));
-    return Optional.empty();
+    return item;
   }
 
-  private TaskTemplate template(Wish.Run wish, TaskDefinition definition) {
-    Rules rules = PlacementRules.of(self.group(), definition);
-    TaskTemplate tasks = TaskTemplate.of(self.cluster(), definition, rules, self.name());
-    GpuNeed gpus = wish.gpus();
-    if (gpus != null) {
-      String first = definition.containerDefinitions().getFirst().name();
-      Task.Overrides.OfContainer own =
-          new Task.Overrides.OfContainer(
-              first, null, null, null, null, null, null, GpuRequirements.of(gpus));
-      tasks = tasks.with(new Task.Overrides(List.of(own), null));
+  private Templates.Resolved resolve(Wish.Run wish) {
+    try {
+      wish.changes().forEach(RowChange::check);
+    } catch (RuntimeException invalid) {
+      return new Templates.Invalid("its row cannot be stored: " + invalid.getMessage());
     }
-    return wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks;
+    return templates.resolve(wish.definition(), wish.spec());
   }
 }

@@ -3,22 +3,15 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.client.OrdinalException;
-import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.Shelf;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads and writes the rows of jobs. A malformed row is logged, and its job is left out. */
 public final class JobRows {
-  private static final Logger LOG = LoggerFactory.getLogger(JobRows.class);
   private static final Pattern SLICE = Pattern.compile("([^./]+)\\.(\\d{1,4})");
 
   private JobRows() {}
@@ -36,7 +29,8 @@ public final class JobRows {
   /** A job with all its slices. */
   public static Optional<JobState> find(Catalog seen, String name) {
     return head(seen, name)
-        .flatMap(job -> tolerating(Slice.SHELF, name + ".*", () -> Optional.of(state(seen, job))));
+        .flatMap(
+            job -> Slice.SHELF.tolerating(seen, name + ".*", () -> Optional.of(state(seen, job))));
   }
 
   private static JobState state(Catalog seen, Job job) {
@@ -51,8 +45,8 @@ public final class JobRows {
 
   /** Only the job's own row. */
   static Optional<Job> head(Catalog seen, String name) {
-    return tolerating(
-        Job.SHELF,
+    return Job.SHELF.tolerating(
+        seen,
         name,
         () -> {
           Optional<Job> job = seen.on(Job.SHELF, name);
@@ -67,13 +61,13 @@ public final class JobRows {
     return head(seen, id.job())
         .filter(job -> id.index() < job.sliceCount())
         .flatMap(job ->
-            tolerating(Slice.SHELF, row(id), () -> Optional.of(slice(seen, job, id.index()))));
+            Slice.SHELF.tolerating(seen, row(id), () -> Optional.of(slice(seen, job, id.index()))));
   }
 
   private static Slice slice(Catalog seen, Job job, int index) {
     Optional<Slice.Stored> row =
         job.isLarge()
-            ? seen.on(Slice.SHELF, row(new Slice.Id(job.name(), index)))
+            ? Slice.SHELF.strictly(seen, row(new Slice.Id(job.name(), index)))
             : Optional.empty();
     return row.isPresent() ? new Slice(job, index, row.get().parts()) : Slice.of(job, index);
   }
@@ -119,21 +113,6 @@ public final class JobRows {
           .names(draft, job.name() + ".")
           .toList()
           .forEach(row -> draft.delete(Slice.SHELF, row));
-    }
-  }
-
-  /** Runs {@code read}, which interprets the row {@code name}. Empty: the row is malformed. */
-  static <T> Optional<T> tolerating(Shelf<?> shelf, String name, Supplier<Optional<T>> read) {
-    try {
-      return read.get();
-    } catch (OrdinalException ofTheStore) {
-      throw ofTheStore;
-    } catch (RuntimeException malformed) {
-      LOG.atWarn()
-          .addKeyValue("key", Printable.of("ecs/" + shelf.name() + "/" + name))
-          .addKeyValue("problem", Printable.line(String.valueOf(malformed.getMessage())))
-          .log("a row is no valid job, so it is left out; correct or delete it");
-      return Optional.empty();
     }
   }
 }

@@ -23,8 +23,8 @@ final class Shapes {
     Job job = state.job();
     Kind kind =
         new Kind(job.wish().taskDefinition(), job.wish().settingsOrNone().withoutEnvironment());
-    return JobRows.tolerating(
-        Job.SHELF,
+    return Job.SHELF.tolerating(
+        seen,
         job.name(),
         () -> {
           Shape shape =

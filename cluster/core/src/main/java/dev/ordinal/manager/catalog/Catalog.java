@@ -84,7 +84,7 @@ public class Catalog {
 
   /** All clusters by name, including deleted ones. */
   public List<Cluster> clusters() {
-    return all(Keys.CLUSTERS.under(), Cluster.class).map(Versioned::value).toList();
+    return readable(Keys.CLUSTERS.under(), Cluster.class).toList();
   }
 
   public ClusterSettings settings(String cluster) {
@@ -100,7 +100,7 @@ public class Catalog {
 
   /** All of them, by name. */
   public Stream<CapacityProvider> capacityProviders() {
-    return all(Keys.CAPACITY_PROVIDERS.under(), CapacityProvider.class).map(Versioned::value);
+    return readable(Keys.CAPACITY_PROVIDERS.under(), CapacityProvider.class);
   }
 
   public long count(String cluster, ClusterCounter tally) {
@@ -185,11 +185,6 @@ public class Catalog {
             held.computeIfAbsent(Keys.last(row.key()), _ -> new TreeMap<>())
                 .put(Keys.parts(row.key()).get(3), documents.read(row, Held.class)));
     return held;
-  }
-
-  /** Whether an instance has counters of free resources. Deregistered ones have none. */
-  boolean hasRoom(String cluster, String instance) {
-    return view.get(Keys.freeCpu(cluster, instance)).isPresent();
   }
 
   public Optional<Versioned<Task>> task(String cluster, String task) {
@@ -330,7 +325,7 @@ public class Catalog {
 
   /** All revisions of all families, in order. */
   public Stream<TaskDefinition> definitions() {
-    return all(Keys.DEFINITIONS.under(), TaskDefinition.class).map(Versioned::value);
+    return readable(Keys.DEFINITIONS.under(), TaskDefinition.class);
   }
 
   /** The number of the last revision, 0 if there was none. */
@@ -461,7 +456,7 @@ public class Catalog {
 
   /** The figures of all running schedulers, by name. */
   public List<SchedulerFigures> schedulers() {
-    return all(Keys.SCHEDULERS.under(), SchedulerFigures.class).map(Versioned::value).toList();
+    return readable(Keys.SCHEDULERS.under(), SchedulerFigures.class).toList();
   }
 
   /**
@@ -471,19 +466,24 @@ public class Catalog {
    */
   public SortedSet<String> copies(SchedulerFigures one) {
     return view.scan(Keys.SCHEDULERS.under())
-        .filter(row -> documents.read(row, SchedulerFigures.class).isCopyOf(one))
+        .filter(
+            row -> documents.tryRead(row, SchedulerFigures.class).filter(one::isCopyOf).isPresent())
         .map(row -> Keys.last(row.key()))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** A record that another client of the store keeps under this name. */
+  /** A record that another client of the store keeps; empty also if it is unreadable. */
   public <T> Optional<T> on(Shelf<T> shelf, String name) {
-    return find(Keys.on(shelf, name), shelf.type()).map(Versioned::value);
+    return view.get(Keys.on(shelf, name)).flatMap(row -> documents.tryRead(row, shelf.type()));
   }
 
-  /** All records on the shelf and in its folders, by key. */
+  /** The records on the shelf and in its folders, by key. An unreadable row is logged once. */
   public <T> List<T> all(Shelf<T> shelf) {
-    return all(Keys.all(shelf), shelf.type()).map(Versioned::value).toList();
+    return readable(Keys.all(shelf), shelf.type()).toList();
+  }
+
+  private <T> Stream<T> readable(KeyRange range, Class<T> type) {
+    return view.scan(range).flatMap(row -> documents.tryRead(row, type).stream());
   }
 
   private <T> Optional<Versioned<T>> find(Key key, Class<T> type) {

@@ -7,6 +7,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Task;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +36,12 @@ final class Documents {
       new ParsedValues<>(
           Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_A_TASK, TASKS_MIN, TASKS_MAX));
 
+  private final UnreadableRows unreadable = new UnreadableRows();
+
+  UnreadableRows unreadable() {
+    return unreadable;
+  }
+
   static Value write(Object document) {
     return Value.of(MAPPER.writeValueAsBytes(document));
   }
@@ -53,7 +60,16 @@ final class Documents {
     } else if (type == Placed.class) {
       return type.cast(placed.get(value.hashCode(), value, any -> parse(any, Placed.class)));
     }
-    return type.cast(read.get(row, _ -> parse(value, type)));
+    Object known = read.get(row, _ -> parse(value, type));
+    // Another reader may have taken the row for another type.
+    return type.isInstance(known)
+        ? type.cast(known)
+        : Objects.requireNonNull(parse(value, type), "the value is null");
+  }
+
+  /** Empty if the row is unreadable, which is logged once. */
+  <T> Optional<T> tryRead(Row row, Class<T> type) {
+    return unreadable.tolerating(row.key()::text, () -> Optional.of(read(row, type)));
   }
 
   /** Empty if the row is not a task. Such a row must not keep the others from being indexed. */

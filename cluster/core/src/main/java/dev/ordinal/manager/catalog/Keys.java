@@ -189,7 +189,7 @@ public enum Keys {
   /** The instances that any of {@code keys} is about. */
   static SortedSet<InstanceName> instancesOf(Stream<Key> keys) {
     return keys.map(Keys::parts)
-        .filter(parts -> OF_INSTANCES.contains(parts.get(1)))
+        .filter(parts -> parts.size() > 3 && OF_INSTANCES.contains(parts.get(1)))
         .map(parts -> new InstanceName(parts.get(2), parts.get(3)))
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -218,7 +218,7 @@ public enum Keys {
     return path.toString();
   }
 
-  private static String checked(String name) {
+  static String checked(String name) {
     if (name.length() > PART_LENGTH_MAX || name.indexOf('/') >= 0) {
       throw EcsException.invalid("'%s' is not a valid name.", name);
     }

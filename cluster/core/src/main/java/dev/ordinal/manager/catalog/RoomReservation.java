@@ -52,7 +52,8 @@ record RoomReservation(Catalog seen, String cluster, String holder, SortedMap<St
       Amount has = wanted.getOrDefault(instance, Amount.NONE);
       long under = before == null ? lease : before.lease();
       // A deregistered instance has no counters, so nothing is claimed there.
-      if (seen.hasRoom(cluster, instance)) {
+      // A deregistered instance has no counters.
+      if (seen.view().get(Keys.freeCpu(cluster, instance)).isPresent()) {
         claim(group, Keys.freeCpu(cluster, instance), had.cpu() - has.cpu(), under);
         claim(group, Keys.freeMemory(cluster, instance), had.memory() - has.memory(), under);
       }

@@ -33,7 +33,7 @@ public final class ServiceRecords {
   }
 
   private static Optional<ServiceDetails> details(Catalog catalog, Service service) {
-    return catalog.on(DETAILS.in(service.clusterName()), service.serviceName());
+    return DETAILS.in(service.clusterName()).strictly(catalog, service.serviceName());
   }
 
   /** How a service stands that has so many tasks, without those that are stopping. */

@@ -1,17 +1,26 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of record that the catalog stores without knowing it, such as those of a scheduler.
+ * A kind of record that the catalog stores without knowing it, such as those of a scheduler. Create
+ * yours with {@link #user}: Ordinal uses other names itself, and a later release may use more.
  *
  * @param name the records have the keys {@code ecs/NAME/FOLDER/.../RECORD}
  * @param folders empty for the whole shelf
  */
 public record Shelf<T>(String name, Class<T> type, List<String> folders) {
+  private static final String USER = "user";
+
   public Shelf {
     folders = List.copyOf(folders);
   }
@@ -21,10 +30,75 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
     this(name, type, List.of());
   }
 
+  /** A shelf for your own records, under {@code ecs/user/NAME/}. Ordinal keeps nothing there. */
+  public static <T> Shelf<T> user(String name, Class<T> type) {
+    return new Shelf<>(USER, type, List.of(name));
+  }
+
+  @Internal
+  public boolean isOfUser() {
+    return name.equals(USER);
+  }
+
+  /** As {@link Catalog#on}, but throws if the row is unreadable. */
+  @Internal
+  public Optional<T> strictly(Catalog seen, String record) {
+    return seen.view().get(Keys.on(this, record)).map(row -> seen.documents().read(row, type));
+  }
+
+  /** Runs {@code read}, which interprets a record. If it fails, the row counts as unreadable. */
+  @Internal
+  public <R> Optional<R> tolerating(Catalog seen, String record, Supplier<Optional<R>> read) {
+    return seen.documents().unreadable().tolerating(() -> prefix() + record, read);
+  }
+
+  /**
+   * Gives each record with its name to {@code action}, by name.
+   *
+   * @param unreadable gets the name and the problem of a row that is malformed or in a folder, or
+   *     for which {@code action} fails
+   */
+  @Internal
+  public void forEach(
+      Catalog seen,
+      BiConsumer<String, Versioned<T>> action,
+      BiConsumer<String, String> unreadable) {
+    int start = prefix().length();
+    seen.view()
+        .scan(Keys.all(this))
+        .forEach(row -> {
+          String record = row.key().text().substring(start);
+          try {
+            action.accept(Keys.checked(record), seen.versioned(row, type));
+          } catch (RuntimeException failure) {
+            unreadable.accept(record, UnreadableRows.problem(failure));
+          }
+        });
+  }
+
+  /** The order ID of a record's last change, or 0 if it does not exist. */
+  @Internal
+  public long version(Catalog seen, String record) {
+    return seen.view().get(Keys.on(this, record)).map(row -> row.modifiedAt().value()).orElse(0L);
+  }
+
+  /** Throws if the name is not valid, or the value has no JSON form that fits into a row. */
+  @Internal
+  public void checkStorable(String record, @Nullable T value) {
+    Key _ = Keys.on(this, record);
+    if (value != null) {
+      Value _ = Documents.write(value);
+    }
+  }
+
+  private String prefix() {
+    return Keys.all(this).start().text();
+  }
+
   /** The names of its records that begin with {@code prefix}, in order. None is parsed. */
   @Internal
   public Stream<String> names(Catalog seen, String prefix) {
-    String start = Keys.all(this).start().text();
+    String start = prefix();
     return seen.view()
         .scan(KeyRange.prefix(start + prefix))
         .map(row -> row.key().text().substring(start.length()));

@@ -31,13 +31,17 @@ public record TaskOptions(
     List<String> securityGroups,
     List<Tag> tags,
     @Nullable TaskRequest request) {
-  public static final TaskOptions NONE =
-      new TaskOptions(null, null, null, false, List.of(), List.of(), List.of(), null);
+  public static final TaskOptions NONE = tagged(List.of());
 
   public TaskOptions {
     subnets = List.copyOf(subnets);
     securityGroups = List.copyOf(securityGroups);
     tags = List.copyOf(tags);
+  }
+
+  /** The options of a task that has only tags. */
+  public static TaskOptions tagged(List<Tag> tags) {
+    return new TaskOptions(null, null, null, false, List.of(), List.of(), tags, null);
   }
 
   /**

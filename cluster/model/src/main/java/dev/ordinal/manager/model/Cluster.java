@@ -1,10 +1,15 @@
 package dev.ordinal.manager.model;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A group of container instances, services and tasks. */
 public record Cluster(String clusterArn, String clusterName, Status status) {
   private static final String DEFAULT = "default";
+
+  public Cluster {
+    Objects.requireNonNull(clusterName, "the field 'clusterName' is missing");
+  }
 
   /** Whether it can be used. */
   public enum Status {

@@ -1,0 +1,71 @@
+package dev.ordinal.kit;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordinal.manager.placement.MainContainer;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link Submission} as it is stored. People write these rows, so the form is flat, and only the
+ * definition is required.
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+record SubmissionRow(
+    @Nullable String definition,
+    @Nullable Integer count,
+    int priority,
+    @Nullable Integer cpu,
+    @Nullable Integer memory,
+    @Nullable String gpus,
+    @Nullable List<String> gpuModels,
+    @Nullable List<String> command,
+    @Nullable Map<String, String> environment,
+    @Nullable Map<String, String> tags) {
+
+  static SubmissionRow of(Submission submission) {
+    TaskSpec spec = submission.spec();
+    GpuNeed gpus = spec.gpus();
+    return new SubmissionRow(
+        submission.definition(),
+        submission.count(),
+        submission.priority(),
+        spec.cpu(),
+        spec.memory(),
+        gpus == null ? null : gpus.amount(),
+        gpus == null ? null : gpus.models(),
+        spec.command(),
+        spec.environment(),
+        spec.tags());
+  }
+
+  /** A misspelled field must not start a task with other settings. */
+  @JsonAnySetter
+  void checkUnknown(String field, @Nullable Object value) {
+    if (value != null) {
+      throw new IllegalArgumentException("a submission has no field '%s'".formatted(field));
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if the row is not valid. */
+  Submission submission() {
+    List<String> models = Objects.requireNonNullElse(gpuModels, List.of());
+    if (definition == null) {
+      throw new IllegalArgumentException("the field 'definition' is missing");
+    } else if (gpus == null && !models.isEmpty()) {
+      throw new IllegalArgumentException("the field 'gpuModels' needs the field 'gpus'");
+    }
+    TaskSpec spec =
+        new TaskSpec(
+            cpu,
+            memory,
+            gpus == null ? null : MainContainer.parseGpus(gpus).ofModels(models),
+            Objects.requireNonNullElse(command, List.of()),
+            Objects.requireNonNullElse(environment, Map.of()),
+            Objects.requireNonNullElse(tags, Map.of()));
+    return new Submission(definition, Objects.requireNonNullElse(count, 1), priority, spec);
+  }
+}

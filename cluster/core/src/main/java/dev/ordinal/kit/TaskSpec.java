@@ -1,0 +1,88 @@
+package dev.ordinal.kit;
+
+import com.google.common.collect.ImmutableSortedMap;
+import dev.ordinal.manager.launch.TaskOptions;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.placement.MainContainer;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a task has in place of its definition. All but the tags apply to its first essential
+ * container. Null or empty means as defined.
+ *
+ * @param cpu units, 1,024 a core
+ * @param memory MiB
+ * @param environment is added to that of the definition
+ */
+public record TaskSpec(
+    @Nullable Integer cpu,
+    @Nullable Integer memory,
+    @Nullable GpuNeed gpus,
+    List<String> command,
+    Map<String, String> environment,
+    Map<String, String> tags) {
+  /** The task is as defined. */
+  public static final TaskSpec NONE = new TaskSpec(null, null, null, List.of(), Map.of(), Map.of());
+
+  public TaskSpec {
+    command = List.copyOf(command);
+    environment = ImmutableSortedMap.copyOf(environment);
+    tags = ImmutableSortedMap.copyOf(tags);
+  }
+
+  public TaskSpec withSize(int cpuUnits, int memoryMib) {
+    return new TaskSpec(cpuUnits, memoryMib, gpus, command, environment, tags);
+  }
+
+  public TaskSpec withGpus(GpuNeed need) {
+    return new TaskSpec(cpu, memory, need, command, environment, tags);
+  }
+
+  public TaskSpec withCommand(String... words) {
+    return new TaskSpec(cpu, memory, gpus, List.of(words), environment, tags);
+  }
+
+  /** Adds or replaces one variable. */
+  public TaskSpec withEnvironment(String variable, String value) {
+    return new TaskSpec(cpu, memory, gpus, command, plus(environment, variable, value), tags);
+  }
+
+  /** Adds or replaces one tag. */
+  public TaskSpec withTag(String key, String value) {
+    return new TaskSpec(cpu, memory, gpus, command, environment, plus(tags, key, value));
+  }
+
+  private static Map<String, String> plus(Map<String, String> before, String key, String value) {
+    Map<String, String> after = new HashMap<>(before);
+    after.put(key, value);
+    return after;
+  }
+
+  /** The part that decides where the task fits. */
+  TaskSpec resources() {
+    return new TaskSpec(cpu, memory, gpus, List.of(), Map.of(), Map.of());
+  }
+
+  /** Validates here and not in the constructor, so that one bad wish does not fail its policy. */
+  TaskTemplate applyTo(TaskTemplate plain) {
+    MainContainer.checkSize(cpu, memory);
+    List<KeyValuePair> variables = new ArrayList<>();
+    environment.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));
+    List<Tag> asked = new ArrayList<>();
+    tags.forEach((key, value) -> asked.add(new Tag(key, value)));
+    MainContainer main =
+        new MainContainer(
+            command, variables, cpu, memory, gpus, gpus == null ? List.of() : gpus.models());
+    return plain
+        .with(TaskOptions.tagged(Tags.checked(asked)))
+        .with(main.overrides(plain.definition()));
+  }
+}

@@ -1,0 +1,31 @@
+package dev.ordinal.kit;
+
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Need;
+import java.util.Optional;
+
+/**
+ * A submission that has not started yet.
+ *
+ * @param name unique in its queue
+ * @param need what each of its tasks takes from an instance
+ */
+public record WaitingTask(TaskQueue queue, String name, Submission submission, Need need) {
+  public int priority() {
+    return submission.priority();
+  }
+
+  public Optional<String> tag(String key) {
+    return Optional.ofNullable(submission.spec().tags().get(key));
+  }
+
+  /**
+   * The wish that starts it as submitted, and takes it out of the queue in the same transaction.
+   */
+  public Wish.Run run(Choice choice) {
+    return Wish.run(name, submission.definition(), choice)
+        .times(submission.count())
+        .with(submission.spec())
+        .deleting(queue.shelf(), name);
+  }
+}

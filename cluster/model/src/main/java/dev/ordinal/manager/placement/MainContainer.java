@@ -1,0 +1,98 @@
+package dev.ordinal.manager.placement;
+
+import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
+import dev.ordinal.manager.model.ContainerDefinition.ResourceRequirement;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a scheduler sets for the main container of a task: its first essential one. Null or empty
+ * means as defined.
+ *
+ * @param gpus their amount; its models do not count
+ */
+public record MainContainer(
+    List<String> command,
+    List<KeyValuePair> environment,
+    @Nullable Integer cpu,
+    @Nullable Integer memory,
+    @Nullable GpuNeed gpus,
+    List<String> gpuModels) {
+  public MainContainer {
+    command = List.copyOf(command);
+    environment = List.copyOf(environment);
+    gpuModels = List.copyOf(gpuModels);
+  }
+
+  /** Throws {@link IllegalArgumentException} if no container can have this size. */
+  public static void checkSize(@Nullable Integer cpu, @Nullable Integer memory) {
+    if (cpu != null && cpu < 0) {
+      throw new IllegalArgumentException("cpu must be 0 or more, not " + cpu);
+    } else if (memory != null && memory < 1) {
+      throw new IllegalArgumentException("memory must be more than 0, not " + memory);
+    }
+  }
+
+  /**
+   * As {@link GpuNeed#parse}, but also takes {@code 0}, and {@code 2.0} as JSON writers give it.
+   */
+  public static GpuNeed parseGpus(String amount) {
+    String plain = amount.endsWith(".0") ? amount.substring(0, amount.length() - 2) : amount;
+    return plain.equals("0") ? GpuNeed.NONE : GpuNeed.parse(plain);
+  }
+
+  public Task.Overrides overrides(TaskDefinition definition) {
+    List<ContainerDefinition> all = definition.containerDefinitions();
+    ContainerDefinition main =
+        all.stream().filter(ContainerDefinition::isEssential).findFirst().orElseThrow();
+    var container =
+        new Task.Overrides.OfContainer(
+            main.name(),
+            command.isEmpty() ? null : command,
+            environment.isEmpty() ? null : environment,
+            cpu,
+            memory,
+            main.memoryReservation() == null ? null : memory,
+            null,
+            requirements(main));
+    // A size of the whole task would hide the container's new one.
+    return new Task.Overrides(
+        List.of(container),
+        null,
+        definition.cpu() == null ? null : total(cpu, all, main, ContainerDefinition::cpu),
+        definition.memory() == null
+            ? null
+            : total(memory, all, main, ContainerDefinition::reservedMemory));
+  }
+
+  private static @Nullable String total(
+      @Nullable Integer own,
+      List<ContainerDefinition> all,
+      ContainerDefinition replaced,
+      ToLongFunction<ContainerDefinition> amount) {
+    return own == null
+        ? null
+        : Long.toString(own + all.stream().mapToLong(amount).sum() - amount.applyAsLong(replaced));
+  }
+
+  private @Nullable List<ResourceRequirement> requirements(ContainerDefinition container) {
+    if (gpus == null && gpuModels.isEmpty()) {
+      return null;
+    }
+    List<ResourceRequirement> all =
+        new ArrayList<>(Objects.requireNonNullElse(container.resourceRequirements(), List.of()));
+    boolean replacesModels = !gpuModels.isEmpty() || (gpus != null && gpus.count() == 0);
+    all.removeIf(
+        each -> ResourceRequirement.GPU.equals(each.type()) ? gpus != null : replacesModels);
+    all.addAll(
+        GpuRequirements.of(Objects.requireNonNullElse(gpus, GpuNeed.NONE).ofModels(gpuModels)));
+    return all;
+  }
+}
