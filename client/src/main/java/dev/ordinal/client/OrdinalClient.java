@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -291,6 +293,12 @@ public interface OrdinalClient extends AutoCloseable {
   List<String> addresses();
 
   ClientFigures figures();
+
+  /** The clocks, randomness and threads that this client runs on. */
+  @Internal
+  default Host host() {
+    return Host.system();
+  }
 
   /**
    * Closes the client. It refuses new work and ends reads, mirrors and subscriptions. It waits for

@@ -17,6 +17,7 @@ import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.common.Host;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -440,6 +441,12 @@ public final class ClusterStore implements AutoCloseable {
     if (!held.isEmpty()) {
       boolean _ = isDone(client.commit(Transaction.reading(seen.view()).group(held.end()).build()));
     }
+  }
+
+  /** The clocks, randomness and threads of the program. */
+  @Internal
+  public Host host() {
+    return client.host();
   }
 
   /** The way into the store for all launches. */
