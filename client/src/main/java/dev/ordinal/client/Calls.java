@@ -1,7 +1,7 @@
 package dev.ordinal.client;
 
 import dev.ordinal.common.Backoff;
-import io.grpc.CallOptions;
+import dev.ordinal.common.Host;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -11,7 +11,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class Calls {
     this.loop = loop;
     this.replicas = replicas;
     this.timeout = timeout;
-    this.promises = new Promises(loop::checkMayWait, "the client is closed");
+    this.promises = new Promises(loop.host(), loop::checkMayWait, "the client is closed");
   }
 
   /** Which replica to ask first. */
@@ -70,10 +69,14 @@ final class Calls {
               () -> {
                 ManagedChannel channel = replicas.channelAfterFailure(address);
                 ClientCalls.asyncUnaryCall(
-                    channel.newCall(method, deadline(attemptTimeout)), request, answer);
+                    channel.newCall(method, loop.deadline(attemptTimeout)), request, answer);
               }));
       return future;
     });
+  }
+
+  Host host() {
+    return loop.host();
   }
 
   /** The timeout of a call, including all retries. */
@@ -123,18 +126,14 @@ final class Calls {
     }
   }
 
-  private static CallOptions deadline(Duration after) {
-    return CallOptions.DEFAULT.withDeadlineAfter(after.toNanos(), TimeUnit.NANOSECONDS);
-  }
-
   /** One call and its attempts. */
   private final class RepeatedCall<Q, R> {
     private final MethodDescriptor<Q, R> method;
     private final Q request;
     private final Route route;
     private final CompletableFuture<R> future;
-    private final long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    private final Backoff backoff = RetryPolicy.backoff();
+    private final long deadlineNanos = loop.nanoTime() + timeout.toNanos();
+    private final Backoff backoff = RetryPolicy.backoff(loop.host());
     private boolean failedBefore;
     private @Nullable Failure lastFailure;
 
@@ -161,14 +160,14 @@ final class Calls {
       ahead = null;
       ManagedChannel channel =
           failedBefore ? replicas.channelAfterFailure(address) : replicas.channel(address);
-      long nanosLeft = Math.max(1, deadlineNanos - System.nanoTime());
+      long nanosLeft = Math.max(1, deadlineNanos - loop.nanoTime());
       Duration perReplica = replicas.readAttemptTimeout();
       boolean connected = channel.getState(false) == ConnectivityState.READY;
       long attemptTimeout =
           Math.min(
               nanosLeft, (connected ? perReplica : replicas.unconnected(perReplica)).toNanos());
       ClientCalls.asyncUnaryCall(
-          channel.newCall(method, deadline(Duration.ofNanos(attemptTimeout))),
+          channel.newCall(method, loop.deadline(Duration.ofNanos(attemptTimeout))),
           request,
           new Answer<>(
               future,
@@ -198,7 +197,7 @@ final class Calls {
       Duration wish = Duration.ofMillis(failure.leader() == null ? failure.retryAfterMillis() : 0);
       Duration pause = backoff.next();
       pause = pause.compareTo(wish) < 0 ? wish : pause;
-      if (System.nanoTime() + pause.toNanos() - deadlineNanos >= 0) {
+      if (loop.nanoTime() + pause.toNanos() - deadlineNanos >= 0) {
         future.completeExceptionally(cause);
       } else {
         loop.after(pause, this::attempt);
@@ -210,7 +209,7 @@ final class Calls {
       Failure before = lastFailure;
       boolean isCutShort =
           failure.cause().kind() == OrdinalException.Kind.TIMED_OUT
-              && System.nanoTime() >= deadlineNanos;
+              && loop.nanoTime() >= deadlineNanos;
       lastFailure = isCutShort && before != null ? before : failure;
       return lastFailure;
     }

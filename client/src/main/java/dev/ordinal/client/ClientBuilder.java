@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.common.Internal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -117,6 +118,12 @@ public final class ClientBuilder {
    */
   public OrdinalClient build() {
     return StoreClient.start(settings());
+  }
+
+  /** Creates a client on other threads and channels than those of this machine. */
+  @Internal
+  public OrdinalClient build(Transport transport) {
+    return new StoreClient(settings(), transport);
   }
 
   /**

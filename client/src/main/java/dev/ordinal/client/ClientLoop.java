@@ -1,18 +1,11 @@
 package dev.ordinal.client;
 
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import dev.ordinal.common.Host;
+import io.grpc.CallOptions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,32 +19,41 @@ final class ClientLoop {
   /** The slack after a future's deadline, and the time in which the loop must answer a ping. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  private final EventLoopGroup group;
-  private final EventLoop loop;
+  private final Transport transport;
+  private final Host host;
+  private final SerialExecutor loop;
   private final Runnable mayWait = this::checkMayWait;
-  private volatile @Nullable Thread thread;
 
   ClientLoop() {
-    ThreadFactory threads = new DefaultThreadFactory("ordinal-client", true);
-    this.group =
-        new MultiThreadIoEventLoopGroup(
-            1,
-            task -> {
-              Thread started = threads.newThread(task);
-              thread = started;
-              return started;
-            },
-            NioIoHandler.newFactory());
-    this.loop = group.next();
+    this(new NettyTransport());
   }
 
-  EventLoopGroup group() {
-    return group;
+  ClientLoop(Transport transport) {
+    this.transport = transport;
+    this.host = transport.host();
+    this.loop = transport.loop();
+  }
+
+  Transport transport() {
+    return transport;
+  }
+
+  Host host() {
+    return host;
+  }
+
+  long nanoTime() {
+    return host.nanoTime();
+  }
+
+  /** The options of a call that fails after {@code timeout}. */
+  CallOptions deadline(Duration timeout) {
+    return CallOptions.DEFAULT.withDeadline(transport.deadline(timeout));
   }
 
   /** Runs {@code task} now if called on the loop, and queues it otherwise. Drops it after close. */
   void run(Runnable task) {
-    if (loop.inEventLoop()) {
+    if (loop.isCurrent()) {
       task.run();
     } else {
       later(task);
@@ -70,18 +72,18 @@ final class ClientLoop {
   /** As {@link #later}, after {@code delay}. An exception of the task is logged here too. */
   void after(Duration delay, Runnable task) {
     try {
-      var unused = loop.schedule(() -> later(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+      var unused = loop.schedule(delay, () -> later(task));
     } catch (RejectedExecutionException e) {
       LOG.atTrace().log("dropped after close");
     }
   }
 
   boolean inLoop() {
-    return loop.inEventLoop();
+    return loop.isCurrent();
   }
 
   void checkMayWait() {
-    if (loop.inEventLoop()) {
+    if (loop.isCurrent()) {
       throw new IllegalStateException(
           "this thread completes the client's futures and must not wait; chain with an Async"
               + " method or use commitAsync");
@@ -90,7 +92,7 @@ final class ClientLoop {
 
   /** A future that will complete on the loop. */
   <T> CompletableFuture<T> promise() {
-    return new Promise<>(mayWait);
+    return Promise.on(host, mayWait);
   }
 
   /**
@@ -105,20 +107,19 @@ final class ClientLoop {
     checkMayWait();
     Duration timeout = limit.plus(GRACE);
     CompletableFuture<?> sign = CompletableFuture.completedFuture(this);
-    while (true) {
-      try {
-        return future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      } catch (ExecutionException e) {
-        OrdinalException failure = OrdinalException.of(e);
-        failure.addSuppressed(new IllegalStateException("waited for here"));
-        throw failure;
-      } catch (TimeoutException overdue) {
-        if (!sign.isDone()) {
-          throw blocked();
-        }
-        sign = ping();
-        timeout = GRACE;
+    while (!host.await(future, timeout)) {
+      if (!sign.isDone()) {
+        throw blocked();
       }
+      sign = ping();
+      timeout = GRACE;
+    }
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      OrdinalException failure = OrdinalException.of(e);
+      failure.addSuppressed(new IllegalStateException("waited for here"));
+      throw failure;
     }
   }
 
@@ -148,7 +149,7 @@ final class ClientLoop {
 
   private OrdinalException blocked() {
     IllegalStateException place = new IllegalStateException("the client's thread is here");
-    Thread present = thread;
+    Thread present = loop.thread();
     if (present != null) {
       place.setStackTrace(present.getStackTrace());
     }
@@ -159,6 +160,6 @@ final class ClientLoop {
   }
 
   void close() {
-    var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    loop.shutdown();
   }
 }

@@ -50,7 +50,7 @@ final class Committer implements CommitPath.Events {
   /** All pending transactions, oldest first. Only the loop changes it; others read it. */
   private final Queue<PendingCommit> byDeadline = new ConcurrentLinkedQueue<>();
 
-  private final Backoff backoff = RetryPolicy.backoff();
+  private final Backoff backoff;
   private final CongestionWindow window = new CongestionWindow();
   private final Counts counts = new Counts();
   private final OverloadTimer overload = new OverloadTimer();
@@ -66,6 +66,7 @@ final class Committer implements CommitPath.Events {
 
   Committer(ClientLoop loop, Replicas replicas, Calls calls, ClientSettings settings) {
     this.loop = loop;
+    this.backoff = RetryPolicy.backoff(loop.host());
     this.replicas = replicas;
     this.settings = settings;
     this.sessions = new Sessions(calls, settings.name());
@@ -82,7 +83,7 @@ final class Committer implements CommitPath.Events {
    * @param rowsWanted whether a refusal should include {@link PendingCommit#present}
    */
   PendingCommit submit(Transaction transaction, boolean rowsWanted) {
-    long deadlineNanos = System.nanoTime() + settings.commitTimeout().toNanos();
+    long deadlineNanos = loop.nanoTime() + settings.commitTimeout().toNanos();
     PendingCommit commit =
         new PendingCommit(
             transaction, rowsWanted, calls.incrementAndGet(), deadlineNanos, loop.promise());
@@ -258,7 +259,7 @@ final class Committer implements CommitPath.Events {
       onOutcome(commit, known.outcome());
       return;
     }
-    overload.answered(answer instanceof CommitAnswer.Overloaded, System.nanoTime());
+    overload.answered(answer instanceof CommitAnswer.Overloaded, loop.nanoTime());
     if (answer instanceof CommitAnswer.Overloaded && !paused) {
       window.refused(from.inFlight());
     }
@@ -348,7 +349,7 @@ final class Committer implements CommitPath.Events {
 
   /** Checks deadlines. It reschedules itself even after an exception, or none would expire. */
   private void sweep() {
-    long now = System.nanoTime();
+    long now = loop.nanoTime();
     try {
       expire();
       if (byDeadline.isEmpty()) {
@@ -365,7 +366,7 @@ final class Committer implements CommitPath.Events {
   }
 
   private void expire() {
-    while (!byDeadline.isEmpty() && byDeadline.element().isOver()) {
+    while (!byDeadline.isEmpty() && byDeadline.element().isOver(loop.nanoTime())) {
       finishAsItStands(byDeadline.remove());
     }
   }

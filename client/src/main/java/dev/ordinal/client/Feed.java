@@ -11,12 +11,9 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +35,10 @@ final class Feed {
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Follower follower;
-  private final ScheduledThreadPoolExecutor thread;
-  private final Backoff backoff = RetryPolicy.backoff();
+  private final SerialExecutor thread;
+  private final Backoff backoff;
   private volatile boolean closed;
-  private volatile @Nullable Thread own;
-  private long movedNanos = System.nanoTime() - MOVE_NANOS_MIN;
+  private long movedNanos;
   private @Nullable Delivery delivery;
 
   /** Refusals since the last message. */
@@ -53,19 +49,11 @@ final class Feed {
 
   Feed(ClientLoop loop, Replicas replicas, String name, Follower follower) {
     this.loop = loop;
+    this.backoff = RetryPolicy.backoff(loop.host());
+    this.movedNanos = loop.nanoTime() - MOVE_NANOS_MIN;
     this.replicas = replicas;
     this.follower = follower;
-    ThreadFactory threads = new DefaultThreadFactory(name, true);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread started = threads.newThread(task);
-              own = started;
-              return started;
-            });
-    thread.setRemoveOnCancelPolicy(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    this.thread = loop.transport().newThread(name);
   }
 
   /** The consumer of the messages; called on the feed's thread. */
@@ -88,7 +76,7 @@ final class Feed {
 
   /** Whether this is the feed's thread, which must not wait for the feed. */
   boolean inFeed() {
-    return Thread.currentThread().equals(own);
+    return thread.isCurrent();
   }
 
   /** Runs a task on the feed's thread; not at all once it is closed. */
@@ -113,7 +101,7 @@ final class Feed {
    * goes back to any replica. Checks at most once a second. On the feed's thread.
    */
   void moveToLeader() {
-    long now = System.nanoTime();
+    long now = loop.nanoTime();
     if (now - movedNanos >= MOVE_NANOS_MIN) {
       movedNanos = now;
       loop.run(() -> {
@@ -165,9 +153,7 @@ final class Feed {
     call.request(started.asked);
     call.sendMessage(request);
     call.halfClose();
-    var unused =
-        thread.schedule(
-            () -> leaveIfUnconnected(started, channel), timeout.toNanos(), TimeUnit.NANOSECONDS);
+    var unused = thread.schedule(timeout, () -> leaveIfUnconnected(started, channel));
   }
 
   /**
@@ -185,7 +171,7 @@ final class Feed {
   private void reconnectLater(String address) {
     if (!closed) {
       loop.run(() -> replicas.readerFailed(address));
-      var unused = thread.schedule(this::connect, backoff.next().toNanos(), TimeUnit.NANOSECONDS);
+      var unused = thread.schedule(backoff.next(), this::connect);
     }
   }
 
@@ -212,7 +198,7 @@ final class Feed {
       LOG.atWarn().addKeyValue("reason", cause.getMessage()).log("subscription is refused");
     }
     loop.run(() -> replicas.readerFailed(address));
-    afterRefusal = thread.schedule(this::connect, REFUSED_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    afterRefusal = thread.schedule(REFUSED_PAUSE, this::connect);
     follower.onRefused(cause);
   }
 

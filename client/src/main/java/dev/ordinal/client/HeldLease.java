@@ -52,7 +52,7 @@ final class HeldLease implements Lease {
 
   @Override
   public boolean isHeld() {
-    return !lost.isDone() && !isOver(System.nanoTime());
+    return !lost.isDone() && !isOver(keeper.nanoTime());
   }
 
   @Override
@@ -107,7 +107,7 @@ final class HeldLease implements Lease {
 
   /** The last keep-alive may be lost, so the next is due at once. */
   void unanswered() {
-    sentNanos = System.nanoTime() - ttl.toNanos();
+    sentNanos = keeper.nanoTime() - ttl.toNanos();
   }
 
   void lose(String why) {

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Host;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
     if (!after.isBefore(through)) {
       return;
     }
-    Reading reading = new Reading(through, reader);
+    Reading reading = new Reading(client.host(), through, reader);
     // Without an end, the replica would send megabytes of later records before it is cancelled.
     Subscription subscription =
         client instanceof StoreClient own
@@ -52,11 +53,12 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
   }
 
   private static final class Reading implements Subscription.StampedHandler {
-    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> done;
     private final OrderId through;
     private final BiConsumer<JournalRecord, RecordStamp> reader;
 
-    Reading(OrderId through, BiConsumer<JournalRecord, RecordStamp> reader) {
+    Reading(Host host, OrderId through, BiConsumer<JournalRecord, RecordStamp> reader) {
+      this.done = Promise.on(host, () -> {});
       this.through = through;
       this.reader = reader;
     }

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,12 @@ public record JournalRecord(
   public JournalRecord {
     labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     changes = List.copyOf(changes);
+  }
+
+  /** Decodes a record as the store sends it. */
+  @Internal
+  public static JournalRecord of(dev.ordinal.proto.store.v1.Record message) {
+    return RowCodec.record(message);
   }
 
   /**

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +52,11 @@ final class LeaseKeeper {
   /** The parts of denied requests that have yet to be sent again. */
   private final Deque<List<HeldLease>> halves = new ArrayDeque<>();
 
-  private final Backoff backoff = RetryPolicy.backoff();
+  private final Backoff backoff;
   private Duration look = LOOK_MAX;
   private boolean looking;
   private boolean closed;
-  private long notBeforeNanos = System.nanoTime();
+  private long notBeforeNanos;
   private @Nullable Stream stream;
 
   /** Why the store refused the last request; null after a success. */
@@ -69,9 +68,15 @@ final class LeaseKeeper {
 
   LeaseKeeper(ClientLoop loop, Replicas replicas, Calls calls, int keepAlivesPerTtl) {
     this.loop = loop;
+    this.backoff = RetryPolicy.backoff(loop.host());
+    this.notBeforeNanos = loop.nanoTime();
     this.replicas = replicas;
     this.calls = calls;
     this.keepAlivesPerTtl = keepAlivesPerTtl;
+  }
+
+  long nanoTime() {
+    return loop.nanoTime();
   }
 
   int keepAlivesPerTtl() {
@@ -107,8 +112,8 @@ final class LeaseKeeper {
 
   private CompletableFuture<HeldLease> ask(Duration ttl, boolean keptAlive) {
     long millis = LeaseTimes.checkedMillis(ttl);
-    long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    long sentNanos = System.nanoTime();
+    long id = loop.host().random().nextLong(1, Long.MAX_VALUE);
+    long sentNanos = loop.nanoTime();
     LeaseGrantRequest request =
         LeaseGrantRequest.newBuilder().setLease(id).setTtlMillis(millis).build();
     return calls
@@ -172,7 +177,7 @@ final class LeaseKeeper {
   }
 
   private void lookOnce() {
-    long now = System.nanoTime();
+    long now = loop.nanoTime();
     for (HeldLease lease : List.copyOf(leases.values())) {
       if (lease.isOver(now)) {
         lose(lease, lease.whyOver() + (refusal == null ? "" : "; last refusal: " + refusal));
@@ -297,7 +302,7 @@ final class LeaseKeeper {
           lease.acknowledged(askedNanos);
         }
       }
-      sendDue(System.nanoTime());
+      sendDue(loop.nanoTime());
     }
 
     @Override
@@ -336,7 +341,7 @@ final class LeaseKeeper {
      */
     private void denied() {
       List<HeldLease> denied = asked;
-      long now = System.nanoTime();
+      long now = loop.nanoTime();
       detach();
       if (denied.size() > 1) {
         halves.push(denied.subList(denied.size() / 2, denied.size()));
@@ -361,7 +366,7 @@ final class LeaseKeeper {
 
     private void drop() {
       detach();
-      notBeforeNanos = System.nanoTime() + backoff.next().toNanos();
+      notBeforeNanos = loop.nanoTime() + backoff.next().toNanos();
     }
 
     private void detach() {

@@ -25,8 +25,8 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private final List<Consumer<MirrorEvent>> listeners = new ArrayList<>();
   private final List<Consumer<OrdinalException>> refusalListeners = new ArrayList<>();
   private final TreeMap<OrderId, List<CompletableFuture<View>>> waiting = new TreeMap<>();
-  private final Promises promises = new Promises(this::checkMayWait, "the mirror is closed");
-  private final CompletableFuture<View> firstLoad = promises.make();
+  private final Promises promises;
+  private final CompletableFuture<View> firstLoad;
   private final CoalescedRequest<OrderId> current;
   private final Runnable onClose;
   private volatile MirrorView published = MirrorView.EMPTY;
@@ -42,6 +42,8 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
       CoalescedRequest<OrderId> current,
       Consumer<Mirror> onClose) {
     this.loop = loop;
+    this.promises = new Promises(loop.host(), this::checkMayWait, "the mirror is closed");
+    this.firstLoad = promises.make();
     this.state = state;
     this.feed = new Feed(loop, replicas, "ordinal-mirror", this);
     this.current = current;

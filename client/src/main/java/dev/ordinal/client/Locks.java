@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,7 +40,7 @@ final class Locks {
   private final OrdinalClient client;
   private final ClientLoop loop;
   private final Duration commitTimeout;
-  private final Set<Acquisition> waiting = ConcurrentHashMap.newKeySet();
+  private final Set<Acquisition> waiting = new CopyOnWriteArraySet<>();
 
   Locks(OrdinalClient client, ClientLoop loop, Duration commitTimeout) {
     this.client = client;
@@ -68,7 +67,7 @@ final class Locks {
   }
 
   /** A very long key is truncated. Its start still matches the same access prefixes. */
-  private static Key campaignKey(Key election) {
+  private Key campaignKey(Key election) {
     ByteString whole = ByteString.copyFromUtf8(CAMPAIGNS + unique() + "/").concat(election.bytes());
     return Key.of(whole.substring(0, Math.min(whole.size(), Key.BYTES_MAX)).toByteArray());
   }
@@ -97,8 +96,8 @@ final class Locks {
     return new Operation.Put(key, value, false, Tenure.leased(lease));
   }
 
-  private static String unique() {
-    return "%016x".formatted(ThreadLocalRandom.current().nextLong());
+  private String unique() {
+    return "%016x".formatted(loop.host().random().nextLong());
   }
 
   /** One attempt to own a key, from the first try to its release. */
@@ -106,7 +105,7 @@ final class Locks {
     private final Lease lease;
     private final List<Operation.Put> rows;
     private final Duration timeout;
-    private final long beganNanos = System.nanoTime();
+    private final long beganNanos = loop.nanoTime();
     private final CompletableFuture<Lock> taking = loop.promise();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile CompletableFuture<Void> asked = GIVEN_BACK;
@@ -264,7 +263,7 @@ final class Locks {
 
     /** Asks again when the key has changed after {@code order}, or after a while. */
     private void awaitChange(OrderId order) {
-      Duration left = timeout.minusNanos(System.nanoTime() - beganNanos);
+      Duration left = timeout.minusNanos(loop.nanoTime() - beganNanos);
       if (left.isNegative() || left.isZero()) {
         fail(OrdinalException.Kind.TIMED_OUT, "is still held by another owner after " + timeout);
         return;

@@ -103,7 +103,8 @@ public interface OrdinalClient extends AutoCloseable {
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body, Executor executor) {
-    return CompletableFuture.supplyAsync(() -> transact(body), executor);
+    return Promise.<Transacted<T>>on(host(), () -> {})
+        .completeAsync(() -> transact(body), executor);
   }
 
   /**
@@ -112,7 +113,7 @@ public interface OrdinalClient extends AutoCloseable {
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body) {
-    return transactAsync(body, StoreClient::onOwnThread);
+    return transactAsync(body, task -> host().start("ordinal-transact", StoreClient::daemon, task));
   }
 
   /**

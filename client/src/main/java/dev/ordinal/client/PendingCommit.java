@@ -70,8 +70,8 @@ final class PendingCommit {
   }
 
   /** Whether it has its outcome, or its deadline has passed. */
-  boolean isOver() {
-    return isDone() || System.nanoTime() - deadlineNanos >= 0;
+  boolean isOver(long nowNanos) {
+    return isDone() || nowNanos - deadlineNanos >= 0;
   }
 
   /** Whether its outcome was delivered. */

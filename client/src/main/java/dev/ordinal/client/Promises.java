@@ -1,32 +1,37 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Host;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tracks the incomplete futures of one component. Closing it fails them, and every future that is
  * created later. Thread-safe.
  */
 final class Promises {
+  private final Host host;
   private final Runnable checkMayWait;
   private final String closedMessage;
-  private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private final AtomicLong made = new AtomicLong();
+  private final Map<Long, CompletableFuture<?>> open = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /**
    * @param checkMayWait see {@link Promise}
    * @param closedMessage the message with which they fail
    */
-  Promises(Runnable checkMayWait, String closedMessage) {
+  Promises(Host host, Runnable checkMayWait, String closedMessage) {
+    this.host = host;
     this.checkMayWait = checkMayWait;
     this.closedMessage = closedMessage;
   }
 
   <T> CompletableFuture<T> make() {
-    CompletableFuture<T> promise = new Promise<>(checkMayWait);
-    Object place = new Object();
+    CompletableFuture<T> promise = Promise.on(host, checkMayWait);
+    Long place = made.incrementAndGet();
     open.put(place, promise);
     var unused = promise.whenComplete((value, failure) -> open.remove(place));
     if (closed) {

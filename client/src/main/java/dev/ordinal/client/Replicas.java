@@ -1,10 +1,8 @@
 package dev.ordinal.client;
 
-import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -23,11 +20,6 @@ import java.util.stream.Stream;
  * future without a thread switch.
  */
 final class Replicas {
-  /**
-   * The largest reply is a record: a transaction of 4 MiB, with the 4,096 keys of 4 KiB that it may
-   * delete by range.
-   */
-  private static final int INBOUND_BYTES_MAX = 32 << 20;
 
   private static final int KNOWN_MAX = 64;
 
@@ -36,9 +28,6 @@ final class Replicas {
 
   /** A call's timeout is divided so that this many replicas can be tried. */
   private static final int REPLICAS_TRIED = 3;
-
-  private static final long KEEP_ALIVE_SECONDS = 10;
-  private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
   private static final Duration CLOSING_LOOK = Duration.ofMillis(2);
   private static final int CLOSING_LOOKS_MAX = 1_000;
@@ -235,23 +224,13 @@ final class Replicas {
     int colon = address.lastIndexOf(':');
     String host = address.substring(0, colon);
     int port = Integer.parseInt(address.substring(colon + 1));
-    NettyChannelBuilder builder =
-        NettyChannelBuilder.forAddress(host, port)
-            .eventLoopGroup(loop.group())
-            .channelType(NioSocketChannel.class)
-            .directExecutor()
-            .disableRetry()
-            .maxInboundMessageSize(INBOUND_BYTES_MAX)
-            .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-            .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+
     TlsCredentials tls = settings.wire().tls();
     TokenFile token = settings.wire().token();
-    if (token != null) {
-      boolean isPrivate = tls != null || Address.isLoopback(host);
-      builder.intercept(isPrivate ? token : TokenFile.withheldFrom(address));
-    }
-    return (tls == null ? builder.usePlaintext() : builder.sslContext(NettyTls.grpcClient(tls)))
-        .build();
+    boolean isPrivate = token == null || tls != null || Address.isLoopback(host);
+    List<ClientInterceptor> identity =
+        token == null ? List.of() : List.of(isPrivate ? token : TokenFile.withheldFrom(address));
+    return loop.transport().open(host, port, tls, identity);
   }
 
   /**

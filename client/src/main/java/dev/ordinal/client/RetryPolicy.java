@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class RetryPolicy {
   }
 
   /** Returns a new backoff with the bounds that all retries of the client share. */
-  static Backoff backoff() {
-    return new Backoff(Duration.ofMillis(10), Duration.ofMillis(500));
+  static Backoff backoff(Host host) {
+    return new Backoff(Duration.ofMillis(10), Duration.ofMillis(500), host.random());
   }
 }

@@ -7,7 +7,6 @@ import dev.ordinal.proto.store.v1.OpenSessionRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ final class Sessions {
                 OpenSession.newBuilder()
                     .setTtlMillis(TTL.toMillis())
                     .setName(name)
-                    .setNonce(ThreadLocalRandom.current().nextLong()))
+                    .setNonce(calls.host().random().nextLong()))
             .build();
     var unused =
         calls

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Host;
 import dev.ordinal.proto.store.v1.QueryOutcomeRequest;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.StatusReply;
@@ -11,9 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -46,7 +46,7 @@ final class StoreClient implements OrdinalClient {
   private final LeaseKeeper leases;
   private final Locks locks;
   private final ContendedKeys contended = new ContendedKeys();
-  private final RetryLoops loops = new RetryLoops(System::nanoTime);
+  private final RetryLoops loops;
 
   /** Fetches an order ID that covers every acknowledged commit. */
   private final CoalescedRequest<OrderId> current =
@@ -55,12 +55,13 @@ final class StoreClient implements OrdinalClient {
 
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private final Set<Follower> followers = ConcurrentHashMap.newKeySet();
+  private final Set<Follower> followers = new CopyOnWriteArraySet<>();
 
-  private StoreClient(ClientSettings settings) {
+  StoreClient(ClientSettings settings, Transport transport) {
     this.settings = settings;
-    this.loop = new ClientLoop();
-    int reader = ThreadLocalRandom.current().nextInt(settings.addresses().size());
+    this.loop = new ClientLoop(transport);
+    this.loops = new RetryLoops(loop::nanoTime);
+    int reader = loop.host().random().nextInt(settings.addresses().size());
     this.replicas = new Replicas(loop, settings, reader);
     this.calls = new Calls(loop, replicas, settings.readTimeout());
     this.own = new Calls(loop, replicas, settings.readTimeout());
@@ -72,7 +73,12 @@ final class StoreClient implements OrdinalClient {
   }
 
   static OrdinalClient start(ClientSettings settings) {
-    return new StoreClient(settings);
+    return new StoreClient(settings, new NettyTransport());
+  }
+
+  @Override
+  public Host host() {
+    return loop.host();
   }
 
   @Override
@@ -81,7 +87,7 @@ final class StoreClient implements OrdinalClient {
     if (transaction.readOrder().isEmpty()) {
       return outcome;
     }
-    long sentNanos = System.nanoTime();
+    long sentNanos = loop.nanoTime();
     return outcome.thenApply(known -> {
       loops.ended(transaction, known, sentNanos);
       return known;
@@ -163,7 +169,8 @@ final class StoreClient implements OrdinalClient {
     loop.checkMayWait();
     Function<Transaction, CommitAttempt> commit =
         transaction -> outcome(() -> attemptAsync(transaction), CommitAttempt::of);
-    return new Transactor(views, commit, contended, settings.bounds().transactAttempts()).run(body);
+    return new Transactor(host(), views, commit, contended, settings.bounds().transactAttempts())
+        .run(body);
   }
 
   /** A current view of the mirror, or of the store if the mirror lags or this is its thread. */
@@ -236,10 +243,10 @@ final class StoreClient implements OrdinalClient {
     return leases.grantAsync(time, false);
   }
 
-  static void onOwnThread(Runnable task) {
-    Thread thread = new Thread(task, "ordinal-transact");
+  static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task);
     thread.setDaemon(true);
-    thread.start();
+    return thread;
   }
 
   @Override

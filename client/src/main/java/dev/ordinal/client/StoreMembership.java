@@ -23,7 +23,7 @@ final class StoreMembership implements Membership {
 
   @Override
   public MemberList list() {
-    long deadlineNanos = System.nanoTime() + calls.timeout().toNanos();
+    long deadlineNanos = loop.nanoTime() + calls.timeout().toNanos();
     ListMembersReply any = ask();
     if (any.getLeads()) {
       return MemberCodec.list(any);
@@ -35,7 +35,7 @@ final class StoreMembership implements Membership {
             ? List.of(leader)
             : MemberCodec.addresses(any).stream().filter(Address::isOne).toList();
     for (int i = 0; i < candidates.size(); i++) {
-      long shareNanos = (deadlineNanos - System.nanoTime()) / (candidates.size() - i);
+      long shareNanos = (deadlineNanos - loop.nanoTime()) / (candidates.size() - i);
       ListMembersReply other = askAt(candidates.get(i), shareNanos);
       if (other != null && (leader != null || other.getLeads())) {
         return MemberCodec.list(other);

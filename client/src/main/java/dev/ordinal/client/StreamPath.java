@@ -65,7 +65,7 @@ final class StreamPath implements CommitPath {
 
   @Override
   public void start() {
-    waitingSinceNanos = System.nanoTime();
+    waitingSinceNanos = loop.nanoTime();
     call.start(new Replies(), new Metadata());
     call.request(2);
   }

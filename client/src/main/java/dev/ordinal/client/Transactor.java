@@ -1,11 +1,11 @@
 package dev.ordinal.client;
 
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +18,19 @@ final class Transactor {
    * are only read, and writers that do not ask for turns.
    */
 
+  private final Host host;
   private final Views views;
   private final Function<Transaction, CommitAttempt> commit;
   private final ContendedKeys contended;
   private final int attemptsMax;
 
   Transactor(
+      Host host,
       Views views,
       Function<Transaction, CommitAttempt> commit,
       ContendedKeys contended,
       int attemptsMax) {
+    this.host = host;
     this.views = views;
     this.commit = commit;
     this.contended = contended;
@@ -85,7 +88,7 @@ final class Transactor {
     Repeats repeats = new Repeats();
     Optional<ReadView> source = Optional.of(views.current());
     for (int attempt = before + 1; ; attempt++) {
-      long began = System.nanoTime();
+      long began = host.nanoTime();
       RecordingView view = new RecordingView(source.orElseThrow());
       T value = body.apply(view);
       contended.leftUnchanged(view::readOnly);
@@ -94,7 +97,7 @@ final class Transactor {
               ? CommitAttempt.of(new Outcome.Committed(view.order(), List.of()))
               : repeats.commit(view);
       if (attempt < attemptsMax && isRetryable(done.outcome())) {
-        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        Duration took = Duration.ofNanos(host.nanoTime() - began);
         source = repeats.next(attempt, view, done, took);
       } else {
         source = Optional.empty();
@@ -112,7 +115,7 @@ final class Transactor {
 
   /** The state that the attempts of one call share. */
   private final class Repeats {
-    private final Backoff backoff = RetryPolicy.backoff();
+    private final Backoff backoff = RetryPolicy.backoff(host);
     private OrderId atLeast = OrderId.NONE;
     private boolean askedForTurn;
 
@@ -148,9 +151,9 @@ final class Transactor {
     }
 
     /** Backs off; returns false if the thread was interrupted. */
-    private static boolean pause(Duration duration) {
+    private boolean pause(Duration duration) {
       try {
-        TimeUnit.NANOSECONDS.sleep(duration.toNanos());
+        host.sleep(duration);
         return true;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

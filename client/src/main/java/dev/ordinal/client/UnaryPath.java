@@ -3,7 +3,6 @@ package dev.ordinal.client;
 import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
-import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Sends each transaction as a unary call. */
@@ -58,9 +56,7 @@ final class UnaryPath implements CommitPath {
     Duration timeout = replicas.commitAttemptTimeout();
     for (PendingCommit commit : batch) {
       ClientCall<CommitRequest, CommitReply> call =
-          channel.newCall(
-              StoreGrpc.getCommitMethod(),
-              CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS));
+          channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
       commit.sent(0);
       unanswered.put(commit, call);
       call.start(new Reply(commit), new Metadata());

@@ -220,7 +220,8 @@ class ClosingIT {
 
   private void closeAfterForgetting() {
     List<String> members = List.of(store.address());
-    ClientLoop loop = new ClientLoop();
+    NettyTransport transport = new NettyTransport();
+    ClientLoop loop = new ClientLoop(transport);
     Replicas replicas = new Replicas(loop, OrdinalClient.builder(members).settings(), 0);
     loop.run(() -> {
       replicas
@@ -230,7 +231,7 @@ class ClosingIT {
       replicas.learn(members);
       replicas.closeWithLoop();
     });
-    loop.group().terminationFuture().awaitUninterruptibly();
+    transport.group().terminationFuture().awaitUninterruptibly();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.common.Host;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +21,7 @@ class TransactorTest {
 
   private final Transactor transactor =
       new Transactor(
+          Host.system(),
           new Transactor.Views() {
             @Override
             public ReadView current() {

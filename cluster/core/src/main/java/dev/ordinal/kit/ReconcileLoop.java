@@ -1,23 +1,18 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.SchedulerFigures;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * Runs a scheduler on its own thread, and tells it what has changed. It also publishes the
  * scheduler's figures ({@link SchedulerFigures}), by which copies know of each other and divide the
  * work ({@link Shares}).
+ *
+ * <p>An exception fails one pass, and the next one tries again. An {@link Error} ends the loop: the
+ * scheduler is then no longer listed, and its other copies take its work.
  */
 public final class ReconcileLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
@@ -46,9 +44,11 @@ public final class ReconcileLoop implements AutoCloseable {
   private final @Nullable String cluster;
   private final WorkQueue work;
   private final Announcement announcement;
-  private final BlockingQueue<Touched> changes = new LinkedBlockingQueue<>(CHANGES_MAX);
+  private final Host host;
+  private final Mailbox<Touched> changes;
   private final AtomicBoolean hasMissedChanges = new AtomicBoolean(true);
-  private final ExecutorService thread;
+  private final Host.Worker thread;
+  private volatile boolean isClosed;
   private Set<String> lastCopies = Set.of();
 
   /**
@@ -60,22 +60,20 @@ public final class ReconcileLoop implements AutoCloseable {
   public ReconcileLoop(
       ClusterStore store, String name, @Nullable String cluster, Reconciler reconciler) {
     this.store = store;
+    this.host = store.host();
+    this.changes = new Mailbox<>(host, CHANGES_MAX);
     this.name = name;
     this.cluster = cluster;
     this.work =
         new WorkQueue(
-            reconciler,
-            store::latest,
-            new WorkQueue.Clocks(
-                System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
+            reconciler, store::latest, new WorkQueue.Clocks(host::nanoTime, host::processorNanos));
     this.announcement = store.announcement(name);
-    this.thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().name(name).factory());
     store.watch(change -> {
       if (!changes.offer(change)) {
         hasMissedChanges.set(true);
       }
     });
-    thread.execute(this::run);
+    this.thread = host.start(name, Thread.ofPlatform().factory(), this::run);
   }
 
   /**
@@ -112,21 +110,19 @@ public final class ReconcileLoop implements AutoCloseable {
   }
 
   private void run() {
-    List<Touched> taken = new ArrayList<>();
     try {
-      while (!thread.isShutdown()) {
-        int _ = changes.drainTo(taken);
-        boolean isDone = pass(taken);
-        taken.clear();
-        Thread.sleep(isDone ? PAUSE_MIN : PAUSE_MAX);
+      while (!isClosed) {
+        host.sleep(pass(changes.drain()) ? PAUSE_MIN : PAUSE_MAX);
         long pause = Math.min(work.leftNanos(), PAUSE_MAX.minus(PAUSE_MIN).toNanos());
-        Touched first = changes.poll(pause, TimeUnit.NANOSECONDS);
-        if (first != null) {
-          taken.add(first);
-        }
+        boolean _ = changes.await(Duration.ofNanos(pause));
       }
     } catch (InterruptedException closed) {
       // Nothing is left to do.
+    } finally {
+      if (!isClosed) {
+        announcement.close();
+        LOG.atError().addKeyValue("scheduler", name).log("ended unexpectedly; start it again");
+      }
     }
   }
 
@@ -144,7 +140,7 @@ public final class ReconcileLoop implements AutoCloseable {
         lastCopies = copies;
         work.addUnsettled();
       }
-      work.pass(shares -> shares.next(copies, announcement.name(), System.nanoTime()));
+      work.pass(shares -> shares.next(copies, announcement.name(), host.nanoTime()));
       return true;
     } catch (RuntimeException failure) {
       hasMissedChanges.set(true);
@@ -179,9 +175,10 @@ public final class ReconcileLoop implements AutoCloseable {
   /** Waits until the current pass has ended, unless that pass itself closes the loop. */
   @Override
   public void close() {
-    thread.shutdownNow();
+    isClosed = true;
+    thread.interrupt();
     try {
-      boolean _ = thread.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+      host.await(thread.ended());
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }

@@ -1,5 +1,6 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Realm;
@@ -7,6 +8,7 @@ import dev.ordinal.manager.model.SchedulerFigures;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Carries out the wishes of a {@link Policy}, again after every change. If another scheduler was
@@ -18,11 +20,16 @@ public final class Scheduler implements AutoCloseable {
   private final PolicyReconciler wishes;
   private final ReconcileLoop loop;
 
-  private Scheduler(ClusterStore store, Identity self, Policy policy) {
+  /**
+   * Begins on {@code store}, and closes it in the end. A test watches its passes by {@code around}.
+   */
+  @Internal
+  public Scheduler(
+      ClusterStore store, Identity self, Policy policy, UnaryOperator<Reconciler> around) {
     this.store = store;
     this.self = self;
     this.wishes = new PolicyReconciler(store, self, policy);
-    this.loop = new ReconcileLoop(store, self.name(), self.cluster(), wishes);
+    this.loop = new ReconcileLoop(store, self.name(), self.cluster(), around.apply(wishes));
   }
 
   /**
@@ -61,7 +68,11 @@ public final class Scheduler implements AutoCloseable {
    * @throws RuntimeException if the store does not answer
    */
   public static Scheduler start(List<String> addresses, Identity self, Policy policy) {
-    return new Scheduler(ClusterStore.connectScheduler(addresses, self.name()), self, policy);
+    return new Scheduler(
+        ClusterStore.connectScheduler(addresses, self.name()),
+        self,
+        policy,
+        UnaryOperator.identity());
   }
 
   /** The figures of this scheduler, as {@code ./ordinal cluster schedulers} shows them. */

@@ -26,7 +26,7 @@ public final class Blox implements AutoCloseable {
     this.scheduler =
         new ReconcileLoop(
             site.store(),
-            "daemons",
+            DaemonReconciler.SCHEDULER,
             null,
             new DaemonReconciler(new Engine(site.store(), site.realm()), healthyAfter));
   }

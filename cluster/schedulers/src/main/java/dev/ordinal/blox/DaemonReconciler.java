@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DaemonReconciler implements Reconciler {
 
+  /** The name under which this scheduler is listed. */
+  public static final String SCHEDULER = "daemons";
+
   /** The limit of starts for one environment in one pass, so that others get their turn. */
   private static final int STARTS_MAX = 500;
 

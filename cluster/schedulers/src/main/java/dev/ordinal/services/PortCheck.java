@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.ordinal.common.Host;
 import dev.ordinal.services.plan.TargetPlan.Candidate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,8 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.function.BiPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +21,23 @@ final class PortCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PortCheck.class);
   private static final int TIMEOUT_MILLIS = 1_000;
 
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Host host;
+  private final BiPredicate<String, Integer> isOpen;
   private final Set<Probe> running = ConcurrentHashMap.newKeySet();
-  private final Cache<Probe, Result> results =
-      Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
+  private final Cache<Probe, Result> results;
+  private volatile boolean isClosed;
+
+  /** {@code isOpen} tries an address and a port, and may block. */
+  PortCheck(Host host, BiPredicate<String, Integer> isOpen) {
+    this.host = host;
+    this.isOpen = isOpen;
+    this.results =
+        Caffeine.newBuilder()
+            .ticker(host::nanoTime)
+            .executor(Runnable::run)
+            .expireAfterWrite(Duration.ofMinutes(1))
+            .build();
+  }
 
   /** What is known about the ports of a task. */
   enum Result {
@@ -44,28 +57,28 @@ final class PortCheck implements AutoCloseable {
         new Probe(candidate.target().task(), candidate.target().address(), candidate.checked());
     Result last = results.getIfPresent(probe);
     if (last != Result.ACCEPTS && running.add(probe)) {
-      threads.execute(() -> run(probe));
+      host.start("port-check", Thread.ofVirtual().factory(), () -> run(probe));
     }
     return last == null ? Result.UNKNOWN : last;
   }
 
   private void run(Probe probe) {
     try {
-      boolean accepts = probe.ports().stream().allMatch(port -> accepts(probe, port));
+      boolean accepts =
+          probe.ports().stream().allMatch(port -> !isClosed && isOpen.test(probe.address(), port));
       results.put(probe, accepts ? Result.ACCEPTS : Result.REFUSES);
     } finally {
       running.remove(probe);
     }
   }
 
-  private static boolean accepts(Probe probe, int port) {
+  static boolean connects(String address, int port) {
     try (Socket socket = new Socket()) {
-      InetAddress address = InetAddress.ofLiteral(probe.address());
-      socket.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(InetAddress.ofLiteral(address), port), TIMEOUT_MILLIS);
       return true;
     } catch (IOException | IllegalArgumentException refused) {
       LOG.atDebug()
-          .addKeyValue("target", probe)
+          .addKeyValue("target", address + ":" + port)
           .setCause(refused)
           .log("a target does not accept connections yet");
       return false;
@@ -74,6 +87,6 @@ final class PortCheck implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    isClosed = true;
   }
 }

@@ -10,7 +10,6 @@ import dev.ordinal.manager.model.Service;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -65,7 +64,7 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
 
   private Service telling(Service present, Notice notice) {
     String message = "(service %s) %s".formatted(service().serviceName(), notice.text());
-    return present.telling(UUID.randomUUID().toString(), now(), message, notice.subject());
+    return present.telling(store.host().randomUuid().toString(), now(), message, notice.subject());
   }
 
   /** Changes the service as it is now, whatever has happened since it was read. */

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Takes the next step for each service whose records, tasks or instances have changed. */
@@ -49,10 +50,17 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
   private final ServiceTasks tasks;
   private final ServiceScheduler.Pace pace;
   private final LostInstances lost = new LostInstances();
-  private final PortCheck ports = new PortCheck();
+  private final PortCheck ports;
 
   /** Uses the store and the clock of {@code engine}. */
   public ServiceReconciler(Engine engine, ServiceScheduler.Pace pace) {
+    this(engine, pace, PortCheck::connects);
+  }
+
+  /** The same without a network: {@code isOpen} tells whether an address and a port accept. */
+  public ServiceReconciler(
+      Engine engine, ServiceScheduler.Pace pace, BiPredicate<String, Integer> isOpen) {
+    this.ports = new PortCheck(engine.store().host(), isOpen);
     this.store = engine.store();
     this.clock = engine.clock();
     this.tasks = new ServiceTasks(engine, clock);

@@ -2,8 +2,8 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.model.SchedulerFigures;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +14,17 @@ public final class Announcement implements AutoCloseable {
   /** The least time between two writes, as each one reaches everybody who follows the clusters. */
   private static final long PAUSE_NANOS = 1_000_000_000;
 
+  private final Host host;
   private final LeasedRecords records;
   private final Key key;
   private @Nullable SchedulerFigures told;
-  private long toldAtNanos = System.nanoTime() - PAUSE_NANOS;
+  private long toldAtNanos;
 
   Announcement(OrdinalClient client, String scheduler) {
+    this.host = client.host();
+    this.toldAtNanos = host.nanoTime() - PAUSE_NANOS;
     this.records = new LeasedRecords(client);
-    this.key = Keys.SCHEDULERS.key(scheduler + "-" + UUID.randomUUID());
+    this.key = Keys.SCHEDULERS.key(scheduler + "-" + host.randomUuid());
   }
 
   /** The name of the record, which is different for each copy. */
@@ -34,7 +37,7 @@ public final class Announcement implements AutoCloseable {
    * last write is long enough ago; otherwise the next call does it.
    */
   public void tell(SchedulerFigures figures, Catalog seen) {
-    long now = System.nanoTime();
+    long now = host.nanoTime();
     if (now - toldAtNanos >= PAUSE_NANOS
         && (!figures.equals(told) || seen.view().get(key).isEmpty())) {
       records.enter(key, Documents.write(figures));

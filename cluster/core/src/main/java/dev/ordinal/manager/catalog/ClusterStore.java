@@ -55,7 +55,7 @@ public final class ClusterStore implements AutoCloseable {
   private final Mirror mirror;
   private final Documents documents;
   private final CatalogIndex index;
-  private final LaunchTally tally = new LaunchTally();
+  private final LaunchTally tally;
   private final TaskUpdates taskUpdates;
   private final boolean closesClient;
 
@@ -72,7 +72,8 @@ public final class ClusterStore implements AutoCloseable {
   private ClusterStore(OrdinalClient client, boolean closesClient) {
     this.client = client;
     this.closesClient = closesClient;
-    this.documents = new Documents();
+    this.documents = new Documents(client.host().clock());
+    this.tally = new LaunchTally(client.host().clock());
     this.mirror = client.mirror(List.of(Keys.ROOT));
     this.index = new CatalogIndex(documents, mirror.view());
     this.taskUpdates = new TaskUpdates(this, client);
@@ -83,6 +84,7 @@ public final class ClusterStore implements AutoCloseable {
     this.client = base.client;
     this.closesClient = false;
     this.documents = base.documents;
+    this.tally = new LaunchTally(client.host().clock());
     this.mirror = base.mirror;
     this.index = base.index;
     this.taskUpdates = base.taskUpdates;

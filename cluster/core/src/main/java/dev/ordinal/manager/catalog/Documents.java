@@ -6,7 +6,9 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -40,6 +42,21 @@ final class Documents {
 
   UnreadableRows unreadable() {
     return unreadable;
+  }
+
+  private final InstantSource clock;
+
+  Documents() {
+    this(InstantSource.system());
+  }
+
+  Documents(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** The time for the records that are written now. */
+  Moment now() {
+    return new Moment(clock.millis());
   }
 
   static Value write(Object document) {

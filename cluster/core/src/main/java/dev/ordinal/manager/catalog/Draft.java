@@ -228,7 +228,7 @@ public final class Draft extends Catalog {
 
   /** The same for another reason. */
   public void stop(String cluster, String id, String reason) {
-    Moment now = new Moment(System.currentTimeMillis());
+    Moment now = documents().now();
     task(cluster, id)
         .map(Versioned::value)
         .ifPresent(task -> update(task, task.progress().toStop(reason, now)));

@@ -35,7 +35,7 @@ final class LaunchTally {
   private static final int LOSSES_MAX = 32;
 
   private final Deque<SchedulerFigures.Loss> losses = new ArrayDeque<>();
-  private final Moment since = new Moment(InstantSource.system().millis());
+  private final Moment since;
   private final SortedMap<Conflict, Long> conflicts = new TreeMap<>();
   private final Cache<String, Long> instances =
       Caffeine.newBuilder().maximumSize(COUNTED_MAX).build();
@@ -47,6 +47,10 @@ final class LaunchTally {
   private long decisions;
   private long ageSum;
   private long ageMax;
+
+  LaunchTally(InstantSource clock) {
+    this.since = new Moment(clock.millis());
+  }
 
   synchronized void count(LaunchTransaction transaction, Outcome outcome) {
     List<Launch> launches = transaction.launches();

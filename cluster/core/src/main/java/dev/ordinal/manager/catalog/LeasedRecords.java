@@ -10,13 +10,13 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mutex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,14 +27,21 @@ final class LeasedRecords implements AutoCloseable {
   private static final Duration TTL = Duration.ofSeconds(10);
 
   private final OrdinalClient client;
-  private final ExecutorService renewal = Executors.newVirtualThreadPerTaskExecutor();
+  private final Host host;
 
   private final Map<Key, Value> records = new TreeMap<>();
+
+  /** Guards {@link #lease}, also while the store is asked for one. */
+  private final Mutex granting;
+
   private @Nullable Lease lease;
+  private volatile Host.@Nullable Worker renewal;
   private volatile boolean closed;
 
   LeasedRecords(OrdinalClient client) {
     this.client = client;
+    this.host = client.host();
+    this.granting = new Mutex(host);
   }
 
   /** Writes a record, at the latest when the next lease is granted. */
@@ -63,7 +70,7 @@ final class LeasedRecords implements AutoCloseable {
    * @return false if there is no lease now
    */
   private boolean announce(Key key) {
-    Lease held = lease();
+    Lease held = granting.<@Nullable Lease>call(this::lease);
     if (held == null) {
       return false;
     }
@@ -101,12 +108,12 @@ final class LeasedRecords implements AutoCloseable {
   }
 
   /** The lease, or a new one; null if the store grants none now, or this is closed. */
-  private synchronized @Nullable Lease lease() {
+  private @Nullable Lease lease() {
     if (lease == null && !closed) {
       try {
         Lease granted = client.lease(TTL);
         lease = granted;
-        var _ = granted.lost().thenAcceptAsync(why -> renew(granted, why), renewal);
+        var _ = granted.lost().thenAccept(this::renewSoon);
       } catch (OrdinalException failure) {
         LOG.atWarn()
             .setCause(failure)
@@ -116,17 +123,20 @@ final class LeasedRecords implements AutoCloseable {
     return lease;
   }
 
+  private void renewSoon(String why) {
+    if (!closed) {
+      renewal = host.start("lease-renewal", Thread.ofVirtual().factory(), () -> renew(why));
+    }
+  }
+
   /**
    * Writes all records again after the lease was lost, for example because the store was
    * unavailable.
    */
-  private void renew(Lease lost, String why) {
+  private void renew(String why) {
+    granting.run(() -> lease = null);
     List<Key> present;
     synchronized (this) {
-      if (closed || !lost.equals(lease)) {
-        return;
-      }
-      lease = null;
       present = List.copyOf(records.keySet());
     }
     LOG.atWarn().addKeyValue("why", why).addKeyValue("records", present.size()).log("lease lost");
@@ -138,13 +148,13 @@ final class LeasedRecords implements AutoCloseable {
   public void close() {
     // Set before taking the lock, which a request for a new lease may hold for a while.
     closed = true;
-    Lease held;
-    synchronized (this) {
-      held = lease;
-    }
+    Lease held = granting.<@Nullable Lease>call(() -> lease);
     if (held != null) {
       held.close();
     }
-    renewal.close();
+    Host.Worker last = renewal;
+    if (last != null) {
+      host.join(last.ended());
+    }
   }
 }

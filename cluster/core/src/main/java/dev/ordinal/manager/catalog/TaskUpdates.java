@@ -75,12 +75,12 @@ public final class TaskUpdates {
     synchronized (queues) {
       queues.computeIfAbsent(update.task, _ -> new ArrayDeque<>(1)).add(update);
       if (!isRunning) {
-        Thread.ofVirtual().name("task-updates").start(this::run);
+        client.host().start("task-updates", Thread.ofVirtual().factory(), this::run);
         isRunning = true;
       }
     }
     try {
-      update.done.join();
+      client.host().join(update.done);
     } catch (CompletionException failure) {
       throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
     }

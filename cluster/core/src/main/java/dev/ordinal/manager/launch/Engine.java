@@ -21,9 +21,9 @@ import java.util.random.RandomGenerator;
  * @param chance draws among equally good instances
  */
 public record Engine(ClusterStore store, Realm realm, InstantSource clock, RandomGenerator chance) {
-  /** With the clock of this machine. */
+  /** With the clock of the machine or simulation that {@code store} runs on. */
   public Engine(ClusterStore store, Realm realm) {
-    this(store, realm, InstantSource.system(), new Random());
+    this(store, realm, store.host().clock(), new Random(store.host().random().nextLong()));
   }
 
   /** Begins a round with the default settings. It takes constant time. */

@@ -2,6 +2,7 @@ package dev.ordinal.manager.launch;
 
 import dev.ordinal.client.Outcome;
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LaunchTransaction;
 import dev.ordinal.manager.model.EcsException;
@@ -34,6 +35,7 @@ public final class Round {
   private static final Duration PAUSE_MAX = Duration.ofMillis(256);
 
   private final ClusterStore store;
+  private final Host host;
   private final ItemPlanner planner;
   private final RoundListener listener;
   private final Backoff backoff;
@@ -43,12 +45,14 @@ public final class Round {
   private int offered;
 
   /** When the last transaction was sent, plus the time spent waiting since then. */
-  private long planningSinceNanos = System.nanoTime();
+  private long planningSinceNanos;
 
   private record Answer(LaunchTransaction transaction, Outcome outcome, long latencyNanos) {}
 
   Round(ClusterStore store, ItemPlanner planner, RandomGenerator chance, RoundListener listener) {
     this.store = store;
+    this.host = store.host();
+    this.planningSinceNanos = host.nanoTime();
     this.planner = planner;
     this.listener = listener;
     this.backoff = new Backoff(PAUSE_MIN, PAUSE_MAX, chance);
@@ -139,7 +143,7 @@ public final class Round {
 
   /** Waits for the answer to the oldest transaction in flight, or for the local copy to show it. */
   private void await() {
-    long begun = System.nanoTime();
+    long begun = host.nanoTime();
     OptionalLong order = pipeline.awaitedOrder();
     try {
       if (order.isPresent()) {
@@ -152,13 +156,13 @@ public final class Round {
     } catch (ExecutionException impossible) {
       throw new IllegalStateException("a commit ended without an outcome", impossible);
     }
-    planningSinceNanos += System.nanoTime() - begun;
+    planningSinceNanos += host.nanoTime() - begun;
   }
 
   /** Pauses for a random time, so that competitors do not return together. */
   private void giveWay() {
     try {
-      Thread.sleep(backoff.next());
+      host.sleep(backoff.next());
     } catch (InterruptedException closing) {
       throw shuttingDown();
     }
@@ -172,14 +176,14 @@ public final class Round {
   private final class Sender implements LaunchPipeline.Output {
     @Override
     public void send(LaunchTransaction transaction) {
-      long now = System.nanoTime();
+      long now = host.nanoTime();
       unanswered.add(
           store
               .launches()
               .send(transaction)
-              .thenApply(outcome -> new Answer(transaction, outcome, System.nanoTime() - now)));
+              .thenApply(outcome -> new Answer(transaction, outcome, host.nanoTime() - now)));
       listener.sent(transaction.launches().size(), now - planningSinceNanos);
-      planningSinceNanos = System.nanoTime();
+      planningSinceNanos = host.nanoTime();
     }
 
     @Override

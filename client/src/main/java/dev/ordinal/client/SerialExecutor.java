@@ -1,0 +1,25 @@
+package dev.ordinal.client;
+
+import dev.ordinal.common.Internal;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Runs tasks one after the other. */
+@Internal
+public interface SerialExecutor extends Executor {
+
+  Future<?> schedule(Duration delay, Runnable task);
+
+  /** The thread that runs its tasks; null if there is none now. */
+  @Nullable Thread thread();
+
+  /** Whether the caller is one of its tasks. */
+  default boolean isCurrent() {
+    return Thread.currentThread().equals(thread());
+  }
+
+  /** Runs the queued tasks, drops the scheduled ones, and rejects new ones. */
+  void shutdown();
+}

@@ -1,0 +1,34 @@
+package dev.ordinal.client;
+
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Internal;
+import io.grpc.ClientInterceptor;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The threads and channels of one client. A simulation replaces them, and runs all the rest. */
+@Internal
+public interface Transport {
+
+  Host host();
+
+  /** The event loop, on which channels run their callbacks. */
+  SerialExecutor loop();
+
+  /** A thread for one mirror or subscription. */
+  SerialExecutor newThread(String name);
+
+  /** A channel to one replica; plaintext if {@code tls} is null. */
+  ManagedChannel open(
+      String hostName,
+      int port,
+      @Nullable TlsCredentials tls,
+      List<ClientInterceptor> interceptors);
+
+  /** A deadline for a call on such a channel. */
+  Deadline deadline(Duration after);
+}
