@@ -38,6 +38,7 @@ public final class EventLoop implements AutoCloseable {
   private long testWaitsSinceNanos;
   private @Nullable AssertionError failure;
   private boolean hasFailed;
+  private int faults;
   private boolean isClosing;
 
   public EventLoop(long seed) {
@@ -82,6 +83,26 @@ public final class EventLoop implements AutoCloseable {
   /** Something has happened that may have effects, so the time that follows is not idle. */
   public void markActive() {
     time.markActive();
+  }
+
+  /** Counts a fault as present for {@code duration}, and then runs {@code end}. */
+  public void fault(Duration duration, Runnable end) {
+    if (duration.isNegative()) {
+      throw new IllegalArgumentException("a fault lasts for zero or more, was " + duration);
+    }
+    faults++;
+    markActive();
+    world.at(
+        now().plus(duration),
+        () -> {
+          faults--;
+          end.run();
+        });
+  }
+
+  /** Whether a {@link #fault} has yet to end. */
+  public boolean hasFaults() {
+    return faults > 0;
   }
 
   /** The time since the last activity. */

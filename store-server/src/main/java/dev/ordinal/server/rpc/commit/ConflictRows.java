@@ -29,7 +29,7 @@ public final class ConflictRows {
    * The current rows of the keys that {@code transaction} read. Empty if {@code outcome} is no
    * conflict, or the rows are too many or too large.
    */
-  Optional<ReadReply> after(Outcome outcome, Transaction transaction) {
+  public Optional<ReadReply> after(Outcome outcome, Transaction transaction) {
     if (!(outcome instanceof Outcome.Refused(List<GroupOutcome> groups, _))
         || groups.stream().noneMatch(ConflictRows::isConflict)) {
       return Optional.empty();

@@ -71,6 +71,12 @@ public final class LeaseService {
     if (lease == null) {
       throw Errors.leaseUnknown(request.getLease());
     }
+    return describe(request, lease, clock);
+  }
+
+  /** The state of a lease when the replicated clock shows {@code clock}. */
+  public static LeaseTimeToLiveReply describe(
+      LeaseTimeToLiveRequest request, LeaseImage lease, long clock) {
     List<Key> keys = lease.keys();
     LeaseTimeToLiveReply.Builder reply =
         LeaseTimeToLiveReply.newBuilder()

@@ -41,7 +41,8 @@ public final class MomentCalls {
     }
   }
 
-  private static FindMomentReply.Builder reply(FindMomentRequest request, MomentReader moments) {
+  /** The answer, without its history. */
+  public static FindMomentReply.Builder reply(FindMomentRequest request, MomentReader moments) {
     OptionalLong found =
         switch (request.getMomentCase()) {
           case ORDER -> OptionalLong.of(request.getOrder());

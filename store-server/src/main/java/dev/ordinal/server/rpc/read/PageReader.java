@@ -24,8 +24,12 @@ public final class PageReader {
   private final long history;
 
   public PageReader(StoreApi store) {
-    this.reader = store.snapshots();
-    this.history = store.status().head().history();
+    this(store.snapshots(), store.status().head().history());
+  }
+
+  public PageReader(SnapshotReader reader, long history) {
+    this.reader = reader;
+    this.history = history;
   }
 
   public ReadReply read(ReadQuery query, long order) {

@@ -1,0 +1,65 @@
+package dev.ordinal.testkit.store;
+
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.feed.FeedEvent;
+import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.Subscription;
+import dev.ordinal.proto.store.v1.SubscribeReply;
+import dev.ordinal.proto.store.v1.SubscribeRequest;
+import dev.ordinal.server.rpc.read.PageReader;
+import dev.ordinal.server.rpc.read.ReadQuery;
+import io.grpc.Metadata;
+import io.grpc.Status;
+
+/** Sends the events of one subscription to its client. */
+final class SimulatedFeed {
+
+  private final SimulatedCall<?, ?> call;
+  private final Subscription subscription;
+
+  SimulatedFeed(Journal journal, SubscribeRequest request, SimulatedCall<?, ?> call) {
+    this.call = call;
+    Selection selection =
+        Selection.under(request.getPrefixesList().stream().map(ReadQuery::key).toList());
+    this.subscription =
+        request.getInitialState()
+            ? journal.feed().withState(selection, this::wake)
+            : journal.feed().resume(request.getAfterOrder(), selection, this::wake);
+    if (request.getThroughOrder() != 0) {
+      subscription.endAt(request.getThroughOrder());
+    }
+    call.onEnd(subscription::close);
+  }
+
+  void wake() {
+    call.link().feed(this::pump);
+  }
+
+  private void pump() {
+    while (!call.hasEnded() && subscription.next() instanceof FeedEvent event) {
+      call.reply(message(event));
+      if (event instanceof FeedEvent.SnapshotRequired || subscription.isComplete()) {
+        call.close(Status.OK, new Metadata());
+        return;
+      }
+    }
+  }
+
+  private static SubscribeReply message(FeedEvent event) {
+    SubscribeReply.Builder reply = SubscribeReply.newBuilder().setHistory(SimulatedLog.HISTORY);
+    switch (event) {
+      case FeedEvent.State(long order, var rows, boolean last) -> {
+        var state = reply.getStateBuilder().setOrder(order).setLast(last);
+        rows.forEach(row -> state.addRows(PageReader.row(row.key(), row.version(), false)));
+      }
+      case FeedEvent.Records(var records) ->
+          records.forEach(
+              each -> reply.getRecordsBuilder().addRecords(RecordCodec.toMessage(each)));
+      case FeedEvent.Progress(long order) -> reply.getProgressBuilder().setOrder(order);
+      case FeedEvent.SnapshotRequired(long floor, long lastOrder) ->
+          reply.getSnapshotRequiredBuilder().setFloor(floor).setCurrentOrder(lastOrder);
+    }
+    return reply.build();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.ordinal.testkit.store;
+
+import dev.ordinal.client.JournalRecord;
+import dev.ordinal.client.Key;
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.feed.FeedEvent;
+import dev.ordinal.journal.feed.Selection;
+import dev.ordinal.journal.feed.Subscription;
+import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.RowStateStore;
+import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Stamp;
+import dev.ordinal.journal.validation.Horizon;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.server.clock.Pace;
+import dev.ordinal.testkit.loop.EventLoop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Stands in for consensus: it gives each command the next slot of a real journal in memory. It also
+ * does what a leader does by itself: it ticks the clock, and moves the floor.
+ */
+final class SimulatedLog {
+
+  static final long HISTORY = 1;
+
+  private static final RetentionPolicy RETENTION = new RetentionPolicy(0, 64L << 20, 0);
+  private static final int SLOTS_A_COLLECTION = 4096;
+
+  /** Rows that only describe programs. They are rewritten by timers, and cause no work. */
+  private static final List<Key> DESCRIPTIONS =
+      Stream.of("schedulers/", "waiting/").map(kind -> Key.of(Keys.ROOT.text() + kind)).toList();
+
+  private final EventLoop loop;
+  private final RowStateStore state =
+      RowStateStore.inMemory(Head.initial(HISTORY, Horizon.Limits.SMALL));
+  private final Journal journal = Journal.openWithoutThreads(state);
+  private final Subscription records = journal.feed().resume(0, Selection.EVERYTHING, () -> {});
+  private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
+  private int elections;
+  private long lastWorkOrder;
+
+  SimulatedLog(EventLoop loop) {
+    this.loop = loop;
+    boolean _ = state.loadIndex();
+    apply(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.NEWEST)));
+    apply(new Command.Retain(new RetentionChange.SetPolicy(RETENTION)));
+    tickLater();
+  }
+
+  Journal journal() {
+    return journal;
+  }
+
+  long lastOrder() {
+    return journal.head().order().order();
+  }
+
+  /** The last order ID that changed more than descriptions. */
+  long lastWorkOrder() {
+    return lastWorkOrder;
+  }
+
+  void onCommit(Consumer<JournalRecord> listener) {
+    listeners.add(listener);
+  }
+
+  boolean hasLeader() {
+    return elections == 0;
+  }
+
+  void loseLeader(Duration duration) {
+    loop.fault(
+        duration,
+        () -> {
+          if (--elections == 0) {
+            apply(new Command.Barrier());
+            tick(Duration.ZERO, Pace.DEFAULT.grace());
+          }
+        });
+    elections++;
+  }
+
+  Outcome apply(Command command) {
+    long slot = journal.head().slot().slot() + 1;
+    Command stamped = new Command.Stamped(command, new Stamp(loop.now().toEpochMilli(), ""), 0);
+    Outcome outcome = journal.apply(slot, Digest.START, List.of(stamped), 0).getFirst();
+    while (records.next() instanceof FeedEvent.Records(var batch)) {
+      batch.forEach(each -> publish(JournalRecord.of(RecordCodec.toMessage(each))));
+    }
+    if (slot % SLOTS_A_COLLECTION == 0) {
+      loop.world().execute(this::collect);
+    }
+    return outcome;
+  }
+
+  private void publish(JournalRecord committed) {
+    if (committed.changes().stream()
+        .anyMatch(change -> DESCRIPTIONS.stream().noneMatch(change.key()::startsWith))) {
+      lastWorkOrder = committed.order().value();
+      loop.markActive();
+    }
+    listeners.forEach(listener -> listener.accept(committed));
+  }
+
+  private void tickLater() {
+    Duration period = Pace.DEFAULT.idle();
+    loop.world()
+        .schedule(
+            period,
+            () -> {
+              tickLater();
+              if (hasLeader()) {
+                tick(period, Duration.ZERO);
+              }
+            });
+  }
+
+  private void tick(Duration elapsed, Duration grace) {
+    apply(new Command.Tick(journal.head().clock().mark(), elapsed.toMillis(), grace.toMillis()));
+  }
+
+  private void collect() {
+    journal
+        .wantedFloor()
+        .ifPresent(floor -> apply(new Command.Retain(new RetentionChange.MoveFloor(floor))));
+    state.save();
+    Head head = journal.head();
+    boolean _ =
+        state.collect(
+            head.retention().dispensable(head.horizon().order(), journal.feed().lowestPin(), 0));
+  }
+}
