@@ -122,6 +122,9 @@ final class LeaseKeeper {
           HeldLease lease =
               new HeldLease(id, Duration.ofMillis(millis), keptAlive, sentNanos, this);
           loop.run(() -> keep(lease));
+          if (keptAlive) {
+            loop.transport().onKeptAlive(lease);
+          }
           return lease;
         });
   }

@@ -31,4 +31,7 @@ public interface Transport {
 
   /** A deadline for a call on such a channel. */
   Deadline deadline(Duration after);
+
+  /** The client keeps this lease alive. A simulation does that for it in the time that it skips. */
+  default void onKeptAlive(Lease lease) {}
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The two clocks of a simulation, and the events that wait for them. Both move to the next event.
  * When idle time is skipped only the wall clock moves, as in a machine that is suspended. So polls
- * and keep-alives cost nothing then, and no lease expires.
+ * and keep-alives cost nothing then.
  */
 final class VirtualTime {
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -48,10 +49,15 @@ final class SimulatedLog {
   private final Journal journal = Journal.openWithoutThreads(state);
   private final Subscription records = journal.feed().resume(0, Selection.EVERYTHING, () -> {});
   private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
+  private final Supplier<List<Long>> keptAlive;
+  private long tickedMillis;
   private int elections;
   private long lastWorkOrder;
 
-  SimulatedLog(EventLoop loop) {
+  /** {@code keptAlive} gives the leases that must outlast skipped time. */
+  SimulatedLog(EventLoop loop, Supplier<List<Long>> keptAlive) {
+    this.keptAlive = keptAlive;
+    this.tickedMillis = loop.now().toEpochMilli();
     this.loop = loop;
     boolean _ = state.loadIndex();
     apply(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.NEWEST)));
@@ -86,7 +92,8 @@ final class SimulatedLog {
         () -> {
           if (--elections == 0) {
             apply(new Command.Barrier());
-            tick(Duration.ZERO, Pace.DEFAULT.grace());
+            tickedMillis = loop.now().toEpochMilli();
+            tick(0, Pace.DEFAULT.grace());
           }
         });
     elections++;
@@ -121,14 +128,29 @@ final class SimulatedLog {
             period,
             () -> {
               tickLater();
-              if (hasLeader()) {
-                tick(period, Duration.ZERO);
-              }
+              tick();
             });
   }
 
-  private void tick(Duration elapsed, Duration grace) {
-    apply(new Command.Tick(journal.head().clock().mark(), elapsed.toMillis(), grace.toMillis()));
+  /** Brings the journal's clock up to the wall clock, which ends what has expired. */
+  void tick() {
+    if (!hasLeader()) {
+      return;
+    }
+    long now = loop.now().toEpochMilli();
+    boolean hasSkipped = now - tickedMillis > Pace.DEFAULT.idle().toMillis();
+    do {
+      if (hasSkipped) {
+        apply(new Command.KeepAlive(keptAlive.get(), List.of()));
+      }
+      long elapsed = Math.min(now - tickedMillis, Command.Tick.ELAPSED_MILLIS_MAX);
+      tickedMillis += elapsed;
+      tick(elapsed, Duration.ZERO);
+    } while (tickedMillis < now);
+  }
+
+  private void tick(long elapsedMillis, Duration grace) {
+    apply(new Command.Tick(journal.head().clock().mark(), elapsedMillis, grace.toMillis()));
   }
 
   private void collect() {

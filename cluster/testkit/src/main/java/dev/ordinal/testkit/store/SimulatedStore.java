@@ -26,7 +26,9 @@ public final class SimulatedStore {
 
   public SimulatedStore(EventLoop loop) {
     this.loop = loop;
-    this.log = new SimulatedLog(loop);
+    this.log =
+        new SimulatedLog(
+            loop, () -> links.values().stream().flatMap(StoreLink::renewable).toList());
     this.service = new StoreService(loop, log);
   }
 

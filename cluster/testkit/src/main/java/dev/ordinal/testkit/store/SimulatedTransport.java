@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.store;
 
+import dev.ordinal.client.Lease;
 import dev.ordinal.client.SerialExecutor;
 import dev.ordinal.client.Transport;
 import dev.ordinal.client.tls.TlsCredentials;
@@ -49,6 +50,11 @@ record SimulatedTransport(StoreLink link, SerialQueue loop) implements Transport
             return host().nanoTime();
           }
         });
+  }
+
+  @Override
+  public void onKeptAlive(Lease lease) {
+    link.keepsAlive(lease);
   }
 
   private final class Channel extends ManagedChannel {

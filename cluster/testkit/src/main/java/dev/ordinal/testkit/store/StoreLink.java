@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.store;
 
+import dev.ordinal.client.Lease;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The network between one process and the store, with its faults. */
 final class StoreLink {
@@ -26,6 +28,7 @@ final class StoreLink {
   private final RandomGenerator random;
   private final Set<SimulatedCall<?, ?>> calls = new LinkedHashSet<>();
   private final Set<Long> leases = new LinkedHashSet<>();
+  private final List<Lease> keptAlive = new ArrayList<>();
   private final List<Runnable> delayedFeeds = new ArrayList<>();
 
   /** For each answer to lose, how long the process is cut off afterwards. */
@@ -52,6 +55,18 @@ final class StoreLink {
   /** The leases that this process was granted. Some may have ended. */
   Set<Long> leases() {
     return leases;
+  }
+
+  void keepsAlive(Lease lease) {
+    keptAlive.removeIf(each -> !each.isHeld());
+    keptAlive.add(lease);
+  }
+
+  /** The leases whose keep-alives would reach the store now. */
+  Stream<Long> renewable() {
+    return isCutOff() || process.isFrozen()
+        ? Stream.of()
+        : keptAlive.stream().filter(Lease::isHeld).map(Lease::id);
   }
 
   void opened(SimulatedCall<?, ?> call) {

@@ -1,9 +1,11 @@
 package dev.ordinal.testkit.store;
 
+import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
@@ -50,10 +52,8 @@ import dev.ordinal.server.rpc.read.PageReader;
 import dev.ordinal.server.rpc.read.ReadQuery;
 import dev.ordinal.testkit.loop.EventLoop;
 import io.grpc.StatusRuntimeException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Turns the requests of clients into commands and reads of the journal, with the server's codecs.
@@ -67,9 +67,6 @@ final class StoreService {
   private final Journal journal;
   private final PageReader pages;
   private final RetentionService retention;
-
-  /** The leases within their first time to live that have had no keep-alive. */
-  private final Set<Long> unrenewed = new HashSet<>();
 
   StoreService(EventLoop loop, SimulatedLog log) {
     this.loop = loop;
@@ -102,7 +99,7 @@ final class StoreService {
     return switch (request) {
       case CommitFrame frame -> commit(frame, call.link());
       case ReadRequest read -> read(read);
-      case StatusRequest _ -> StatusReply.newBuilder().setNode(1).setHistory(HISTORY).build();
+      case StatusRequest status -> status(status);
       case KeepAliveRequest alive -> keepAlive(alive);
       case OpenSessionRequest open -> open(open);
       case CloseSessionRequest close -> {
@@ -123,8 +120,7 @@ final class StoreService {
       case ChangeRetentionRequest change when change.hasChange() -> retain(change);
       default ->
           throw Errors.malformed(
-              "the simulated store has no members, access rules or quota, so it cannot answer %s; use an embedded store"
-                  .formatted(call.methodName()));
+              "%s is not simulated; use an embedded store".formatted(call.methodName()));
     };
   }
 
@@ -172,6 +168,23 @@ final class StoreService {
     }
   }
 
+  /** The store presents itself as one replica. */
+  private StatusReply status(StatusRequest request) {
+    long slot = journal.head().slot().slot();
+    Digest digest =
+        journal.digestAt(request.hasDigestAt() ? request.getDigestAt() : log.lastOrder());
+    return StatusReply.newBuilder()
+        .setNode(1)
+        .setHistory(HISTORY)
+        .setRole(log.hasLeader() ? StatusReply.Role.LEADER : StatusReply.Role.CANDIDATE)
+        .setLogLength(slot)
+        .setDecidedSlot(slot)
+        .setAppliedSlot(slot)
+        .setCurrentOrder(log.lastOrder())
+        .setDigest(digest == null ? ByteString.EMPTY : ByteString.copyFrom(digest.bytes()))
+        .build();
+  }
+
   private OpenSessionReply open(OpenSessionRequest request) {
     var wanted = request.getSession();
     var open = new Command.OpenSession(wanted.getTtlMillis(), wanted.getName(), wanted.getNonce());
@@ -194,8 +207,9 @@ final class StoreService {
     propose(new Command.GrantLease(lease, ttlMillis), Outcome.LeaseGranted.class);
     link.leases().removeIf(each -> journal.leaseHeader(each) == null);
     link.leases().add(lease);
-    unrenewed.add(lease);
-    loop.world().at(loop.now().plusMillis(ttlMillis), () -> endReservation(lease));
+    // These ticks begin and end its time exactly, even if that is skipped.
+    log.tick();
+    loop.world().at(loop.now().plusMillis(ttlMillis), log::tick);
     return LeaseGrantReply.newBuilder()
         .setLease(lease)
         .setTtlMillis(ttlMillis)
@@ -203,22 +217,12 @@ final class StoreService {
         .build();
   }
 
-  /** Leases do not age in skipped time, but room that is held for a time must come back in time. */
-  private void endReservation(long lease) {
-    if (unrenewed.remove(lease)
-        && log.hasLeader()
-        && journal.lease(lease) instanceof LeaseImage held
-        && !held.claims().isEmpty()) {
-      log.apply(new Command.RevokeLease(lease));
-    }
-  }
-
   private KeepAliveReply keepAlive(KeepAliveRequest request) {
     var kept =
         propose(
             new Command.KeepAlive(request.getLeasesList(), request.getSessionsList()),
             Outcome.KeptAlive.class);
-    request.getLeasesList().forEach(unrenewed::remove);
+
     return KeepAliveReply.newBuilder()
         .addAllEndedLeases(kept.endedLeases())
         .addAllEndedSessions(kept.endedSessions())
