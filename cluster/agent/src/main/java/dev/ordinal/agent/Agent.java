@@ -7,6 +7,7 @@ import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
@@ -21,7 +22,6 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +42,18 @@ public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
   private static final String REGISTER = "RegisterContainerInstance";
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
-  private static final long READY_PAUSE_MILLIS = 50;
-  private static final long MENDING_MILLIS = 5_000;
-  private static final long REMEMBERED_MILLIS = 60_000;
+  private static final Duration READY_PAUSE = Duration.ofMillis(50);
+  private static final Duration MENDING_PAUSE = Duration.ofSeconds(5);
+  private static final Duration REMEMBERED = Duration.ofMinutes(1);
   private static final Duration TIDY_PAUSE = Duration.ofMinutes(10);
 
+  private final Host host;
   private final ManagerClient manager;
   private final Machine machine;
   private final ContainerRuntime runtime;
   private final Identity identity;
   private final MetadataEndpoint metadata;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Workers threads;
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
@@ -84,7 +82,11 @@ public final class Agent implements AutoCloseable {
     this(manager, machine, runtime, new Identity(identity));
   }
 
-  Agent(ManagerClient manager, Machine machine, ContainerRuntime runtime, Identity identity) {
+  /** Creates an agent that is the same instance as the earlier ones with this identity. */
+  public Agent(
+      ManagerClient manager, Machine machine, ContainerRuntime runtime, Identity identity) {
+    this.host = manager.host();
+    this.threads = new Workers(host, "agent");
     this.manager = manager;
     this.machine = machine;
     this.runtime = runtime;
@@ -143,15 +145,15 @@ public final class Agent implements AutoCloseable {
    * @throws EcsException if the manager refuses this instance
    */
   public boolean awaitReady(Duration time) throws InterruptedException {
-    long begun = System.nanoTime();
+    long begun = host.nanoTime();
     while (connection == null || !isDescribedAsConnected(manager.within(time))) {
       if (refusal.isDone()) {
         throw EcsException.client("%s", refusal.join());
       }
-      if (System.nanoTime() - begun > time.toNanos()) {
+      if (host.nanoTime() - begun > time.toNanos()) {
         return false;
       }
-      TimeUnit.MILLISECONDS.sleep(READY_PAUSE_MILLIS);
+      host.sleep(READY_PAUSE);
     }
     return true;
   }
@@ -185,7 +187,7 @@ public final class Agent implements AutoCloseable {
           throw refused;
         }
         LOG.atWarn().setCause(refused).log("the manager refuses this agent; asks again");
-        TimeUnit.MILLISECONDS.sleep(MENDING_MILLIS);
+        host.sleep(MENDING_PAUSE);
       }
     }
   }
@@ -194,7 +196,7 @@ public final class Agent implements AutoCloseable {
     String instance = known(manager.call(REGISTER, registration()));
     threads.execute(this::tidy);
     // Jitter spreads the agents of a lost manager. The calls below have a growing backoff.
-    Backoff backoff = new Backoff(RECONNECT_PAUSE, RECONNECT_PAUSE);
+    Backoff backoff = new Backoff(RECONNECT_PAUSE, RECONNECT_PAUSE, host.random());
     while (true) {
       JsonNode endpoints =
           insist(
@@ -209,7 +211,7 @@ public final class Agent implements AutoCloseable {
       } catch (ExecutionException lost) {
         LOG.atDebug().setCause(lost).log("connection to the manager lost");
       }
-      Thread.sleep(backoff.next());
+      host.sleep(backoff.next());
       if (isOverbooked) {
         hasFreedRoom = false;
         instance = known(insist(REGISTER, registration()));
@@ -225,13 +227,13 @@ public final class Agent implements AutoCloseable {
         try {
           leftovers.delete(tasks::containsKey);
           if (!isFirst) {
-            runtime.sweep(Instant.now());
+            runtime.sweep(host.clock().instant());
             new OutputRetention(manager, machine.cluster(), runtime.output()).sweep();
           }
         } catch (RuntimeException fault) {
           LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");
         }
-        Thread.sleep(TIDY_PAUSE);
+        host.sleep(TIDY_PAUSE);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -302,8 +304,8 @@ public final class Agent implements AutoCloseable {
                 "a manager of version 0.2.0 or older sends tasks without their secrets, health"
                     + " checks, dependencies and lasting volumes; upgrade all managers");
       }
-      Outbox outbox = new Outbox(report -> report(task.arn(), report));
-      TaskRun fresh = new TaskRun(task, runtime.sandbox(task), outbox, metadata);
+      Outbox outbox = new Outbox(host, report -> report(task.arn(), report));
+      TaskRun fresh = new TaskRun(host, task, runtime.sandbox(task), outbox, metadata);
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
       if (known == null) {
         threads.execute(() -> run(task.arn(), fresh));
@@ -319,7 +321,7 @@ public final class Agent implements AutoCloseable {
       task.run();
       hasFreedRoom = true;
       reconnectIfShrinkable();
-      TimeUnit.MILLISECONDS.sleep(REMEMBERED_MILLIS);
+      host.sleep(REMEMBERED);
       tasks.remove(arn);
       runtime.forget(arn);
     } catch (InterruptedException closed) {

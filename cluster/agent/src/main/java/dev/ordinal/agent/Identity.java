@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers which container instance an agent is: in a file, so that it survives a restart. */
-final class Identity {
+public final class Identity {
   private final Optional<Path> file;
 
   /** The ARN, if there is no file. */
@@ -18,7 +18,7 @@ final class Identity {
   /**
    * @param file empty: it is kept in memory
    */
-  Identity(Optional<Path> file) {
+  public Identity(Optional<Path> file) {
     this.file = file.map(Path::toAbsolutePath);
   }
 
@@ -28,7 +28,7 @@ final class Identity {
   }
 
   /** The ARN of the instance; empty: there is none yet. */
-  Optional<String> read() {
+  public Optional<String> read() {
     try {
       return file.isPresent() && Files.exists(file.get())
           ? Optional.of(Files.readString(file.get()).strip())

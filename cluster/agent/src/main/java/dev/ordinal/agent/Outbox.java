@@ -1,21 +1,27 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The reports of one task that wait to be sent. A report holds the task's whole state, so it
  * replaces a waiting one with the same status: at most three wait, however long managers are away.
  */
 final class Outbox {
+  private final Host host;
   private final Reporter reporter;
   private final Deque<TaskReport> waiting = new ArrayDeque<>();
-  private final CountDownLatch delivered = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> delivered = new CompletableFuture<>();
 
-  Outbox(Reporter reporter) {
+  /** Completes when a report waits. */
+  private CompletableFuture<Boolean> filled = new CompletableFuture<>();
+
+  Outbox(Host host, Reporter reporter) {
+    this.host = host;
     this.reporter = reporter;
   }
 
@@ -29,28 +35,33 @@ final class Outbox {
       waiting.removeLast();
     }
     waiting.addLast(report);
-    notifyAll();
+    filled.complete(true);
   }
 
   /** Sends the reports in order, through the one that says the task has stopped. */
   void deliver() throws InterruptedException {
     TaskReport report;
     do {
+      host.await(whenFilled());
       report = take();
       reporter.report(report);
     } while (report.status() != TaskStatus.STOPPED);
-    delivered.countDown();
+    delivered.complete(true);
   }
 
   /** Waits until {@link #deliver} has finished. */
   void awaitLast() throws InterruptedException {
-    delivered.await();
+    host.await(delivered);
   }
 
-  private synchronized TaskReport take() throws InterruptedException {
-    while (waiting.isEmpty()) {
-      wait();
+  private synchronized CompletableFuture<Boolean> whenFilled() {
+    if (waiting.isEmpty()) {
+      filled = new CompletableFuture<>();
     }
+    return filled;
+  }
+
+  private synchronized TaskReport take() {
     return waiting.removeFirst();
   }
 }

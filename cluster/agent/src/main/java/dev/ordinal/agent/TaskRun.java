@@ -10,22 +10,20 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.RunningCommand;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.TaskSandbox;
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,19 +35,27 @@ import org.slf4j.LoggerFactory;
 final class TaskRun {
   private static final Logger LOG = LoggerFactory.getLogger(TaskRun.class);
 
+  private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
   private final Outbox outbox;
   private final TaskMetadata metadata;
   private final TaskLife life;
-  private final BlockingQueue<LifeEvent> events = new LinkedBlockingQueue<>();
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final Mailbox<LifeEvent> events;
+  private final Workers threads;
 
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
   TaskRun(
-      PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox, MetadataEndpoint endpoint) {
+      Host host,
+      PayloadMessage.OfTask task,
+      TaskSandbox sandbox,
+      Outbox outbox,
+      MetadataEndpoint endpoint) {
+    this.host = host;
+    this.events = new Mailbox<>(host, Integer.MAX_VALUE);
+    this.threads = new Workers(host, "task");
     this.task = task;
     this.sandbox = sandbox;
     this.outbox = outbox;
@@ -59,7 +65,7 @@ final class TaskRun {
 
   void stop() {
     metadata.noteStop();
-    events.add(new LifeEvent.StopRequested());
+    events.offer(new LifeEvent.StopRequested());
   }
 
   /**
@@ -92,7 +98,7 @@ final class TaskRun {
       spawn(outbox::deliver);
       adopt();
       while (true) {
-        List<LifeAction> actions = life.decide(System.currentTimeMillis());
+        List<LifeAction> actions = life.decide(host.clock().millis());
         if (life.isOver()) {
           sandbox.release(); // Before the last report, which frees the task's ports for others.
           actions.forEach(this::perform);
@@ -127,7 +133,7 @@ final class TaskRun {
       if (found.get().hasExited()) {
         follow(container.name(), found.get(), life::observe);
       } else {
-        spawn(() -> follow(container.name(), found.get(), events::add));
+        spawn(() -> follow(container.name(), found.get(), events::offer));
       }
     }
   }
@@ -138,7 +144,7 @@ final class TaskRun {
     return deadline.isEmpty()
         ? Optional.of(events.take())
         : Optional.ofNullable(
-            events.poll(deadline.getAsLong() - System.currentTimeMillis(), TimeUnit.MILLISECONDS));
+            events.poll(Duration.ofMillis(deadline.getAsLong() - host.clock().millis())));
   }
 
   private void perform(LifeAction action) {
@@ -156,11 +162,11 @@ final class TaskRun {
   private void pull(String name) throws InterruptedException {
     try {
       sandbox.pull(container(name));
-      events.add(new LifeEvent.Pulled(name));
+      events.offer(new LifeEvent.Pulled(name));
     } catch (StartFailed failure) {
-      events.add(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
+      events.offer(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
     } catch (RuntimeException unforeseen) {
-      events.add(new LifeEvent.Failed(name, "CannotPullContainerError: " + unforeseen));
+      events.offer(new LifeEvent.Failed(name, "CannotPullContainerError: " + unforeseen));
     }
   }
 
@@ -169,14 +175,14 @@ final class TaskRun {
     try {
       running = sandbox.start(metadata.serve(container(name)));
     } catch (StartFailed failure) {
-      events.add(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
+      events.offer(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
       return;
     } catch (RuntimeException unforeseen) {
-      events.add(new LifeEvent.Failed(name, "CannotStartContainerError: " + unforeseen));
+      events.offer(new LifeEvent.Failed(name, "CannotStartContainerError: " + unforeseen));
       return;
     }
-    begin(name, running, events::add);
-    follow(name, running, events::add);
+    begin(name, running, events::offer);
+    follow(name, running, events::offer);
   }
 
   private void begin(String name, RunningContainer running, Consumer<LifeEvent> observer) {

@@ -4,40 +4,21 @@ import com.google.common.net.HostAndPort;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.http.HttpListener;
-import dev.ordinal.manager.agents.AgentChannels;
-import dev.ordinal.manager.agents.AgentSessions;
-import dev.ordinal.manager.agents.CallerService;
-import dev.ordinal.manager.agents.PeerManagers;
-import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.Presence;
-import dev.ordinal.manager.exec.ExecService;
-import dev.ordinal.manager.http.AgentServices;
-import dev.ordinal.manager.http.HttpHandler;
-import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
-import dev.ordinal.manager.output.LogsService;
-import dev.ordinal.manager.protocol.ExecRequest;
-import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,46 +26,19 @@ import org.slf4j.LoggerFactory;
 /** One copy of the cluster manager. All its state is in the store. */
 public final class Manager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
-  private static final int SWEEP_SECONDS = 60;
-  private static final int REPAIR_SECONDS = 10;
 
   private final OrdinalClient client;
-  private final ClusterStore store;
-  private final Presence presence;
-  private final PeerManagers peers;
+  private final ManagerCore core;
   private final HttpListener server;
   private final WebhookDeliveries webhooks;
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final ScheduledExecutorService sweeper =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("sweeper").factory());
 
   private Manager(Settings settings) {
     this.client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
-    this.store = new ClusterStore(client);
-    store.preferLeader();
-    this.presence = new Presence(client);
-    ApiContext site =
-        new ApiContext(store, settings.realm(), InstantSource.system(), settings.instancesMax());
-    this.peers = new PeerManagers(store, presence);
-    AgentSessions sessions =
-        AgentSessions.on(
-            store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
-    AgentChannels agents = new AgentChannels(store, sessions, peers);
-    Map<String, CallerService> channels = new HashMap<>();
-    channels.put(LogQuery.KIND, new LogsService(store, agents));
-    channels.put(ExecRequest.KIND, new ExecService(store, agents, settings.secrets()));
-    AgentServices services = new AgentServices(agents, channels);
-    this.server =
-        HttpHandler.listen(settings.address(), site, services, client.access(), settings.secrets());
-    peers.listensAt(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
-    this.webhooks = new WebhookDeliveries(client, store, settings.realm());
-    var _ =
-        sweeper.scheduleWithFixedDelay(
-            () -> forget(settings.stoppedKept()), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
-    var _ =
-        sweeper.scheduleWithFixedDelay(
-            this::republish, REPAIR_SECONDS, REPAIR_SECONDS, TimeUnit.SECONDS);
+    this.core = new ManagerCore(client, settings, new SecureRandom());
+    this.server = core.handlers().listen(settings.address());
+    core.start(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
+    this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
   }
 
   /** The address that it listens on, or the name of this machine if it listens on all. */
@@ -98,27 +52,6 @@ public final class Manager implements AutoCloseable {
       LOG.atWarn().log("this machine has no name for other managers to use; set --advertise");
     }
     return URI.create(HttpTls.scheme() + "://" + HostAndPort.fromParts(host, port));
-  }
-
-  private void republish() {
-    try {
-      peers.repair();
-    } catch (RuntimeException failure) {
-      LOG.atWarn().setCause(failure).log("the address of this manager could not be published");
-    }
-  }
-
-  /** Every manager does this; deleting a row twice does no harm. */
-  private void forget(Duration kept) {
-    try {
-      int _ = store.forget(new Moment(System.currentTimeMillis() - kept.toMillis()));
-    } catch (RuntimeException failure) {
-      LOG.atWarn()
-          .setCause(failure)
-          .log(
-              "stopped tasks, deregistered instances and deleted services could not be removed;"
-                  + " next attempt in a minute");
-    }
   }
 
   /**
@@ -185,7 +118,7 @@ public final class Manager implements AutoCloseable {
   public static Manager start(Settings settings) {
     Manager manager = new Manager(settings);
     try {
-      Catalog _ = manager.store.currentAtStart();
+      Catalog _ = manager.core.store().currentAtStart();
       return manager;
     } catch (EcsException unreachable) {
       manager.close();
@@ -204,12 +137,9 @@ public final class Manager implements AutoCloseable {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    sweeper.shutdownNow();
     webhooks.close();
     server.close();
-    peers.close();
-    presence.close();
-    store.close();
+    core.close();
     client.close();
   }
 }

@@ -12,6 +12,7 @@ import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.SamplePayloads;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.agent.testing.TestRegistry;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -85,7 +86,13 @@ class DockerRunIT {
     private final Future<?> end;
 
     Run(PayloadMessage.OfTask task, DockerRuntime where) {
-      run = new TaskRun(task, where.sandbox(task), new Outbox(reports::add), metadata);
+      run =
+          new TaskRun(
+              Host.system(),
+              task,
+              where.sandbox(task),
+              new Outbox(Host.system(), reports::add),
+              metadata);
       end =
           threads.submit(() -> {
             run.run();

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.link;
 
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelService;
@@ -15,12 +16,11 @@ import java.net.URLEncoder;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -32,9 +32,9 @@ public final class ManagerSocket implements AutoCloseable {
   /** The agent names it when it registers too, so that connecting changes no record. */
   public static final String AGENT_VERSION = "ordinal";
 
-  private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
-  private static final int LOOK_SECONDS = 5;
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
 
+  private final Host host;
   private final Receiver receiver;
 
   /**
@@ -50,9 +50,12 @@ public final class ManagerSocket implements AutoCloseable {
       Consumer<PayloadMessage> tasks,
       Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
-    this.receiver = new Receiver(tasks, services);
+    this.host = manager.host();
+    this.receiver = new Receiver(host, tasks, services);
     try {
-      WebSocket _ = manager.webSocket(uri).buildAsync(uri, receiver).get();
+      CompletableFuture<WebSocket> opened = manager.webSocket(uri).buildAsync(uri, receiver);
+      host.await(opened);
+      WebSocket _ = opened.get();
     } catch (InterruptedException e) {
       close(); // The handshake goes on, and may still succeed.
       throw e;
@@ -78,14 +81,16 @@ public final class ManagerSocket implements AutoCloseable {
    * @throws ExecutionException if it ended with an error
    */
   public void awaitEnd() throws InterruptedException, ExecutionException {
-    while (System.nanoTime() - receiver.heardNanos < SILENCE_NANOS_MAX) {
-      try {
-        receiver.end.get(LOOK_SECONDS, TimeUnit.SECONDS);
+    for (Duration left = patience(); left.isPositive(); left = patience()) {
+      if (host.await(receiver.end, left)) {
+        receiver.end.get();
         return;
-      } catch (TimeoutException goesOn) {
-        // Check whether it is still alive.
       }
     }
+  }
+
+  private Duration patience() {
+    return SILENCE_MAX.minusNanos(host.nanoTime() - receiver.heardNanos);
   }
 
   /** Closes the connection; {@link #awaitEnd} returns. */
@@ -97,15 +102,18 @@ public final class ManagerSocket implements AutoCloseable {
 
   /** Receives the manager's messages. */
   private static final class Receiver implements WebSocket.Listener {
+    private final Host host;
     private final Consumer<PayloadMessage> tasks;
     private final StringBuilder text = new StringBuilder();
     private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long heardNanos;
     private final SocketSender sender = new SocketSender();
     private final ChannelMultiplexer channels;
     private final FrameAssembler frames;
 
-    Receiver(Consumer<PayloadMessage> tasks, Map<String, ChannelService> services) {
+    Receiver(Host host, Consumer<PayloadMessage> tasks, Map<String, ChannelService> services) {
+      this.host = host;
+      this.heardNanos = host.nanoTime();
       this.tasks = tasks;
       this.channels =
           new ChannelMultiplexer(
@@ -127,7 +135,7 @@ public final class ManagerSocket implements AutoCloseable {
 
     @Override
     public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer part, boolean last) {
-      heardNanos = System.nanoTime();
+      heardNanos = host.nanoTime();
       frames.add(part, last);
       socket.request(1);
       return null;
@@ -135,7 +143,7 @@ public final class ManagerSocket implements AutoCloseable {
 
     @Override
     public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
-      heardNanos = System.nanoTime();
+      heardNanos = host.nanoTime();
       text.append(part);
       if (last) {
         JsonNode frame = JsonMapper.shared().readTree(text.toString());

@@ -6,8 +6,6 @@ import dev.ordinal.agent.output.SimulatedOutput;
 import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
-import dev.ordinal.manager.model.Container.NetworkBinding;
-import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
@@ -17,25 +15,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
  * Simulates containers, so that thousands fit into one process. An instance of this class is a
  * machine, which can have several agents one after the other. Containers end with their agent.
  *
- * <p>A container with a health check has its result at once: unhealthy if the command is {@code
- * false} or {@code exit 1}, and healthy otherwise.
+ * <p>A container with a health check has its result at once.
  */
 public final class SimulatedRuntime implements ContainerRuntime {
-  private static final int PORT_MIN = 32_768;
-  private static final int PORTS = 28_000;
+
   private static final int KILLED = 137;
-  private static final List<String> FAILING = List.of("false", "/bin/false", "exit 1");
 
   private final ContainerLifetime life;
   private final SimulatedOutput output = new SimulatedOutput();
-  private final AtomicInteger ports = new AtomicInteger();
+  private final SimulatedStarts starts = new SimulatedStarts();
 
   /** The names of all containers that were started and not deleted, by their task's ARN. */
   private final Map<String, Set<String>> begun = new ConcurrentHashMap<>();
@@ -84,28 +78,20 @@ public final class SimulatedRuntime implements ContainerRuntime {
     @Override
     public RunningContainer start(PayloadMessage.OfContainer container) {
       begun.computeIfAbsent(task.arn(), _ -> ConcurrentHashMap.newKeySet()).add(container.name());
-      ContainerSettings settings = new ContainerSettings(task, container);
-      List<NetworkBinding> bindings = settings.ports().stream().map(this::bind).toList();
       CompletableFuture<Integer> exit = life.of(task);
       output.started(ContainerSettings.id(task.arn()), container.name(), container.image(), exit);
       return new Simulated(
-          new ContainerStart(System.currentTimeMillis(), bindings, Observed.NOTHING),
-          settings.probe().map(probe -> !FAILING.contains(probe.command().getLast())),
+          starts.start(task, container, System.currentTimeMillis()),
+          SimulatedStarts.health(task, container),
           exit);
-    }
-
-    private NetworkBinding bind(NetworkBinding asked) {
-      int port =
-          asked.hostPort() == 0 ? PORT_MIN + ports.getAndIncrement() % PORTS : asked.hostPort();
-      return new NetworkBinding("127.0.0.1", asked.containerPort(), port, asked.protocol());
     }
   }
 
   /**
-   * @param isHealthy empty: it has no health check
+   * @param checked empty: it has no health check
    */
   private record Simulated(
-      ContainerStart start, Optional<Boolean> isHealthy, CompletableFuture<Integer> exit)
+      ContainerStart start, Optional<HealthStatus> checked, CompletableFuture<Integer> exit)
       implements RunningContainer {
     @Override
     public boolean hasExited() {
@@ -114,7 +100,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
 
     @Override
     public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
-      isHealthy.map(is -> is ? HealthStatus.HEALTHY : HealthStatus.UNHEALTHY).ifPresent(health);
+      checked.ifPresent(health);
       try {
         return new ContainerExit(exit.get(), null, System.currentTimeMillis() - start.atMillis());
       } catch (ExecutionException e) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.client;
 
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.EcsException;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +29,12 @@ public final class ManagerClient {
   private static final Logger LOG = LoggerFactory.getLogger(ManagerClient.class);
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private static final Duration PAUSE_MIN = Duration.ofMillis(100);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
 
+  private final Host host;
   private final HttpClient http;
   private final List<URI> managers;
   private final Optional<Signer> signer;
@@ -52,11 +54,16 @@ public final class ManagerClient {
    * @param signer empty: requests are not signed
    */
   public ManagerClient(HttpClient http, List<URI> managers, Optional<Signer> signer) {
-    this(http, managers, signer, Optional.empty());
+    this(Host.system(), http, managers, signer, Optional.empty());
   }
 
   private ManagerClient(
-      HttpClient http, List<URI> managers, Optional<Signer> signer, Optional<Duration> limit) {
+      Host host,
+      HttpClient http,
+      List<URI> managers,
+      Optional<Signer> signer,
+      Optional<Duration> limit) {
+    this.host = host;
     this.http = http;
     this.managers = List.copyOf(managers);
     this.signer = signer;
@@ -65,7 +72,17 @@ public final class ManagerClient {
 
   /** Returns the same with a time limit for each {@link #call}. */
   public ManagerClient within(Duration time) {
-    return new ManagerClient(http, managers, signer, Optional.of(time));
+    return new ManagerClient(host, http, managers, signer, Optional.of(time));
+  }
+
+  /** Returns the same with the clocks and randomness of {@code other}. */
+  public ManagerClient on(Host other) {
+    return new ManagerClient(other, http, managers, signer, limit);
+  }
+
+  /** The host of this client, and of the agent that uses it. */
+  public Host host() {
+    return host;
   }
 
   /**
@@ -77,8 +94,9 @@ public final class ManagerClient {
    */
   public JsonNode call(String operation, Object body) throws InterruptedException {
     String content = MAPPER.writeValueAsString(body);
-    String name = UUID.randomUUID().toString();
-    long begun = System.nanoTime();
+    String name = host.randomUuid().toString();
+    long begun = host.nanoTime();
+    Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX, host.random());
     for (int attempt = 1; ; attempt++) {
       int index = asked.get();
       URI manager = managers.get(index);
@@ -96,13 +114,13 @@ public final class ManagerClient {
         // proxy.
         LOG.atDebug().addKeyValue("manager", manager).setCause(e).log("no answer");
       }
-      if (limit.isPresent() && System.nanoTime() - begun > limit.get().toNanos()) {
+      if (limit.isPresent() && host.nanoTime() - begun > limit.get().toNanos()) {
         throw new EcsException(
             EcsException.Kind.SERVER, "%s does not answer; is its store running?", manager);
       }
       boolean _ = asked.compareAndSet(index, (index + 1) % managers.size());
       if (attempt % managers.size() == 0) {
-        Thread.sleep(BACKOFF.delay(attempt / managers.size()));
+        host.sleep(backoff.next());
       }
     }
   }

@@ -1,10 +1,14 @@
 package dev.ordinal.manager.agents;
 
 import dev.ordinal.manager.channel.ChannelMultiplexer;
+import java.time.Duration;
 import java.util.Optional;
 
 /** A connection to one agent. */
 public interface AgentLink {
+  /** Several heartbeats. A link closes if its agent answers none of their pings. */
+  Duration SILENCE_MAX = Duration.ofSeconds(90);
+
   void send(String text);
 
   /** The channels of this connection; empty: the agent serves none. */

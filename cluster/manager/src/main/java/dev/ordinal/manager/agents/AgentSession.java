@@ -1,6 +1,8 @@
 package dev.ordinal.manager.agents;
 
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
@@ -19,10 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -42,18 +40,19 @@ public final class AgentSession {
   /** Half the time after which an agent gives up a silent connection. */
   static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
+  private final Host host;
   private final ClusterStore store;
   private final Presence presence;
   private final Supplier<SecretReader> secrets;
   private final Name name;
   private final AgentLink link;
   private final Duration heartbeat;
-  private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
+  private final Mailbox<Signal> signals;
 
   /** The last status sent for each task, by ID. */
   private final Map<String, TaskStatus> told = new TreeMap<>();
 
-  private long heartbeatNanos = System.nanoTime();
+  private long heartbeatNanos;
 
   /** Whether a task was not sent. The next heartbeat tries it again. */
   private boolean isDelayed;
@@ -70,6 +69,9 @@ public final class AgentSession {
       Name name,
       AgentLink link,
       Duration heartbeat) {
+    this.host = store.host();
+    this.signals = new Mailbox<>(host, Integer.MAX_VALUE);
+    this.heartbeatNanos = host.nanoTime();
     this.secrets = secrets;
     this.store = store;
     this.presence = presence;
@@ -92,16 +94,16 @@ public final class AgentSession {
 
   /** The task came to the instance, was told to stop, or has left. */
   void taskChanged(String id) {
-    signals.add(new TaskChanged(id));
+    signals.offer(new TaskChanged(id));
   }
 
   void anyTaskChanged() {
-    signals.add(General.ANY_TASK_CHANGED);
+    signals.offer(General.ANY_TASK_CHANGED);
   }
 
   /** Tells the session that the connection is closed. */
   public void end() {
-    signals.add(General.ENDED);
+    signals.offer(General.ENDED);
   }
 
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
@@ -139,7 +141,7 @@ public final class AgentSession {
       while (!due.contains(General.ENDED)) {
         tell(due);
         due = new ArrayList<>(List.of(next(connection)));
-        signals.drainTo(due);
+        due.addAll(signals.drain());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -155,8 +157,8 @@ public final class AgentSession {
    */
   private Signal next(String connection) throws InterruptedException {
     while (true) {
-      long patience = heartbeatNanos + heartbeat.toNanos() - System.nanoTime();
-      Signal next = patience > 0 ? signals.poll(patience, TimeUnit.NANOSECONDS) : null;
+      long patience = heartbeatNanos + heartbeat.toNanos() - host.nanoTime();
+      Signal next = patience > 0 ? signals.poll(Duration.ofNanos(patience)) : null;
       if (next != null) {
         return next;
       }
@@ -168,7 +170,7 @@ public final class AgentSession {
   }
 
   private void giveSignOfLife(String connection) {
-    heartbeatNanos = System.nanoTime();
+    heartbeatNanos = host.nanoTime();
     link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true)));
     if (!store.latest().isConnected(name.cluster(), name.instance())) {
       // The announcement failed, or the end of an older connection has removed it.
@@ -246,9 +248,9 @@ public final class AgentSession {
     return new PayloadMessage(
         catalog.cluster(name.cluster()).orElseThrow().clusterArn(),
         catalog.instance(name.cluster(), name.instance()).orElseThrow().containerInstanceArn(),
-        UUID.randomUUID().toString(),
+        host.randomUuid().toString(),
         catalog.order(),
-        System.currentTimeMillis(),
+        host.clock().millis(),
         tasks);
   }
 }

@@ -58,18 +58,24 @@ public final class AgentSessions {
     AgentSession session =
         new AgentSession(store, presence, secrets, name, link, AgentSession.HEARTBEAT);
     Optional.ofNullable(sessions.put(name, session)).ifPresent(AgentSession::end);
-    Thread.ofVirtual()
-        .name("agent " + name.instance())
-        .start(() -> {
-          try {
-            var _ = peers.publish();
-            session.run(peers.nameConnection());
-          } finally {
-            link.close();
-            sessions.remove(name, session);
-          }
-        });
+    var _ =
+        store
+            .host()
+            .start(
+                "agent " + name.instance(),
+                Thread.ofVirtual().factory(),
+                () -> serve(name, session));
     return session;
+  }
+
+  private void serve(AgentSession.Name name, AgentSession session) {
+    try {
+      var _ = peers.publish();
+      session.run(peers.nameConnection());
+    } finally {
+      session.link().close();
+      sessions.remove(name, session);
+    }
   }
 
   /** Opens a channel to an agent that is connected to this manager. */

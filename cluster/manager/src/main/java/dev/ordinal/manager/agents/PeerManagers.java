@@ -3,6 +3,7 @@ package dev.ordinal.manager.agents;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.common.Mutex;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ManagerAddress;
 import dev.ordinal.manager.catalog.Presence;
@@ -21,6 +22,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.spec.NamedParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
@@ -52,7 +54,12 @@ public final class PeerManagers implements AutoCloseable {
 
   private final ClusterStore store;
   private final Presence presence;
-  private final String id = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  private final SecureRandom entropy;
+  private final String id;
+
+  /** Guards {@link #keys}, also while they are written. */
+  private final Mutex publishing;
+
   private final CompletableFuture<URI> url = new CompletableFuture<>();
   private final Cache<String, Boolean> used =
       Caffeine.newBuilder()
@@ -65,7 +72,11 @@ public final class PeerManagers implements AutoCloseable {
 
   private @Nullable HttpClient http;
 
-  public PeerManagers(ClusterStore store, Presence presence) {
+  /** Draws the ID and the key of this manager from {@code entropy}. */
+  public PeerManagers(ClusterStore store, Presence presence, SecureRandom entropy) {
+    this.entropy = entropy;
+    this.id = HexFormat.of().toHexDigits(entropy.nextLong());
+    this.publishing = new Mutex(store.host());
     this.store = store;
     this.presence = presence;
   }
@@ -77,7 +88,7 @@ public final class PeerManagers implements AutoCloseable {
 
   /** A new name for the connection of an agent. It tells others which manager has the agent. */
   String nameConnection() {
-    return id + "/" + UUID.randomUUID();
+    return id + "/" + store.host().randomUuid();
   }
 
   /** The ID of the manager in the name of a connection; empty: one of version 0.2.0 or older. */
@@ -91,25 +102,35 @@ public final class PeerManagers implements AutoCloseable {
   }
 
   /** Publishes this manager's address and key, unless that was done. */
-  synchronized KeyPair publish() {
-    KeyPair own = keys;
-    if (own == null) {
-      try {
-        own = KeyPairGenerator.getInstance(ALGORITHM).generateKeyPair();
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("this JDK lacks " + ALGORITHM, e);
+  KeyPair publish() {
+    return publishing.call(() -> {
+      KeyPair own = keys;
+      if (own == null) {
+        own = newKeys();
+        keys = own;
+        write(own);
       }
-      keys = own;
-      write(own);
+      return own;
+    });
+  }
+
+  private KeyPair newKeys() {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
+      generator.initialize(NamedParameterSpec.ED25519, entropy);
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this JDK lacks " + ALGORITHM, e);
     }
-    return own;
   }
 
   /** Publishes again if the store has lost the record, or never got it. Call it regularly. */
-  public synchronized void repair() {
-    if (keys != null && store.latest().manager(id).isEmpty()) {
-      write(keys);
-    }
+  public void repair() {
+    publishing.run(() -> {
+      if (keys != null && store.latest().manager(id).isEmpty()) {
+        write(keys);
+      }
+    });
   }
 
   private void write(KeyPair own) {

@@ -3,6 +3,8 @@ package dev.ordinal.manager.http;
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
+import dev.ordinal.manager.agents.AgentLink;
+import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -15,6 +17,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Accepts agents and upgrades their connections to websockets. */
@@ -45,10 +48,16 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
     if (OriginCheck.isSocketFromPage(headers)) {
       throw EcsException.client("A web page cannot connect as an agent.");
     }
-    authorizer.admit(request, true);
     if (request.uri().startsWith(AgentPaths.TELEMETRY)) {
+      authorizer.admit(request, true);
       return new TelemetrySocket(reports);
     }
+    return new AgentSocket(request.parameter(AgentPaths.CHANNELS).isPresent(), admit(request));
+  }
+
+  /** Checks an agent's handshake, and returns what starts its session. */
+  Function<AgentLink, AgentSession> admit(SignedRequest request) {
+    authorizer.admit(request, true);
     String cluster = parameter(request, "clusterArn");
     String instance = parameter(request, "containerInstanceArn");
     if (!sessions.isKnown(cluster, instance)) {
@@ -64,9 +73,7 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
                     version,
                     request.parameter("agentHash").orElse(null),
                     request.parameter("dockerVersion").orElse(null))));
-    return new AgentSocket(
-        request.parameter(AgentPaths.CHANNELS).isPresent(),
-        link -> sessions.open(cluster, instance, link));
+    return link -> sessions.open(cluster, instance, link);
   }
 
   private static String parameter(SignedRequest request, String name) {

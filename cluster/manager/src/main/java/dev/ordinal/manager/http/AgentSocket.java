@@ -17,19 +17,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The websocket of an agent. */
 final class AgentSocket extends TextSocket {
-  /** Several heartbeats. An agent that answers none of them is disconnected. */
-  private static final int SILENCE_SECONDS = 90;
 
   /** The least time between two pings: a third of that between heartbeats. */
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  private final Function<AgentLink, @Nullable AgentSession> opening;
+  private final Function<AgentLink, ? extends @Nullable AgentSession> opening;
   private final boolean servesChannels;
   private Optional<ChannelMultiplexer> channels = Optional.empty();
   private @Nullable AgentSession session;
   private volatile long pingedNanos;
 
-  AgentSocket(boolean servesChannels, Function<AgentLink, @Nullable AgentSession> opening) {
+  AgentSocket(
+      boolean servesChannels, Function<AgentLink, ? extends @Nullable AgentSession> opening) {
     this.servesChannels = servesChannels;
     this.opening = opening;
   }
@@ -37,8 +36,8 @@ final class AgentSocket extends TextSocket {
   /** This handler is added after the handshake. */
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    var _ =
-        context.pipeline().addBefore(context.name(), null, new ReadTimeoutHandler(SILENCE_SECONDS));
+    var silence = new ReadTimeoutHandler(AgentLink.SILENCE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = context.pipeline().addBefore(context.name(), null, silence);
     pingedNanos = context.executor().ticker().nanoTime() - PING_NANOS;
     if (servesChannels) {
       int limit = AgentPaths.CHANNELS_MAX;

@@ -15,7 +15,6 @@ import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +88,7 @@ final class ApiHandler {
   }
 
   Answer answer(SignedRequest request) {
-    String requestId = UUID.randomUUID().toString();
+    String requestId = store.host().randomUuid().toString();
     String target = request.header("x-amz-target");
     String asked = target + request.body();
     String said = request.header("amz-sdk-invocation-id");

@@ -3,13 +3,9 @@ package dev.ordinal.manager.http;
 import static dev.ordinal.http.HttpListener.send;
 import static dev.ordinal.http.HttpListener.text;
 
-import dev.ordinal.client.AccessControl;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
-import dev.ordinal.manager.api.AgentReports;
-import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.stream.LineStream;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -17,7 +13,6 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes each request to its handler. Anything slow runs on another thread. */
-public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(HttpHandler.class);
   private static final String ADVICE =
       "This is a cluster manager: use the AWS CLI with --endpoint-url, an agent, /events or"
@@ -44,7 +39,7 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
   private final ChannelGate channels;
   private final Executor workers;
 
-  private HttpHandler(
+  HttpHandler(
       ApiHandler api,
       AgentHandler agents,
       EventHandler events,
@@ -55,28 +50,6 @@ public final class HttpHandler extends SimpleChannelInboundHandler<FullHttpReque
     this.agents = agents;
     this.events = events;
     this.workers = workers;
-  }
-
-  /**
-   * Listens for clients and agents on {@code address}; port 0: any free one.
-   *
-   * @param secrets by access key ID; empty: requests need no signature
-   */
-  public static HttpListener listen(
-      InetSocketAddress address,
-      ApiContext site,
-      AgentServices services,
-      AccessControl access,
-      Map<String, String> secrets) {
-    Authorizer authorizer = new Authorizer(secrets, new Permits(access));
-    ApiHandler api = new ApiHandler(site, services.agents(), authorizer);
-    AgentHandler agents =
-        new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
-    LineStream lines = new LineStream(site.store(), "application/x-ndjson");
-    EventHandler events = new EventHandler(site, lines, authorizer);
-    ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
-    return HttpListener.start(
-        address, workers -> () -> new HttpHandler(api, agents, events, channels, workers));
   }
 
   @Override

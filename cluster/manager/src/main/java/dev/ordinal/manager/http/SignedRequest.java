@@ -12,8 +12,9 @@ import java.util.TreeMap;
  * @param uri the path, with the query if there is one
  * @param headers by lower-case name
  */
-record SignedRequest(String method, String uri, Map<String, List<String>> headers, String body) {
-  SignedRequest {
+public record SignedRequest(
+    String method, String uri, Map<String, List<String>> headers, String body) {
+  public SignedRequest {
     headers = new TreeMap<>(headers);
   }
 

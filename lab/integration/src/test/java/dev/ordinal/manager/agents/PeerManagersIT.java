@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,8 +19,8 @@ class PeerManagersIT {
         OrdinalClient client = OrdinalClient.builder(site.storeAddresses()).build();
         ClusterStore store = new ClusterStore(client);
         Presence presence = new Presence(client);
-        PeerManagers sender = new PeerManagers(store, presence);
-        PeerManagers receiver = new PeerManagers(store, presence)) {
+        PeerManagers sender = new PeerManagers(store, presence, new SecureRandom());
+        PeerManagers receiver = new PeerManagers(store, presence, new SecureRandom())) {
       sender.listensAt(URI.create("http://127.0.0.1:1"));
       receiver.listensAt(URI.create("http://127.0.0.1:2"));
       String id = PeerManagers.managerOf(receiver.nameConnection()).orElseThrow();

@@ -1,0 +1,133 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.common.Host;
+import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.agents.AgentSessions;
+import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.agents.PeerManagers;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.exec.ExecService;
+import dev.ordinal.manager.http.AgentServices;
+import dev.ordinal.manager.http.RequestHandlers;
+import dev.ordinal.manager.logs.LogQuery;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.output.LogsService;
+import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.secrets.SecretReader;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A manager without its port and webhooks: the API, the sessions of agents, and housekeeping. It
+ * runs on the host of its client, so it can be simulated.
+ */
+public final class ManagerCore implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ManagerCore.class);
+  private static final Duration SWEEP_PAUSE = Duration.ofMinutes(1);
+  private static final Duration REPAIR_PAUSE = Duration.ofSeconds(10);
+
+  private final Host host;
+  private final ClusterStore store;
+  private final Presence presence;
+  private final PeerManagers peers;
+  private final RequestHandlers handlers;
+  private final Duration stoppedKept;
+  private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+  /**
+   * Creates a manager; {@link #start} starts it.
+   *
+   * @param client is not closed by this class
+   * @param entropy for the key by which other managers know this one
+   */
+  public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
+    this.host = client.host();
+    this.stoppedKept = settings.stoppedKept();
+    this.store = new ClusterStore(client);
+    store.preferLeader();
+    this.presence = new Presence(client);
+    this.peers = new PeerManagers(store, presence, entropy);
+    AgentSessions sessions =
+        AgentSessions.on(
+            store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
+    AgentChannels agents = new AgentChannels(store, sessions, peers);
+    Map<String, CallerService> channels = new HashMap<>();
+    channels.put(LogQuery.KIND, new LogsService(store, agents));
+    channels.put(ExecRequest.KIND, new ExecService(store, agents, settings.secrets()));
+    ApiContext site =
+        new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
+    this.handlers =
+        new RequestHandlers(
+            site, new AgentServices(agents, channels), client.access(), settings.secrets());
+  }
+
+  public ClusterStore store() {
+    return store;
+  }
+
+  public RequestHandlers handlers() {
+    return handlers;
+  }
+
+  /** Starts to serve agents and to keep house. Other managers reach this one at {@code url}. */
+  public void start(URI url) {
+    peers.listensAt(url);
+    repeat("sweeper", SWEEP_PAUSE, this::forget);
+    repeat("publisher", REPAIR_PAUSE, this::republish);
+  }
+
+  private void repeat(String name, Duration pause, Runnable chore) {
+    Host.Worker worker =
+        host.start(name, Thread.ofPlatform().daemon().factory(), () -> repeat(pause, chore));
+    var _ = closed.thenRun(worker::interrupt);
+  }
+
+  private void repeat(Duration pause, Runnable chore) {
+    try {
+      while (!host.await(closed, pause)) {
+        chore.run();
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void republish() {
+    try {
+      peers.repair();
+    } catch (RuntimeException failure) {
+      LOG.atWarn().setCause(failure).log("the address of this manager could not be published");
+    }
+  }
+
+  /** Every manager does this; deleting a row twice does no harm. */
+  private void forget() {
+    try {
+      int _ = store.forget(new Moment(host.clock().millis() - stoppedKept.toMillis()));
+    } catch (RuntimeException failure) {
+      LOG.atWarn()
+          .setCause(failure)
+          .log(
+              "stopped tasks, deregistered instances and deleted services could not be removed;"
+                  + " next attempt in a minute");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.complete(true);
+    peers.close();
+    presence.close();
+    store.close();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.ordinal.manager.http;
+
+import dev.ordinal.client.AccessControl;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.agents.AgentLink;
+import dev.ordinal.manager.agents.AgentSession;
+import dev.ordinal.manager.api.AgentReports;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.stream.LineStream;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Serves the requests of clients and agents, from a port or from a simulated network. */
+public final class RequestHandlers {
+
+  private final ApiContext site;
+  private final AgentServices services;
+  private final Authorizer authorizer;
+  private final ApiHandler api;
+  private final AgentHandler agents;
+
+  /**
+   * Creates the handlers of one manager.
+   *
+   * @param secrets by access key ID; empty: requests need no signature
+   */
+  public RequestHandlers(
+      ApiContext site, AgentServices services, AccessControl access, Map<String, String> secrets) {
+    this.site = site;
+    this.services = services;
+    this.authorizer = new Authorizer(secrets, new Permits(access));
+    this.api = new ApiHandler(site, services.agents(), authorizer);
+    this.agents =
+        new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
+  }
+
+  /** Listens on {@code address}; port 0: any free one. */
+  public HttpListener listen(InetSocketAddress address) {
+    LineStream lines = new LineStream(site.store(), "application/x-ndjson");
+    EventHandler events = new EventHandler(site, lines, authorizer);
+    ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
+    return HttpListener.start(
+        address, workers -> () -> new HttpHandler(api, agents, events, channels, workers));
+  }
+
+  /** The HTTP status and the JSON of an answer. */
+  public record Reply(int status, String body) {}
+
+  /** Carries out a call of the API. */
+  public Reply answer(SignedRequest request) {
+    ApiHandler.Answer answer = api.answer(request);
+    return new Reply(answer.status().code(), answer.body());
+  }
+
+  /**
+   * Checks an agent's handshake, and returns what starts its session.
+   *
+   * @throws dev.ordinal.manager.model.EcsException if the agent is refused
+   */
+  public Function<AgentLink, AgentSession> admitAgent(SignedRequest handshake) {
+    return agents.admit(handshake);
+  }
+}
