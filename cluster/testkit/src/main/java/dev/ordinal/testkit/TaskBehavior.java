@@ -1,0 +1,75 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.testkit.machine.Script;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What a simulated task does. Its essential containers exit or fail as described here. The others
+ * run until they are stopped, or exit with 0 if a container waits for their end.
+ */
+public final class TaskBehavior {
+
+  private final Script script;
+
+  private TaskBehavior(Script script) {
+    this.script = script;
+  }
+
+  private static TaskBehavior of(Script.Fate fate) {
+    return new TaskBehavior(new Script(fate, Duration.ZERO, Duration.ZERO, Optional.empty()));
+  }
+
+  /** The task runs until it is stopped. This is the default. */
+  public static TaskBehavior endless() {
+    return of(new Script.Endless());
+  }
+
+  /** The task exits with 0 after it has run for {@code time}. */
+  public static TaskBehavior exitsAfter(Duration time) {
+    return exitsAfter(time, 0);
+  }
+
+  /** The task exits with {@code code} after it has run for {@code time}. */
+  public static TaskBehavior exitsAfter(Duration time, int code) {
+    return of(new Script.Exits(checked(time), code));
+  }
+
+  /** The task never runs, and stops with {@code reason}. */
+  public static TaskBehavior failsToStart(String reason) {
+    return of(new Script.FailsToStart(reason));
+  }
+
+  /** Returns the same for a task that is pending for {@code time}, as if it pulled an image. */
+  public TaskBehavior startsIn(Duration time) {
+    return new TaskBehavior(
+        new Script(script.fate(), checked(time), script.stopTime(), script.healthyTime()));
+  }
+
+  /**
+   * Returns the same for a task that needs {@code time} to stop, and then exits with 143. It is
+   * killed with 137 if its {@code stopTimeout} ends first, by default after 30 seconds.
+   */
+  public TaskBehavior stopsIn(Duration time) {
+    return new TaskBehavior(
+        new Script(script.fate(), script.startTime(), checked(time), script.healthyTime()));
+  }
+
+  /** Returns the same for a task whose health checks, if it has any, fail after {@code time}. */
+  public TaskBehavior unhealthyAfter(Duration time) {
+    return new TaskBehavior(
+        new Script(
+            script.fate(), script.startTime(), script.stopTime(), Optional.of(checked(time))));
+  }
+
+  private static Duration checked(Duration time) {
+    if (time.isNegative()) {
+      throw new IllegalArgumentException("a task's time must be zero or more, not " + time);
+    }
+    return time;
+  }
+
+  Script script() {
+    return script;
+  }
+}

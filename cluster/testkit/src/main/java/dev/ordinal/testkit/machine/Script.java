@@ -1,0 +1,28 @@
+package dev.ordinal.testkit.machine;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What the containers of a task do.
+ *
+ * @param startTime how long their images are pulled
+ * @param stopTime how long they take to end after a signal
+ * @param healthyTime how long their health checks pass; empty: for ever
+ */
+public record Script(
+    Fate fate, Duration startTime, Duration stopTime, Optional<Duration> healthyTime) {
+
+  /** What becomes of a container that nobody stops. */
+  public sealed interface Fate {}
+
+  public record Endless() implements Fate {}
+
+  public record Exits(Duration after, int code) implements Fate {}
+
+  public record FailsToStart(String reason) implements Fate {}
+
+  public Script with(Fate other) {
+    return new Script(other, startTime, stopTime, healthyTime);
+  }
+}

@@ -1,0 +1,146 @@
+package dev.ordinal.testkit.machine;
+
+import dev.ordinal.agent.life.ContainerExit;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.runtime.RunningContainer;
+import dev.ordinal.agent.runtime.SimulatedStarts;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.testkit.loop.Timer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a container, which follows a {@link Script} on the wall clock. */
+public final class SimulatedContainer implements RunningContainer {
+
+  private static final int KILLED = 137;
+  private static final int TERMINATED = 143;
+  private static final int STOP_TIMEOUT_SECONDS = 30;
+
+  private final SimulatedEngine engine;
+  private final PayloadMessage.OfTask task;
+  private final PayloadMessage.OfContainer definition;
+  private final ContainerStart start;
+  private final Script script;
+  private final List<Timer> timers = new ArrayList<>();
+  private Optional<HealthStatus> health;
+  private @Nullable ContainerExit exit;
+
+  /** Completes when it exits or its health changes. */
+  private CompletableFuture<Boolean> changed = new CompletableFuture<>();
+
+  SimulatedContainer(
+      SimulatedEngine engine,
+      PayloadMessage.OfTask task,
+      PayloadMessage.OfContainer definition,
+      ContainerStart start,
+      Script script) {
+    this.engine = engine;
+    this.task = task;
+    this.definition = definition;
+    this.start = start;
+    this.script = script;
+    this.health = SimulatedStarts.health(task, definition);
+  }
+
+  void begin() {
+    engine.tell(ContainerEvent.Kind.STARTED, this);
+    if (script.fate() instanceof Script.Exits(Duration after, int code)) {
+      timers.add(engine.after(after, () -> exit(code)));
+    }
+    script.healthyTime().ifPresent(time -> timers.add(engine.after(time, this::failChecks)));
+  }
+
+  private void failChecks() {
+    health = health.map(_ -> HealthStatus.UNHEALTHY);
+    wake();
+  }
+
+  private void wake() {
+    changed.complete(true);
+    changed = new CompletableFuture<>();
+  }
+
+  /** Ends it now, unless it has ended. */
+  public void exit(int code) {
+    if (exit == null) {
+      exit = new ContainerExit(code, null, engine.host().clock().millis() - start.atMillis());
+      timers.forEach(Timer::cancel);
+      engine.tell(ContainerEvent.Kind.EXITED, this);
+      wake();
+    }
+  }
+
+  void kill() {
+    if (exit == null) {
+      engine.tell(ContainerEvent.Kind.SIGNALED, this);
+      exit(KILLED);
+    }
+  }
+
+  @Override
+  public void stop() {
+    if (exit == null) {
+      engine.tell(ContainerEvent.Kind.SIGNALED, this);
+      Duration timeout =
+          Duration.ofSeconds(
+              Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS));
+      if (!engine.has(SimulatedEngine.Defect.IGNORES_SIGNALS)) {
+        timers.add(engine.after(script.stopTime(), () -> exit(TERMINATED)));
+      }
+      timers.add(engine.after(timeout, () -> exit(KILLED)));
+    }
+  }
+
+  @Override
+  public ContainerExit awaitExit(Consumer<HealthStatus> checks) throws InterruptedException {
+    while (exit == null) {
+      health.ifPresent(checks);
+      engine.host().await(changed);
+    }
+    return exit;
+  }
+
+  @Override
+  public ContainerStart start() {
+    return start;
+  }
+
+  @Override
+  public boolean hasExited() {
+    return exit != null;
+  }
+
+  /** Empty while it runs. */
+  public Optional<Integer> exitCode() {
+    return Optional.ofNullable(exit).map(ContainerExit::code);
+  }
+
+  public SimulatedEngine engine() {
+    return engine;
+  }
+
+  public PayloadMessage.OfTask task() {
+    return task;
+  }
+
+  public String taskId() {
+    return Realm.name(Realm.Kind.TASK, task.arn());
+  }
+
+  public PayloadMessage.OfContainer definition() {
+    return definition;
+  }
+
+  @Override
+  public String toString() {
+    return "container %s of task %s on %s".formatted(definition.name(), taskId(), engine.name());
+  }
+}
