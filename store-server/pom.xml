@@ -139,6 +139,12 @@
       <plugin>
         <!-- dev.ordinal.server.testing, for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- It would replace the logging of a program that embeds the store. An older checkout may have left one in target. -->
+          <excludes>
+            <exclude>logback.xml</exclude>
+          </excludes>
+        </configuration>
         <executions>
           <execution>
             <goals>

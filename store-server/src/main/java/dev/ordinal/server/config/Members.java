@@ -32,6 +32,21 @@ public record Members(Map<Integer, NodeAddress> byNode) {
     return new Members(members);
   }
 
+  /**
+   * Numbers members on loopback from 1. Each takes two of the ports: for peers, and for clients.
+   */
+  public static Members onLoopback(List<Integer> ports) {
+    Map<Integer, NodeAddress> members = new TreeMap<>();
+    for (int node = 1; 2 * node <= ports.size(); node++) {
+      members.put(
+          node,
+          new NodeAddress(
+              new HostPort("127.0.0.1", ports.get(2 * node - 2)),
+              new HostPort("127.0.0.1", ports.get(2 * node - 1))));
+    }
+    return new Members(members);
+  }
+
   public List<Integer> nodes() {
     return new ArrayList<>(byNode.keySet());
   }

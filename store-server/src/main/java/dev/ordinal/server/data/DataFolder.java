@@ -201,7 +201,8 @@ public final class DataFolder implements AutoCloseable {
   /** Flushes first, so that the next start has nothing to replay. */
   @Override
   public void close() {
-    journal.close();
-    log.close();
+    try (log) {
+ journal.close();
+}
   }
 }

@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
-import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.local.Ports;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
@@ -12,14 +11,12 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.Members;
-import dev.ordinal.server.config.MemoryPlan;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.net.HostPort;
-import dev.ordinal.server.net.NodeAddress;
-import dev.ordinal.server.wiring.ServerSupervisor;
+import dev.ordinal.server.wiring.InProcessReplicas;
 import dev.ordinal.server.wiring.StoreServer;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -28,36 +25,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Replicas in this process, with real RocksDB under a folder and real gRPC on loopback. {@link
- * #stop} is a graceful stop; what a killed process does is for tests with real processes.
+ * Opens the inside of replicas to the server's own tests: their settings, disks and plain gRPC. A
+ * test that needs only a client uses the embedded store.
  */
 public final class TestCluster implements AutoCloseable {
-
-  /** A pause of this process must not cost a leader its place. */
-  private static final Timing CALM = new Timing(5, 80, 120, 10, 0);
-
-  /** A single replica has no rival, so its first election may come sooner. */
-  private static final Timing ALONE = new Timing(5, 11, 120, 10, 0);
-
   private final Path folder;
   private final UUID id = UUID.randomUUID();
   private final int processors = TestProcessors.ofCallingTest();
   private final Members members;
   private final UnaryOperator<ServerConfig> tuning;
-  private final Map<Integer, ServerSupervisor> servers = new TreeMap<>();
+  private final InProcessReplicas replicas = new InProcessReplicas();
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
-  private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
   private TestCluster(Path folder, Members members, UnaryOperator<ServerConfig> tuning) {
     this.folder = folder;
@@ -83,7 +69,6 @@ public final class TestCluster implements AutoCloseable {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
       cluster.start(node, stores.apply(node));
     }
-    await().until(cluster::hasElected);
     int _ = cluster.awaitLeader();
     return cluster;
   }
@@ -132,36 +117,16 @@ public final class TestCluster implements AutoCloseable {
 
   /** Members 1 to {@code count} on free ports of loopback. */
   public static Members loopback(int count) {
-    Map<Integer, NodeAddress> members = new TreeMap<>();
-    List<Integer> ports = Ports.free(2 * count);
-    for (int node = 1; node <= count; node++) {
-      members.put(
-          node,
-          new NodeAddress(
-              new HostPort("127.0.0.1", ports.get(2 * node - 2)),
-              new HostPort("127.0.0.1", ports.get(2 * node - 1))));
-    }
-    return new Members(members);
+    return Members.onLoopback(Ports.free(2 * count));
   }
 
   /** How replica {@code node} is started. */
   public ServerConfig config(int node) {
-    ServerConfig.Consensus usual = ServerConfig.Consensus.DEFAULT;
-    Timing timing = members.nodes().size() == 1 ? ALONE : CALM;
     return tuning.apply(
-        new ServerConfig(
+        InProcessReplicas.config(
                 new ServerConfig.Node(dir(node), node, id),
                 Addressing.asConfigured(new Addressing.Metrics.At(new HostPort("127.0.0.1", 0))),
-                new ServerConfig.Consensus(
-                    usual.tick(),
-                    timing,
-                    usual.queue(),
-                    usual.logBytesMax(),
-                    usual.rates(),
-                    usual.threading()),
-                MemoryPlan.of(Profile.SMALL),
-                ServerConfig.ClientLimits.DEFAULT,
-                ServerConfig.Tls.NONE)
+                members.nodes().size())
             .withProcessors(processors));
   }
 
@@ -188,8 +153,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** The same, with log and state reached through {@code stores}. */
   public void start(int node, Stores stores) {
-    servers.put(
-        node, ServerSupervisor.start(config(node), stores, (_, failure) -> failures.add(failure)));
+    replicas.start(config(node), stores);
   }
 
   /** Starts a node whose log names nobody yet, and that asks {@code asked} who is there. */
@@ -213,24 +177,16 @@ public final class TestCluster implements AutoCloseable {
             usual.tls(),
             usual.etcd(),
             usual.processors());
-    servers.put(node, ServerSupervisor.start(joining, (_, failure) -> failures.add(failure)));
+    replicas.start(joining, Stores.DIRECT);
   }
 
   /** Stops replica {@code node}; {@link #start(int)} brings it back. */
   public void stop(int node) {
-    ServerSupervisor server = servers.remove(node);
-    if (server == null) {
-      throw new IllegalArgumentException("node %d does not run".formatted(node));
-    }
-    server.close();
+    replicas.stop(node);
   }
 
   public StoreServer server(int node) {
-    ServerSupervisor server = servers.get(node);
-    if (server == null) {
-      throw new IllegalArgumentException("node %d does not run".formatted(node));
-    }
-    return server.server();
+    return replicas.server(node);
   }
 
   public ManagedChannel channel(int node) {
@@ -266,67 +222,29 @@ public final class TestCluster implements AutoCloseable {
     return stub(node).withWaitForReady().status(StatusRequest.getDefaultInstance());
   }
 
-  /** The node that leads, once all running replicas agree on it and it is ready to serve. */
+  /** The node that leads, once all running replicas agree on it and their channels are ready. */
   public int awaitLeader() {
-    int[] leader = {0};
+    int _ = replicas.awaitLeader();
     await()
-        .until(() -> {
-          leader[0] = agreedLeader();
-          return leader[0] != 0;
-        });
-    return leader[0];
-  }
-
-  /** Needs no calls, which would cost more than the start while the election timeout runs. */
-  private boolean hasElected() {
-    requireHealthy();
-    return servers.keySet().stream()
-        .allMatch(node -> server(node).replica().consensus().leader() != 0);
-  }
-
-  private int agreedLeader() {
-    requireHealthy();
-    int agreed = 0;
-    for (int node : servers.keySet()) {
-      int seen = leaderSeenBy(node);
-      if (seen == 0 || (agreed != 0 && agreed != seen)) {
-        return 0;
-      }
-      agreed = seen;
-    }
-    return servers.containsKey(agreed) && isLeading(agreed) ? agreed : 0;
-  }
-
-  private int leaderSeenBy(int node) {
-    try {
-      return status(node).getLeader().getNode();
-    } catch (StatusRuntimeException e) {
-      return 0;
-    }
-  }
-
-  private boolean isLeading(int node) {
-    return status(node).getRole() == StatusReply.Role.LEADER;
+        .ignoreException(StatusRuntimeException.class)
+        .untilAsserted(() -> replicas.running().forEach(this::status));
+    return replicas.awaitLeader();
   }
 
   /** A node that does not lead. */
   public int aFollower() {
-    int leader = awaitLeader();
-    return servers.keySet().stream().filter(node -> node != leader).findFirst().orElseThrow();
+    int _ = awaitLeader();
+    return replicas.awaitFollower();
   }
 
   /** Throws if a replica had to give up. */
   public void requireHealthy() {
-    Throwable failure = failures.peek();
-    if (failure != null) {
-      throw new AssertionError("a replica halted", failure);
-    }
+    replicas.requireHealthy();
   }
 
   @Override
   public void close() {
     channels.values().forEach(ManagedChannel::shutdownNow);
-    servers.values().forEach(ServerSupervisor::close);
-    requireHealthy();
+    replicas.close();
   }
 }
