@@ -3,7 +3,7 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.cli.OrdinalMain;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -66,7 +66,7 @@ class ExamplesIT {
   @MethodSource("pages")
   void examplesWork(Page page) throws Exception {
     List<String> statements = new ArrayList<>();
-    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1)) {
       String address = store.addresses().getFirst();
       for (Page.Block block : page.blocks()) {
         if (isTransaction(block)) {

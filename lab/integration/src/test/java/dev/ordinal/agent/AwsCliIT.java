@@ -3,7 +3,6 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.agent.testing.AwsCli;
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.io.IOException;
@@ -30,7 +29,6 @@ class AwsCliIT {
 
   @TempDir private static Path folder;
   private static TestManager manager;
-  private static Fleet fleet;
   private static EcsClient ecs;
   private static AwsCli cli;
 
@@ -40,12 +38,10 @@ class AwsCliIT {
     cli = AwsCli.to(manager.port());
     ecs = new EcsClient(manager.port());
     ecs.call("CreateCluster", "{'clusterName': 'ecs-demo'}");
-    fleet = new Fleet("ecs-demo", List.of(manager.port()));
-    fleet.add("t2.small", "us-east-1a");
-    fleet.add("t2.medium", "us-east-1b");
-    fleet.add("t2.small", "us-east-1d");
-    fleet.add("g2.2xlarge", "us-east-1c");
-    fleet.awaitConnected(ecs);
+    manager.addInstance("ecs-demo", "t2.small", "us-east-1a");
+    manager.addInstance("ecs-demo", "t2.medium", "us-east-1b");
+    manager.addInstance("ecs-demo", "t2.small", "us-east-1d");
+    manager.addInstance("ecs-demo", "g2.2xlarge", "us-east-1c");
     ecs.call(
         "RegisterTaskDefinition",
         """
@@ -56,7 +52,6 @@ class AwsCliIT {
 
   @AfterAll
   static void stop() {
-    fleet.close();
     manager.close();
   }
 

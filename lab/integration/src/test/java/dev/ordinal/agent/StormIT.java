@@ -3,7 +3,6 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.audit.Promises;
@@ -41,8 +40,7 @@ class StormIT {
     try (TestManager first = TestManager.start(folder);
         Manager second = first.another();
         OrdinalClient store = OrdinalClient.connect(first.storeAddresses());
-        Auditor auditor = Auditor.start(store, Promises.NONE);
-        Fleet fleet = new Fleet("default", List.of(first.port()))) {
+        Auditor auditor = Auditor.start(store, Promises.NONE)) {
       EcsClient ecs = new EcsClient(first.port());
       ecs.call("CreateCluster", "{}");
       ecs.call(
@@ -53,9 +51,8 @@ class StormIT {
           """
               .formatted(CPU));
       for (int i = 0; i < INSTANCES; i++) {
-        fleet.add("t2.micro", "us-east-1a");
+        first.addInstance("default", "t2.micro", "us-east-1a");
       }
-      fleet.awaitConnected(ecs);
 
       List<String> tasks = storm(second, List.of(second.port(), first.port()));
       assertThat(tasks).doesNotHaveDuplicates().hasSize(TASKS_MAX);

@@ -2,7 +2,7 @@ package dev.ordinal.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ final class BenchMainIT {
   @ParameterizedTest
   @ValueSource(strings = {"--streamed", "--unary"})
   void aStoreThatRunsIsMeasured(String path, @TempDir Path folder) {
-    try (TestCluster store = TestCluster.start(folder, 3)) {
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 3)) {
       StringWriter out = new StringWriter();
       CommandLine bench = BenchMain.commandLine().setOut(new PrintWriter(out));
 

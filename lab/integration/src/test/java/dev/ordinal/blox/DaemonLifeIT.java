@@ -3,7 +3,6 @@ package dev.ordinal.blox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.model.Task;
@@ -14,7 +13,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +26,6 @@ class DaemonLifeIT {
 
   private TestManager manager;
   private EcsClient ecs;
-  private Fleet fleet;
   private Blox one;
   private Blox other;
   private BloxClient client;
@@ -38,11 +35,9 @@ class DaemonLifeIT {
     manager = TestManager.start(folder);
     ecs = new EcsClient(manager.port());
     ecs.call("CreateCluster", "{'clusterName': 'WebCluster'}");
-    fleet = new Fleet("WebCluster", List.of(manager.port()));
     for (int i = 0; i < 3; i++) {
-      fleet.add("t2.micro", "us-east-1a");
+      manager.addInstance("WebCluster", "t2.micro", "us-east-1a");
     }
-    fleet.awaitConnected(ecs);
     one = blox();
     other = blox();
     client = new BloxClient(one.port());
@@ -70,7 +65,6 @@ class DaemonLifeIT {
   void stop() {
     one.close();
     other.close();
-    fleet.close();
     manager.close();
   }
 
@@ -118,7 +112,7 @@ class DaemonLifeIT {
         .until(() -> newest().path("status").asString().equals("completed"));
     awaitDaemons(3, first);
 
-    fleet.add("t2.micro", "us-east-1a");
+    manager.addInstance("WebCluster", "t2.micro", "us-east-1a");
     awaitDaemons(4, first);
 
     String daemon = client.get("/v1/tasks").path("items").path(0).at("/entity/taskARN").asString();

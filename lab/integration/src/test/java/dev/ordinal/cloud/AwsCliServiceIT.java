@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.testing.AwsCli;
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
@@ -32,7 +31,6 @@ class AwsCliServiceIT {
   private TestManager manager;
   private EcsClient ecs;
   private AwsCli cli;
-  private Fleet fleet;
   private ServiceScheduler scheduler;
 
   @BeforeEach
@@ -41,19 +39,16 @@ class AwsCliServiceIT {
     ecs = new EcsClient(manager.port());
     cli = AwsCli.to(manager.port());
     ecs.call("CreateCluster", "{}");
-    fleet = new Fleet("default", List.of(manager.port()));
-    fleet.add("t2.small", "us-east-1a");
-    fleet.add("t2.small", "us-east-1b");
-    fleet.add("t2.medium", "us-east-1c");
-    fleet.add("g2.2xlarge", "us-east-1c");
-    fleet.awaitConnected(ecs);
+    manager.addInstance("default", "t2.small", "us-east-1a");
+    manager.addInstance("default", "t2.small", "us-east-1b");
+    manager.addInstance("default", "t2.medium", "us-east-1c");
+    manager.addInstance("default", "g2.2xlarge", "us-east-1c");
     scheduler = ServiceScheduler.start(manager.storeAddresses(), manager.realm(), AT_ONCE);
   }
 
   @AfterEach
   void stop() {
     scheduler.close();
-    fleet.close();
     manager.close();
   }
 

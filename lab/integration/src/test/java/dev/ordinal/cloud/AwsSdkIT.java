@@ -3,11 +3,9 @@ package dev.ordinal.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,6 @@ class AwsSdkIT {
   @TempDir private Path folder;
 
   private TestManager manager;
-  private Fleet fleet;
   private EcsClient ecs;
 
   @BeforeEach
@@ -36,9 +33,7 @@ class AwsSdkIT {
     manager = TestManager.start(folder);
     ecs = client("key", "secret");
     ecs.createCluster(request -> request.clusterName("default"));
-    fleet = new Fleet("default", List.of(manager.port()));
-    fleet.add("t2.micro", "us-east-1a");
-    fleet.awaitConnected(new dev.ordinal.manager.testing.EcsClient(manager.port()));
+    manager.addInstance("default", "t2.micro", "us-east-1a");
   }
 
   private EcsClient client(String key, String secret) {
@@ -54,7 +49,6 @@ class AwsSdkIT {
   @AfterEach
   void stop() {
     ecs.close();
-    fleet.close();
     manager.close();
   }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretStore;
 import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.server.testing.TestCluster;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class CloudIT {
   @Test
   void aReadyInstanceOfTheGivenSizeRunsATaskWithItsSecret() throws Exception {
     Path key = folder.resolve("key");
-    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses());
         Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.of(key))) {
       var _ = new SecretStore(client).put("code", "42", Keyring.create(key));
@@ -62,7 +62,7 @@ class CloudIT {
 
   @Test
   void twoCommandsLeadFromACrashingServiceToTheLineThatSaysWhy() throws Exception {
-    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1);
         Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.empty())) {
       cloud.add("t2.micro", LocalMachine.USUAL, folder, Optional.empty());
       cloud.awaitReady();

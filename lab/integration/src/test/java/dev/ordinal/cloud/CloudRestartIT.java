@@ -8,13 +8,13 @@ import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretStore;
 import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.services.ServiceScheduler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ class CloudRestartIT {
     private final ServiceScheduler scheduler;
     private final Agent agent;
 
-    Running(TestCluster store) {
+    Running(EmbeddedStore store) {
       manager =
           Manager.start(
               new Manager.Settings(
@@ -104,7 +104,7 @@ class CloudRestartIT {
 
   @Test
   void theTaskRunsOnAndItsSuccessorHasTheSecretAndTheVolume() throws Exception {
-    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1)) {
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1)) {
       try (OrdinalClient client = OrdinalClient.connect(store.addresses())) {
         var _ = new SecretStore(client).put("word", "open", Keyring.create(folder.resolve("key")));
       }
@@ -113,9 +113,9 @@ class CloudRestartIT {
         createService(first.ecs);
         before = first.awaitTask(task -> task.path("lastStatus").asString().equals("RUNNING"));
       }
-      store.stop(1);
+      store.stopReplica(1);
       docker("kill", id(before, 1));
-      store.start(1);
+      store.startReplica(1);
       try (Running second = new Running(store)) {
         JsonNode after =
             second.awaitTask(task -> task.at("/containers/1/exitCode").asInt(0) == 137);

@@ -3,9 +3,9 @@ package dev.ordinal.cloud;
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.blox.Blox;
 import dev.ordinal.cloud.together.Programs;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.services.ServiceScheduler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +22,7 @@ final class ProgramsHere implements Programs {
   private static final InetSocketAddress ANYWHERE =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-  private final TestCluster store;
+  private final EmbeddedStore store;
   private final List<Manager> managers;
 
   /** The first copy of each, until it is lost. */
@@ -31,7 +31,7 @@ final class ProgramsHere implements Programs {
   private final List<AutoCloseable> second;
 
   ProgramsHere(Path folder) {
-    this.store = TestCluster.start(folder, 3);
+    this.store = EmbeddedStore.start(folder, 3);
     this.managers = List.of(manager(), manager());
     this.first = new ArrayList<>(schedulers());
     this.second = schedulers();
@@ -71,9 +71,9 @@ final class ProgramsHere implements Programs {
   @Override
   public void loseLeader() {
     int leader = store.awaitLeader();
-    store.stop(leader);
+    store.stopReplica(leader);
     int _ = store.awaitLeader();
-    store.start(leader);
+    store.startReplica(leader);
   }
 
   @Override

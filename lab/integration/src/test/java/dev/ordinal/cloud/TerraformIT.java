@@ -2,7 +2,6 @@ package dev.ordinal.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
@@ -46,14 +45,12 @@ class TerraformIT {
 
   private String run(String... arguments) throws Exception {
     try (TestManager manager = TestManager.start(folder);
-        Fleet fleet = new Fleet("default", List.of(manager.port()));
         ServiceScheduler _ =
             ServiceScheduler.start(manager.storeAddresses(), manager.realm(), AT_ONCE)) {
       EcsClient ecs = new EcsClient(manager.port());
       ecs.call("CreateCluster", "{}");
-      fleet.add("t2.small", "us-east-1a");
-      fleet.add("t2.small", "us-east-1b");
-      fleet.awaitConnected(ecs);
+      manager.addInstance("default", "t2.small", "us-east-1a");
+      manager.addInstance("default", "t2.small", "us-east-1b");
       Path output = folder.resolve("output");
       ProcessBuilder command =
           new ProcessBuilder(CONFIGURATIONS.resolve("run.sh").toString())

@@ -7,8 +7,8 @@ import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -40,12 +40,12 @@ class ReplacedHistoryIT {
 
   /** Fills two stores alike but for a mark, and replaces the first by the second. */
   private void assertFollows(String request, BiConsumer<DirectApi, Integer> fill, String shown) {
-    try (TestCluster lost = TestCluster.start(folder.resolve("lost"), 1);
-        TestCluster next = TestCluster.start(folder.resolve("next"), 1)) {
+    try (EmbeddedStore lost = EmbeddedStore.start(folder.resolve("lost"), 1);
+        EmbeddedStore next = EmbeddedStore.start(folder.resolve("next"), 1)) {
       long order = fill(lost, LOST, fill);
       assertThat(fill(next, NEXT, fill)).isEqualTo(order);
       String past = "/api/" + request + "&at=" + order;
-      next.stop(1);
+      next.stopReplica(1);
       List<String> both = List.of(lost.addresses().getFirst(), next.addresses().getFirst());
       try (Console console = Console.local(both, 0);
           Visitor visitor = new Visitor(console)) {
@@ -54,8 +54,8 @@ class ReplacedHistoryIT {
                 () -> assertThat(visitor.get(past).body()).contains(shown.formatted(LOST)));
         String lostId = historyId(visitor);
 
-        lost.stop(1);
-        next.start(1);
+        lost.stopReplica(1);
+        next.startReplica(1);
 
         // The browser reads a past page again only when this changes.
         await()
@@ -73,7 +73,7 @@ class ReplacedHistoryIT {
   }
 
   /** Returns the order ID after the filling. A later change of the clusters makes it a past one. */
-  private static long fill(TestCluster store, int mark, BiConsumer<DirectApi, Integer> fill) {
+  private static long fill(EmbeddedStore store, int mark, BiConsumer<DirectApi, Integer> fill) {
     try (DirectApi api = new DirectApi(store.addresses())) {
       fill.accept(api, mark);
       Transaction marked =

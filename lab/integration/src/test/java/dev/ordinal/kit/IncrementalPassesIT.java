@@ -6,6 +6,7 @@ import dev.ordinal.batch.JobReconciler;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.blox.DaemonReconciler;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -15,7 +16,6 @@ import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.services.ServiceReconciler;
 import dev.ordinal.services.ServiceScheduler;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ class IncrementalPassesIT {
   @ParameterizedTest
   @MethodSource("seeds")
   void incrementalPassesReachWhatFullPassesReach(long seed) {
-    try (TestCluster replica = TestCluster.start(folder, 1);
+    try (EmbeddedStore replica = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(replica.addresses());
         ClusterStore store = new ClusterStore(client);
         Presence presence = new Presence(client)) {
@@ -103,7 +103,7 @@ class IncrementalPassesIT {
 
   @Test
   void daemonsFollowTheTasksThatTheirConstraintsName() {
-    try (TestCluster replica = TestCluster.start(folder, 1);
+    try (EmbeddedStore replica = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(replica.addresses());
         ClusterStore store = new ClusterStore(client);
         Presence presence = new Presence(client)) {

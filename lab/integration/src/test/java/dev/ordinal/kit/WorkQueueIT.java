@@ -3,12 +3,12 @@ package dev.ordinal.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ class WorkQueueIT {
 
   @BeforeAll
   static void read(@TempDir Path folder) {
-    try (TestCluster replica = TestCluster.start(folder, 1);
+    try (EmbeddedStore replica = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(replica.addresses());
         ClusterStore store = new ClusterStore(client)) {
       empty = store.current();

@@ -3,9 +3,9 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.server.testing.TestCluster;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ class LaunchCostIT {
 
   @Test
   void aCallCostsAboutTheSameInALargeCluster(@TempDir Path folder) {
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         DirectApi api = new DirectApi(store.addresses())) {
       api.call("CreateCluster", "{}");
       api.call("CreateCluster", "{'clusterName': 'large'}");

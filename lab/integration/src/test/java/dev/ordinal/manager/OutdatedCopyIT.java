@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ class OutdatedCopyIT {
   private static final Executor THREADS = Thread::startVirtualThread;
 
   @TempDir private static Path folder;
-  private static TestCluster store;
+  private static EmbeddedStore store;
   private static DirectApi other;
 
   private DirectApi behind;
@@ -48,7 +48,7 @@ class OutdatedCopyIT {
 
   @BeforeAll
   static void startStore() {
-    store = TestCluster.start(folder, 1);
+    store = EmbeddedStore.start(folder, 1);
     other = new DirectApi(store.addresses());
   }
 

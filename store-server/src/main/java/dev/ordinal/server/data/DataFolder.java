@@ -202,7 +202,7 @@ public final class DataFolder implements AutoCloseable {
   @Override
   public void close() {
     try (log) {
- journal.close();
-}
+      journal.close();
+    }
   }
 }

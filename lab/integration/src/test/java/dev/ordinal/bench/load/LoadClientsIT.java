@@ -8,7 +8,7 @@ import dev.ordinal.bench.system.OrdinalDriver;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -23,7 +23,7 @@ class LoadClientsIT {
   @Timeout(120)
   void aStoreThatWasFilledInStepsServesTheRowsWithoutFailures(@TempDir Path folder)
       throws InterruptedException {
-    try (InProcess system = new InProcess(TestCluster.start(folder, 1));
+    try (InProcess system = new InProcess(EmbeddedStore.start(folder, 1));
         OrdinalClient client = system.client()) {
       Filling.fill(system, new RandomRows(1_200, 8, 1), 0, _ -> {});
       Filling.fill(system, ROWS, 1_200, _ -> {});
@@ -52,7 +52,7 @@ class LoadClientsIT {
     }
   }
 
-  private record InProcess(TestCluster store) implements RunningSystem {
+  private record InProcess(EmbeddedStore store) implements RunningSystem {
     OrdinalClient client() {
       return OrdinalClient.builder(store.addresses()).build();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.OrdinalMain;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.server.testing.TokenMint;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,14 +25,14 @@ class AccessVerbIT {
   private static final String ISSUER = "https://issuer.test";
 
   @TempDir private static Path folder;
-  private static TestCluster store;
+  private static EmbeddedStore store;
 
   /** Standard output and standard error of the last command. */
   private StringWriter said = new StringWriter();
 
   @BeforeAll
   static void start() {
-    store = TestCluster.start(folder.resolve("store"), 1);
+    store = EmbeddedStore.start(folder.resolve("store"), 1);
   }
 
   @AfterAll
@@ -80,8 +80,8 @@ class AccessVerbIT {
     String revoke = "access revoke runners --write run --from runner-1";
     assertThat(output(revoke)).startsWith("in force");
     output("journal floor --set last");
-    store.stop(1);
-    store.start(1);
+    store.stopReplica(1);
+    store.startReplica(1);
     store.awaitLeader();
 
     assertThat(output(revoke)).startsWith("nothing changed");

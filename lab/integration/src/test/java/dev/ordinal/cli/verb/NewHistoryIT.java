@@ -16,7 +16,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -36,13 +36,13 @@ class NewHistoryIT {
   void subscriptionsEndAndMirrorsAndWatchLoadTheNewState() {
     StringWriter printed = new StringWriter();
     CompletableFuture<OrdinalException> ended = new CompletableFuture<>();
-    try (TestCluster lost = TestCluster.start(folder.resolve("lost"), 1);
-        TestCluster restored = TestCluster.start(folder.resolve("restored"), 1);
+    try (EmbeddedStore lost = EmbeddedStore.start(folder.resolve("lost"), 1);
+        EmbeddedStore restored = EmbeddedStore.start(folder.resolve("restored"), 1);
         OrdinalClient writer = OrdinalClient.connect(restored.addresses())) {
       List<String> both = List.of(lost.addresses().getFirst(), restored.addresses().getFirst());
       put(writer, "kept");
       HistoryId present = writer.snapshot().history();
-      restored.stop(1);
+      restored.stopReplica(1);
       try (OrdinalClient client = OrdinalClient.connect(both);
           Mirror mirror = client.mirror(List.of());
           Subscription _ =
@@ -51,8 +51,8 @@ class NewHistoryIT {
         var _ = mirror.awaitOrder(put(client, "gone")).join();
         CompletableFuture<Integer> watch = watch(both, printed);
         await().until(() -> printed.toString().contains("gone = 1"));
-        lost.stop(1);
-        restored.start(1);
+        lost.stopReplica(1);
+        restored.startReplica(1);
 
         assertThat(ended.join().newHistory()).contains(present);
         await().until(() -> mirror.view().history().equals(present));

@@ -21,7 +21,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -238,7 +238,7 @@ class UndoIT {
   @Test
   void theBackupOfAnotherStoreNeedsAnOption() {
     Path backup = folder.resolve("foreign");
-    try (TestCluster other = TestCluster.start(folder.resolve("other"), 1)) {
+    try (EmbeddedStore other = EmbeddedStore.start(folder.resolve("other"), 1)) {
       other.awaitLeader();
       String address = "--addresses=" + other.addresses().getFirst();
       assertThat(BackupMain.commandLine().execute("save", backup.toString(), address)).isZero();

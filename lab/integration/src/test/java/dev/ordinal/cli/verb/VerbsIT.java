@@ -10,8 +10,8 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.local.Ports;
-import dev.ordinal.server.testing.TestCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,7 +39,7 @@ class VerbsIT {
   private static final int KEYS = 2 * Transaction.OPERATIONS_MAX + 1;
 
   @TempDir private static Path folder;
-  private static TestCluster store;
+  private static EmbeddedStore store;
   private static OrdinalClient client;
 
   private StringWriter out = new StringWriter();
@@ -47,7 +47,7 @@ class VerbsIT {
 
   @BeforeAll
   static void start() {
-    store = TestCluster.start(folder.resolve("store"), 1);
+    store = EmbeddedStore.start(folder.resolve("store"), 1);
     client = OrdinalClient.builder(store.addresses()).build();
   }
 
@@ -122,9 +122,9 @@ class VerbsIT {
 
   @Test
   void theAddressOfAFollowerIsEnoughToFindTheLeader() {
-    try (TestCluster three = TestCluster.start(folder.resolve("three"), 3)) {
+    try (EmbeddedStore three = EmbeddedStore.start(folder.resolve("three"), 3)) {
       String leader = three.addresses().get(three.awaitLeader() - 1);
-      String follower = three.addresses().get(three.aFollower() - 1);
+      String follower = three.addresses().get(three.awaitFollower() - 1);
       // A linearizable read succeeds only once the follower knows its leader.
       assertThat(run("scan", "--addresses", follower)).isZero();
 

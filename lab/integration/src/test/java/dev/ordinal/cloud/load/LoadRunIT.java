@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cloud.load.LoadPlan.Phase;
 import dev.ordinal.cloud.load.LoadPlan.Strategy;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.services.ServiceScheduler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,12 +84,12 @@ class LoadRunIT {
 
   /** One replica, two managers and the service scheduler in this process. */
   private static final class Target implements LoadTarget, AutoCloseable {
-    private final TestCluster store;
+    private final EmbeddedStore store;
     private final List<Manager> managers;
     private final List<ServiceScheduler> schedulers = new ArrayList<>();
 
     Target(Path folder) {
-      this.store = TestCluster.start(folder, 1);
+      this.store = EmbeddedStore.start(folder, 1);
       Manager.Settings settings =
           new Manager.Settings(
               store.addresses(),

@@ -16,6 +16,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CatalogRows;
 import dev.ordinal.manager.catalog.ClusterCounter;
@@ -27,7 +28,6 @@ import dev.ordinal.manager.catalog.TaskSummarizer;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +43,13 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryIndexIT {
   private static final int BATCHES_MAX = 100;
 
-  private TestCluster store;
+  private EmbeddedStore store;
   private DirectApi api;
   private RandomChanges changes;
 
   @BeforeEach
   void start(@TempDir Path folder) {
-    store = TestCluster.start(folder, 1);
+    store = EmbeddedStore.start(folder, 1);
     api = new DirectApi(store.addresses());
     changes = new RandomChanges(api, 38);
   }
@@ -195,7 +195,7 @@ class HistoryIndexIT {
     HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     Catalog present = change(15);
     complete(history);
-    try (TestCluster other = TestCluster.start(folder, 1);
+    try (EmbeddedStore other = EmbeddedStore.start(folder, 1);
         DirectApi ofOther = new DirectApi(other.addresses())) {
       ofOther.define("app", 10);
       Catalog foreign = ofOther.store().current();

@@ -2,8 +2,8 @@ package dev.ordinal.experiment.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.experiment.placement.PlacementPolicy;
-import dev.ordinal.server.testing.TestCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class ScaleRunIT {
   /** With first-fit, so that all want the same instance. */
   @Test
   void competingSchedulersPlaceEveryTaskAndTheStoreHoldsWhatTheyWereTold() throws Exception {
-    try (TestCluster store = TestCluster.start(folder, 1)) {
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1)) {
       ScaleResult result =
           new ScaleRun(JOBS, 3, 2, new PlacementPolicy.FirstFit())
               .on(store.addresses(), new PrintWriter(new StringWriter()));

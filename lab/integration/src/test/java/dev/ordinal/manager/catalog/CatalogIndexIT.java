@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.DirectApi;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 class CatalogIndexIT {
 
   @TempDir private static Path folder;
-  private static TestCluster store;
+  private static EmbeddedStore store;
   private static DirectApi api;
 
   @BeforeAll
   static void start() {
-    store = TestCluster.start(folder, 1);
+    store = EmbeddedStore.start(folder, 1);
     api = new DirectApi(store.addresses());
     api.define("app", 10);
   }

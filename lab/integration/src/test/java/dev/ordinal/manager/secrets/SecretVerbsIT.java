@@ -9,8 +9,8 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.program.PlainErrors;
-import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.terminal.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Secrets from the command line into a real store, and from there to a manager. */
 class SecretVerbsIT {
   @TempDir private static Path shared;
-  private static TestCluster store;
+  private static EmbeddedStore store;
   private static OrdinalClient client;
 
   @TempDir private Path folder;
@@ -41,7 +41,7 @@ class SecretVerbsIT {
 
   @BeforeAll
   static void start() {
-    store = TestCluster.start(shared, 1);
+    store = EmbeddedStore.start(shared, 1);
     client = OrdinalClient.builder(store.addresses()).build();
   }
 
