@@ -10,32 +10,43 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mutex;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records that exist as long as this process runs: they share a lease. */
+/**
+ * Records that exist as long as this process runs: they share a lease. A write or deletion that
+ * fails is repeated in the background.
+ */
 final class LeasedRecords implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeasedRecords.class);
   private static final Duration TTL = Duration.ofSeconds(10);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(250);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(4);
 
   private final OrdinalClient client;
   private final Host host;
 
   private final Map<Key, Value> records = new TreeMap<>();
 
+  /** The keys whose rows may differ from {@link #records}, with the value that each may have. */
+  private final NavigableMap<Key, Value> unsettled = new TreeMap<>();
+
+  private Host.@Nullable Worker repairer;
+
   /** Guards {@link #lease}, also while the store is asked for one. */
   private final Mutex granting;
 
   private @Nullable Lease lease;
-  private volatile Host.@Nullable Worker renewal;
+
   private volatile boolean closed;
 
   LeasedRecords(OrdinalClient client) {
@@ -44,12 +55,12 @@ final class LeasedRecords implements AutoCloseable {
     this.granting = new Mutex(host);
   }
 
-  /** Writes a record, at the latest when the next lease is granted. */
+  /** Writes a record, now or as soon as the store takes it. */
   void enter(Key key, Value value) {
     synchronized (this) {
       records.put(key, value);
     }
-    boolean _ = announce(key);
+    boolean _ = settle(key, value);
   }
 
   /** Deletes a record if it still has this value. */
@@ -57,7 +68,9 @@ final class LeasedRecords implements AutoCloseable {
     synchronized (this) {
       records.remove(key, value);
     }
-    withdraw(key, value);
+    if (!withdraw(key, value)) {
+      repairLater(Map.of(key, value));
+    }
   }
 
   private synchronized @Nullable Value value(Key key) {
@@ -65,94 +78,129 @@ final class LeasedRecords implements AutoCloseable {
   }
 
   /**
-   * Writes the key's value, and again if it changes meanwhile.
+   * Makes the row equal to the record, or leaves that to the repairer and returns false.
    *
-   * @return false if there is no lease now
+   * @param stored what the row may have; it is deleted if there is no record
    */
-  private boolean announce(Key key) {
+  private boolean settle(Key key, Value stored) {
+    Value written = stored;
+    boolean isDone;
+    Value present;
+    do {
+      present = value(key);
+      written = present == null ? written : present;
+      isDone = present == null ? withdraw(key, written) : write(key, present);
+    } while (isDone && !Objects.equals(present, value(key)));
+    if (!isDone) {
+      repairLater(Map.of(key, written));
+    }
+    return isDone;
+  }
+
+  private boolean write(Key key, Value value) {
     Lease held = granting.<@Nullable Lease>call(this::lease);
     if (held == null) {
       return false;
     }
-    Value written = null;
-    Value present = value(key);
-    while (present != null && !Objects.equals(present, written)) {
-      write(key, present, held);
-      written = present;
-      present = value(key);
-    }
-    if (present == null && written != null) {
-      withdraw(key, written);
-    }
-    return true;
-  }
-
-  private void write(Key key, Value value, Lease held) {
     Outcome outcome =
         client.commit(
             Transaction.blind()
                 .operation(Operation.put(key, value, Tenure.leased(held)).asBlind())
                 .build());
-    if (!outcome.isCommitted()) {
+    if (!outcome.isCommitted() && !closed) {
       LOG.atWarn().addKeyValue("key", key).addKeyValue("outcome", outcome).log("not announced");
     }
+    return outcome.isCommitted();
   }
 
-  private void withdraw(Key key, Value value) {
-    Outcome _ =
+  /** Returns whether the row is known not to have this value any more. */
+  private boolean withdraw(Key key, Value value) {
+    Outcome outcome =
         client.commit(
             Transaction.blind()
                 .require(Guard.valueEquals(key, value))
                 .operation(Operation.delete(key).asBlind())
                 .build());
+    return outcome.isCommitted() || outcome instanceof Outcome.Refused;
   }
 
   /** The lease, or a new one; null if the store grants none now, or this is closed. */
   private @Nullable Lease lease() {
-    if (lease == null && !closed) {
+    if (closed) {
+      return null;
+    }
+    if (lease == null || !lease.isHeld()) {
+      lease = null;
       try {
         Lease granted = client.lease(TTL);
         lease = granted;
-        var _ = granted.lost().thenAccept(this::renewSoon);
+        var _ = granted.lost().thenAccept(this::renew);
       } catch (OrdinalException failure) {
+        if (closed || failure.kind() == OrdinalException.Kind.CLOSED) {
+          closed = true;
+          return null;
+        }
         LOG.atWarn()
-            .setCause(failure)
+            .addKeyValue("why", failure.getMessage())
             .log("no lease from the store; this process and its agents seem gone");
       }
     }
     return lease;
   }
 
-  private void renewSoon(String why) {
+  /** Writes all records again after their lease was lost. */
+  private synchronized void renew(String why) {
     if (!closed) {
-      renewal = host.start("lease-renewal", Thread.ofVirtual().factory(), () -> renew(why));
+      LOG.atWarn().addKeyValue("why", why).addKeyValue("records", records.size()).log("lease lost");
+      repairLater(records);
     }
   }
 
-  /**
-   * Writes all records again after the lease was lost, for example because the store was
-   * unavailable.
-   */
-  private void renew(String why) {
-    granting.run(() -> lease = null);
-    List<Key> present;
-    synchronized (this) {
-      present = List.copyOf(records.keySet());
+  private synchronized void repairLater(Map<Key, Value> rows) {
+    unsettled.putAll(rows);
+    if (repairer == null && !closed) {
+      repairer = host.start("leased-records", Thread.ofVirtual().factory(), this::repair);
     }
-    LOG.atWarn().addKeyValue("why", why).addKeyValue("records", present.size()).log("lease lost");
-    // Without a lease, they are written again with their next values, such as heartbeats.
-    boolean _ = present.stream().allMatch(this::announce);
+  }
+
+  private void repair() {
+    Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX, host.random());
+    try {
+      for (var row = nextUnsettled(); row != null; row = nextUnsettled()) {
+        if (!settle(row.getKey(), row.getValue())) {
+          host.sleep(backoff.next());
+        }
+      }
+    } catch (InterruptedException closing) {
+      // The rows end with their lease.
+    }
+  }
+
+  /** Null ends the repairer. */
+  private synchronized Map.@Nullable Entry<Key, Value> nextUnsettled() {
+    if (closed || unsettled.isEmpty()) {
+      repairer = null;
+      return null;
+    }
+    return unsettled.pollFirstEntry();
   }
 
   @Override
   public void close() {
     // Set before taking the lock, which a request for a new lease may hold for a while.
     closed = true;
+    Host.Worker last;
+    synchronized (this) {
+      last = repairer;
+    }
+    if (last != null) {
+      last.interrupt();
+    }
     Lease held = granting.<@Nullable Lease>call(() -> lease);
     if (held != null) {
       held.close();
     }
-    Host.Worker last = renewal;
+
     if (last != null) {
       host.join(last.ended());
     }
