@@ -31,6 +31,7 @@ class ImportDirectionTest {
             "ecscli",
             "backup",
             "console",
+            "testkit",
             "chaos",
             "demo",
             "experiment");
@@ -106,6 +107,7 @@ class ImportDirectionTest {
             "dev.ordinal.backup..",
             "dev.ordinal.bench.etcd..",
             "dev.ordinal.chaos.load..",
+            "dev.ordinal.testkit.store..",
             "dev.ordinal.journal.codec..")
         .should()
         .dependOnClassesThat()
