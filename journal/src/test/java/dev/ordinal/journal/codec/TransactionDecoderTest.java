@@ -102,7 +102,7 @@ class TransactionDecoderTest {
     for (FieldDescriptor field : type.getFields()) {
       int times = random.nextInt(field.getType() == FieldDescriptor.Type.BYTES ? 20 : 3);
       times = Math.min(times, 1);
-      OneofDescriptor oneof = field.getContainingOneof();
+      OneofDescriptor oneof = field.getRealContainingOneof();
       if (oneof != null) {
         times = field.equals(oneof.getField(chosen % oneof.getFieldCount())) ? 1 : 0;
       }

@@ -152,10 +152,8 @@ final class GrpcReference {
     if (field.getLabel() == FieldDescriptorProto.Label.LABEL_REPEATED) {
       return "repeated " + plain;
     }
-    if (field.getProto3Optional()) {
-      return "optional " + plain;
-    }
-    return field.hasOneofIndex()
+    // Every single field has presence, so the label "optional" would tell nothing.
+    return field.hasOneofIndex() && !field.getProto3Optional()
         ? "%s, in oneof `%s`"
             .formatted(plain, message.getOneofDecl(field.getOneofIndex()).getName())
         : plain;
