@@ -60,7 +60,7 @@ public enum ErrorReason {
       Code.FAILED_PRECONDITION,
       "The leader lost its role during the write, which may or may not take effect.",
       "Send it again with the same session and sequence. It is not refused.",
-      "OutcomeUnknown"),
+      "OutcomeUnknown; RetryInfo for a transaction with a session"),
   SESSION_UNKNOWN(
       Code.FAILED_PRECONDITION,
       "The session has ended, so an earlier attempt may have taken effect.",

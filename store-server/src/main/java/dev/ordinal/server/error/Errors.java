@@ -161,7 +161,10 @@ public final class Errors {
             .setSession(origin.session())
             .setSequence(origin.sequence())
             .build();
-    return error(reason, message, detail);
+    // Only a session makes the repeat safe.
+    return reason == ErrorReason.UNDETERMINED && origin.hasSession()
+        ? error(reason, message, detail, retryInfo())
+        : error(reason, message, detail);
   }
 
   public static RequestFailure unexpected(Throwable cause) {

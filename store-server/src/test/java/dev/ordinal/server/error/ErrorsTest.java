@@ -111,6 +111,18 @@ class ErrorsTest {
   }
 
   @Test
+  void anUnknownOutcomeAsksForARepeatOnlyWhereThatIsSafeAndHelps() {
+    assertThat(detail(error(new RequestAnswer.Undetermined()), RetryInfo.class).hasRetryDelay())
+        .isTrue();
+    assertThat(
+            List.of(
+                ForwardingErrors.undetermined("without a session"),
+                Errors.of(new Outcome.SessionUnknown(3), new Origin(3, 9, 0), 77),
+                Errors.of(new Outcome.SequenceForgotten(9, 10), new Origin(3, 9, 0), 77)))
+        .noneMatch(failure -> failure.isRetryable());
+  }
+
+  @Test
   void whatNeverEnteredTheLogMayBeRepeated() {
     StatusRuntimeException follower = error(new RequestAnswer.NotLeader(2));
     expect(follower, Code.UNAVAILABLE, "NOT_LEADER", NotLeader.class);
