@@ -1,0 +1,116 @@
+"""Places tasks on nodes. Any number of copies can compete: none overbooks a node or places a task twice.
+
+placer/free/NODE     a counter of the node's free CPUs, which the store keeps at 0 or more
+placer/waiting/TASK  the number of CPUs that the task needs
+placer/placed/TASK   the task's node, and the copy that placed it
+"""
+
+import argparse
+import os
+import random
+import sys
+from contextlib import closing
+
+from client import Client, StoreError
+from ordinal.store.v1 import transaction_pb2 as tx
+
+ROOT = "placer"
+NODE_CPUS = 32
+ALTERNATIVES = 3
+TASKS_A_SNAPSHOT = 20
+
+
+def key(kind: str, name: str) -> bytes:
+    return f"{ROOT}/{kind}/{name}".encode()
+
+
+def put(kind: str, name: str, text: str) -> tx.Operation:
+    return tx.Operation(key=key(kind, name), put=tx.Put(value=text.encode()), blind=True)
+
+
+def fill(client: Client, nodes: int, tasks: int) -> None:
+    """Creates empty nodes, and tasks of 1 to 4 CPUs."""
+    room = tx.CreateCounter(initial=NODE_CPUS, low=0, high=NODE_CPUS)
+    operations = [tx.Operation(key=key("free", f"node-{n}"), create_counter=room, blind=True) for n in range(nodes)]
+    operations += [put("waiting", f"task-{n}", str(1 + n % 4)) for n in range(tasks)]
+    if client.commit(tx.Transaction(groups=[tx.Group(alternatives=[tx.Alternative(operations=operations)])])) is None:
+        raise StoreError(f"the nodes exist already; delete the keys under {ROOT}/ first")
+    print(f"nodes: {nodes}, waiting tasks: {tasks}")
+
+
+def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
+    """Returns the free CPUs by node, and the needed CPUs by waiting task."""
+    free, waiting = {}, {}
+    for row in client.scan(ROOT):
+        match row.key.decode().split("/"):
+            case [_, "free", node]:
+                free[node] = row.counter.value
+            case [_, "waiting", task]:
+                waiting[task] = int(row.value)
+    return free, waiting
+
+
+def placement(task: str, cpus: int, nodes: list[str], copy: str) -> tx.Transaction:
+    """Moves a task that still waits to the first of the nodes that still has room."""
+    alternatives = [
+        tx.Alternative(
+            operations=[
+                tx.Operation(key=key("free", node), add=tx.Add(delta=-cpus)),
+                tx.Operation(key=key("waiting", task), delete=tx.Delete(), blind=True),
+                put("placed", task, f"{node} by {copy}"),
+            ]
+        )
+        for node in nodes
+    ]
+    still_waits = tx.Guard(key=key("waiting", task), exists=True)
+    return tx.Transaction(groups=[tx.Group(guards=[still_waits], alternatives=alternatives)])
+
+
+def place(client: Client, copy: str) -> None:
+    """Puts each task on the fullest node that has room, until no waiting task fits."""
+    placed = refused = 0
+    while True:
+        free, waiting = snapshot(client)
+        most = max(free.values(), default=-1)
+        fitting = [task for task, cpus in waiting.items() if cpus <= most]
+        if not fitting:
+            print(f"placed: {placed}, refused: {refused}, without room: {len(waiting)}")
+            return
+        # Copies that took the tasks in the same order would collide on each.
+        for task in random.sample(fitting, min(len(fitting), TASKS_A_SNAPSHOT)):
+            cpus = waiting[task]
+            nodes = sorted((node for node in free if free[node] >= cpus), key=lambda node: free[node])
+            if not nodes:
+                continue
+            committed = client.commit(placement(task, cpus, nodes[:ALTERNATIVES], copy))
+            if committed is None:
+                refused += 1
+                break  # Another copy was faster, so the snapshot is outdated.
+            node = nodes[committed.groups[0].alternative]
+            free[node] -= cpus
+            placed += 1
+            print(f"{task} on {node} by {copy}", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    usual = os.environ.get("ORDINAL_ADDRESSES", "127.0.0.1:7411")
+    parser.add_argument("--addresses", default=usual, help="replicas of the store: HOST:PORT,HOST:PORT")
+    verbs = parser.add_subparsers(dest="verb", required=True)
+    filling = verbs.add_parser("fill", help=fill.__doc__)
+    filling.add_argument("--nodes", type=int, default=80)
+    filling.add_argument("--tasks", type=int, default=1000)
+    verbs.add_parser("place", help=place.__doc__).add_argument("copy", help="the name of this copy")
+    options = parser.parse_args()
+    try:
+        with closing(Client(options.addresses.split(","), ROOT)) as client:
+            if options.verb == "fill":
+                fill(client, options.nodes, options.tasks)
+            else:
+                place(client, options.copy)
+    except StoreError as error:
+        sys.exit(f"placer: {error}")
+
+
+if __name__ == "__main__":
+    main()

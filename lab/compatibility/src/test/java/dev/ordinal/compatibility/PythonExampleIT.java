@@ -1,0 +1,129 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.local.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The placer in examples/python, with the generators and libraries of Debian. */
+@Tag("manual")
+class PythonExampleIT {
+  private static final Path EXAMPLE = Page.PROJECT.resolve("examples/python");
+  private static final Path PROTOS = Page.PROJECT.resolve("proto/src/main/protobuf");
+  private static final int NODES = 25;
+  private static final int TASKS = 300;
+
+  /**
+   * A placer that loses the answer to its first commit. It names the leader, and waits for the end
+   * of its input.
+   */
+  private static final String LOSING =
+      """
+      import sys
+      import placer
+      from client import Client, store_pb2
+      send = Client._send
+      def lose(self, store, transaction):
+          result = send(self, store, transaction)
+          if not result.outcome.HasField("committed"):
+              return result
+          Client._send = send
+          print(store.Status(store_pb2.StatusRequest()).node, flush=True)
+          sys.stdin.read()
+          return store_pb2.TaggedOutcome(undetermined=store_pb2.Undetermined())
+      Client._send = lose
+      placer.main()
+      """;
+
+  @TempDir private Path folder;
+  private final List<Process> started = new ArrayList<>();
+
+  @BeforeEach
+  void requireGenerators() {
+    Program.require("grpc_python_plugin", "ORDINAL_PROTOC");
+  }
+
+  @AfterEach
+  void endPlacers() {
+    started.forEach(Process::destroyForcibly);
+  }
+
+  @Test
+  void everyProtoFileCompiles() throws Exception {
+    ProcessBuilder protoc =
+        Program.of(folder, "protoc", "-I" + PROTOS, "--python_out=.", "--cpp_out=.");
+    try (Stream<Path> files = Files.walk(PROTOS)) {
+      files
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".proto"))
+          .forEach(protoc.command()::add);
+    }
+    Program.run(0, protoc);
+  }
+
+  @Test
+  void competingPlacersCommitExactlyOnceAcrossAChangeOfLeader() throws Exception {
+    for (String file : List.of("client.py", "placer.py")) {
+      Files.copy(EXAMPLE.resolve(file), folder.resolve(file));
+    }
+    Files.writeString(folder.resolve("losing.py"), LOSING);
+    Program.run(0, Program.of(folder, EXAMPLE.resolve("generate").toString()));
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
+    try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false);
+        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      Program.run(0, python(cluster, "placer.py", "fill", "--nodes=" + NODES, "--tasks=" + TASKS));
+      Process losing = start(python(cluster, "losing.py", "place", "a"));
+      int leader = Integer.parseInt(losing.inputReader().readLine());
+      Process rival = start(python(cluster, "placer.py", "place", "b"));
+      List<String> said = new ArrayList<>(List.of(rival.inputReader().readLine()));
+
+      cluster.replica(leader).kill();
+      losing.getOutputStream().close();
+      for (Process placer : started) {
+        said.addAll(placer.inputReader().lines().toList());
+        assertThat(placer.waitFor()).as("the placers said %s", said).isZero();
+      }
+
+      ReadView end = client.snapshot();
+      assertThat(
+              end.scan(KeyRange.prefix("placer/placed/"))
+                  .map(row ->
+                      row.key().text().replace("placer/placed/", "") + " on " + row.value().text()))
+          .hasSize(TASKS)
+          .containsExactlyInAnyOrderElementsOf(
+              said.stream().filter(line -> line.startsWith("task-")).toList());
+      assertThat(
+              end.scan(KeyRange.prefix("placer/free/"))
+                  .mapToLong(row -> row.counter().value())
+                  .sum())
+          .as("free CPUs")
+          .isEqualTo(NODES * 32 - TASKS / 4 * (1 + 2 + 3 + 4));
+    }
+  }
+
+  private Process start(ProcessBuilder placer) throws IOException {
+    started.add(placer.start());
+    return started.getLast();
+  }
+
+  /** It knows only one replica. */
+  private ProcessBuilder python(LocalCluster cluster, String... words) {
+    ProcessBuilder python = Program.of(folder, "/usr/bin/python3");
+    python.command().addAll(List.of(words));
+    python.environment().put("ORDINAL_ADDRESSES", cluster.addresses().getFirst());
+    return python;
+  }
+}
