@@ -49,6 +49,7 @@ public abstract class Program {
   /** Ends it without warning. Transactions that it has sent may still commit. */
   public final void crash() {
     if (isRunning()) {
+      loop.announce(this + " crashes");
       process.kill();
       loop.fault(NOTICED_AFTER, () -> {});
     }
@@ -57,6 +58,7 @@ public abstract class Program {
   /** Starts it anew, after a crash if it is still running. */
   public final void restart() {
     crash();
+    loop.announce(this + " restarts");
     process = loop.process(process.name());
     var _ = launch();
   }
@@ -64,31 +66,37 @@ public abstract class Program {
   /** Pauses it, as a long garbage collection does. After 10 s its leases expire. */
   public final void freeze(Duration duration) {
     loop.fault(duration, process::thaw);
+    loop.announce(this + " is frozen", duration);
     process.freeze();
   }
 
   /** Loses all messages between it and the store. */
   public final void cutOff(Duration duration) {
+    loop.announce(this + " is cut off", duration);
     store.cutOff(process, duration);
   }
 
   /** Commits its next transaction, and loses the answer. Its client asks again, and gets it. */
   public final void loseNextAnswer() {
+    loop.announce(this + " loses its next answer");
     store.loseNextAnswer(process);
   }
 
   /** The same, and cuts it off then. From 10 s on, it never learns the outcome. */
   public final void loseNextAnswer(Duration thenCutOff) {
+    loop.announce(this + " loses its next answer, and is then cut off", thenCutOff);
     store.loseNextAnswer(process, thenCutOff);
   }
 
   /** Holds back all changes from its copy of the cluster, so that it decides on an old state. */
   public final void delayMirror(Duration duration) {
+    loop.announce(this + " has a late mirror", duration);
     store.delayMirrors(process, duration);
   }
 
   /** Ends its leases in the store, while it believes that it holds them. */
   public final void expireLeases() {
+    loop.announce(this + " loses its leases");
     store.expireLeases(process);
   }
 

@@ -9,6 +9,8 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Scheduler;
+import dev.ordinal.manager.audit.ClusterAudit;
+import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
@@ -19,25 +21,33 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.services.ServiceReconciler;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.IdleSkipping;
 import dev.ordinal.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A cluster for tests. It runs the real journal, client, engine and schedulers, one step at a time
- * and in virtual time. The same seed and the same calls give the same journal.
+ * A cluster for tests. It runs the real journal, client, engine, schedulers, managers and agents,
+ * one step at a time and in virtual time. The same seed and the same calls give the same journal.
  *
  * <p>Time passes only while the test waits: in {@link #settle}, in {@link #advance}, and in calls
- * that ask the store. One thread at a time may use it.
+ * that ask the store. One thread at a time may use it. A call that lets time pass throws an {@link
+ * AssertionError} as soon as the cluster breaks a rule.
  */
 public final class SimulatedCluster implements AutoCloseable {
 
@@ -49,14 +59,31 @@ public final class SimulatedCluster implements AutoCloseable {
   private final OrdinalClient client;
   private final ClusterStore store;
   private final TimeControl time;
+  private final Managers managers;
+  private final Machines machines;
+  private final RandomFaults faults;
+  private final Expectations expectations;
   private final List<SimulatedScheduler> schedulers = new ArrayList<>();
 
   private SimulatedCluster(Builder settings) {
     this.loop = new EventLoop(settings.seed, settings.start);
     this.journal = new SimulatedStore(loop);
+    Judge judge =
+        new Judge(
+            loop,
+            NAME,
+            settings.isAudited
+                ? Optional.of(new ClusterAudit(settings.promises))
+                : Optional.empty());
+    journal.onCommit(judge::committed);
     this.client = journal.client(loop.world());
     this.store = new ClusterStore(client);
     this.time = new TimeControl(loop, journal, store);
+    this.managers = new Managers(loop, journal, REALM, settings.managers);
+    this.machines = new Machines(this, managers, judge);
+    this.faults = new RandomFaults(this, managers);
+    this.expectations = new Expectations(this, judge);
+    managers.call("CreateCluster", Map.of("clusterName", NAME));
     Catalog _ = store.current();
     if (settings.hasShippedSchedulers) {
       serviceScheduler();
@@ -85,6 +112,10 @@ public final class SimulatedCluster implements AutoCloseable {
     private Instant start = EventLoop.START;
     private boolean hasShippedSchedulers = true;
 
+    private int managers = 1;
+    private boolean isAudited = true;
+    private Promises promises = Promises.NONE;
+
     private Builder() {}
 
     /** Decides all latencies, IDs and random choices. Default: 1. */
@@ -105,6 +136,28 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Whether the schedulers of services, jobs and daemons run from the start. Default: true. */
     public Builder shippedSchedulers(boolean value) {
       hasShippedSchedulers = value;
+      return this;
+    }
+
+    /** The number of managers. The agents are divided among them. Default: 1. */
+    public Builder managers(int count) {
+      if (count < 1) {
+        throw new IllegalArgumentException("a cluster has 1 manager or more, not " + count);
+      }
+      managers = count;
+      return this;
+    }
+
+    /** Whether the built-in rules are checked after every event. Default: true. */
+    public Builder audit(boolean value) {
+      isAudited = value;
+      return this;
+    }
+
+    /** Adds the rules that schedulers promise for their own tasks. */
+    @Internal
+    public Builder promises(Promises value) {
+      promises = value;
       return this;
     }
 
@@ -156,6 +209,79 @@ public final class SimulatedCluster implements AutoCloseable {
     return tasks().stream()
         .filter(task -> task.progress().lastStatus() == TaskStatus.RUNNING)
         .toList();
+  }
+
+  /** Adds an instance, and waits until it takes tasks. */
+  public SimulatedInstance addInstance(InstanceSpec spec) {
+    return addInstances(1, spec).getFirst();
+  }
+
+  /** The same for equal instances with {@code cpu} units and {@code memory} MiB each. */
+  public List<SimulatedInstance> addInstances(int count, int cpu, int memory) {
+    return addInstances(count, InstanceSpec.of(cpu, memory));
+  }
+
+  public List<SimulatedInstance> addInstances(int count, InstanceSpec spec) {
+    return addInstances(Collections.nCopies(count, spec));
+  }
+
+  public List<SimulatedInstance> addInstances(List<InstanceSpec> specs) {
+    return machines.add(specs);
+  }
+
+  /** All instances, in the order in which they were added. */
+  public List<SimulatedInstance> instances() {
+    return machines.all();
+  }
+
+  /** The instance with this ID; throws {@link IllegalArgumentException} if there is none. */
+  public SimulatedInstance instance(String id) {
+    return machines.find(id);
+  }
+
+  public List<SimulatedManager> managers() {
+    return managers.all();
+  }
+
+  /** Registers a task definition with one container of the same name, and returns its ARN. */
+  public String define(String family, int cpu, int memory) {
+    Map<String, ?> container =
+        Map.of("name", family, "image", family, "cpu", cpu, "memory", memory);
+    return call(
+            "RegisterTaskDefinition",
+            Map.of("family", family, "containerDefinitions", List.of(container)))
+        .at("/taskDefinition/taskDefinitionArn")
+        .asString();
+  }
+
+  /**
+   * Calls an operation of the ECS API, such as {@code RunTask}. It retries as an SDK does.
+   *
+   * @throws dev.ordinal.manager.model.EcsException if a manager refuses, or none answers in 30
+   *     minutes
+   */
+  public JsonNode call(String operation, String json) {
+    return managers.call(operation, JsonMapper.shared().readTree(json));
+  }
+
+  /** The same with maps, lists, strings and numbers. */
+  public JsonNode call(String operation, Map<String, ?> request) {
+    // The order of Map.of differs from run to run, and must not reach the journal.
+    return call(
+        operation,
+        JsonMapper.shared()
+            .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .writeValueAsString(request));
+  }
+
+  /** Decides what the tasks do that start from now on. By default they run until stopped. */
+  public void taskBehavior(Function<Task, TaskBehavior> behavior) {
+    machines.behave(behavior);
+  }
+
+  /** Makes the essential containers of a running task exit now. */
+  public void exit(String taskId, int code) {
+    machines.exit(taskId, code);
   }
 
   /**
@@ -219,6 +345,9 @@ public final class SimulatedCluster implements AutoCloseable {
    * @throws AssertionError if the cluster still changes after 30 minutes
    */
   public void settle() {
+    if (faults.isActive()) {
+      throw new IllegalStateException("random faults never settle; call recover() first");
+    }
     time.settle();
   }
 
@@ -255,7 +384,41 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** The store loses its leader and the answers on their way, and takes no writes for a time. */
   public void loseLeader(Duration duration) {
+    loop.announce("the store has no leader", duration);
     journal.loseLeader(duration);
+  }
+
+  /** Lets time pass under random faults, and then calls {@link #recover}. No kinds means all. */
+  public void injectFaults(Duration duration, Fault... kinds) {
+    startFaults(kinds);
+    advance(duration);
+    recover();
+  }
+
+  /** Injects a random fault every few seconds, until {@link #recover}. No kinds means all. */
+  public void startFaults(Fault... kinds) {
+    faults.start(List.of(kinds.length == 0 ? Fault.values() : kinds));
+  }
+
+  /**
+   * Stops the random faults, and waits until all faults are over and the store agrees with the
+   * machines. What the test itself has crashed or powered off stays down.
+   *
+   * @throws AssertionError if an agent or a task takes more than five minutes for that
+   */
+  public void recover() {
+    faults.stop();
+    expectations.awaitRecovery();
+  }
+
+  /** Adds a rule: the assertions must pass after every transaction. They must not wait. */
+  public void always(String rule, Consumer<Catalog> assertions) {
+    expectations.always(rule, assertions);
+  }
+
+  /** Lets time pass until the assertions pass. After {@code limit}, the rule counts as broken. */
+  public void eventually(String rule, Duration limit, Consumer<Catalog> assertions) {
+    expectations.eventually(rule, limit, assertions);
   }
 
   /**

@@ -8,22 +8,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compares the store with the machines. Each difference must go away once faults have ended. */
-record Agreement(Catalog catalog, Evidence seen) {
+public final class Agreement {
 
-  /** The same difference always has the same text. */
-  Stream<String> differences(SimulatedEngine engine) {
+  private final Catalog catalog;
+  private final Evidence seen;
+
+  Agreement(Catalog catalog, Evidence seen) {
+    this.catalog = catalog;
+    this.seen = seen;
+  }
+
+  /** Names an agent that should be connected, and is not. */
+  public Stream<String> ofAgent(SimulatedEngine engine) {
     String cluster = engine.machine().cluster();
-    Optional<String> id = engine.instanceId();
-    if (id.isEmpty()) {
-      return Stream.of(engine.name() + " is not registered");
-    }
-    if (catalog.registered(cluster, id.get()).isEmpty()) {
-      return Stream.empty();
-    }
-    if (!catalog.isConnected(cluster, id.get())) {
-      return Stream.of("the agent of %s (%s) is not connected".formatted(engine.name(), id.get()));
-    }
-    return catalog.tasksOn(cluster, id.get()).stream()
+    return engine.instanceId().stream()
+        .filter(
+            id -> catalog.registered(cluster, id).isPresent() && !catalog.isConnected(cluster, id))
+        .map(id -> "the agent of %s (%s) is not connected".formatted(engine.name(), id));
+  }
+
+  /** Names the tasks that differ. The same difference always has the same text. */
+  public Stream<String> ofTasks(SimulatedEngine engine) {
+    return engine.instanceId().stream()
+        .flatMap(id -> catalog.tasksOn(engine.machine().cluster(), id).stream())
         .map(Versioned::value)
         .flatMap(task ->
             difference(task, engine)

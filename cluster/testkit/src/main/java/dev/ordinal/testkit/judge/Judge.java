@@ -7,11 +7,9 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.machine.ContainerEvent;
-import dev.ordinal.testkit.machine.SimulatedEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +36,7 @@ public final class Judge {
     this.stored = new StoredTasks(cluster);
     this.evidence = new Evidence(stored);
     this.timeline = new Timeline(loop::now, cluster);
+    loop.onAnnouncement(timeline::addFault);
   }
 
   /** A task as of the last commit. */
@@ -76,14 +75,9 @@ public final class Judge {
     }
   }
 
-  /** Notes a fault for the report. */
-  public void fault(String text) {
-    timeline.addFault(text);
-  }
-
-  /** The ways in which {@code catalog} and a machine disagree. */
-  public Stream<String> differences(Catalog catalog, SimulatedEngine engine) {
-    return new Agreement(catalog, evidence).differences(engine);
+  /** Compares {@code catalog} with the machines. */
+  public Agreement agreement(Catalog catalog) {
+    return new Agreement(catalog, evidence);
   }
 
   private void check(Function<MachineRule, Optional<String>> verdict) {

@@ -2,12 +2,14 @@ package dev.ordinal.testkit.loop;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class EventLoop implements AutoCloseable {
   private final VirtualTime time;
   private final Baton baton = new Baton(this::runEvents);
   private final Set<SimulatedProcess> processes = new LinkedHashSet<>();
+  private final List<Consumer<String>> faultListeners = new ArrayList<>();
   private final SimulatedProcess world;
 
   /** The process whose code runs. */
@@ -98,6 +101,19 @@ public final class EventLoop implements AutoCloseable {
           faults--;
           end.run();
         });
+  }
+
+  /** Names a fault that begins now, for the report of a failure. */
+  public void announce(String fault) {
+    faultListeners.forEach(listener -> listener.accept(fault));
+  }
+
+  public void announce(String fault, Duration duration) {
+    announce(fault + " for " + duration.toMillis() / 1e3 + " s");
+  }
+
+  public void onAnnouncement(Consumer<String> listener) {
+    faultListeners.add(listener);
   }
 
   /** Whether a {@link #fault} has yet to end. */

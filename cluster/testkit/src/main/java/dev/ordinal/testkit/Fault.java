@@ -1,0 +1,37 @@
+package dev.ordinal.testkit;
+
+/**
+ * The kinds of random faults. Each ends by itself within three minutes. Later releases add kinds.
+ */
+public enum Fault {
+  /** The store has no leader, and the answers on their way are lost. */
+  LOST_LEADER,
+  /** A scheduler or manager loses the answer to a transaction that has committed. */
+  LOST_ANSWER,
+  /** An agent or the test loses the answer to a call that a manager has carried out. */
+  LOST_API_ANSWER,
+  /** A scheduler or manager sees an old state. */
+  LATE_MIRROR,
+  /** The store ends the leases of a scheduler or manager. */
+  EXPIRED_LEASE,
+  /** A scheduler or manager cannot reach the store. */
+  CUT_OFF_PROGRAM,
+  /** A scheduler or manager pauses. */
+  FROZEN_PROGRAM,
+  CRASHED_SCHEDULER,
+  CRASHED_MANAGER,
+  /** An agent crashes, and its containers keep running. */
+  CRASHED_AGENT,
+  /** An agent pauses. */
+  FROZEN_AGENT,
+  /** An instance cannot reach the managers. */
+  DISCONNECTED_INSTANCE,
+  /** An instance loses power, and with it its containers. */
+  LOST_INSTANCE,
+  /** A container exits with 1. */
+  FAILED_TASK,
+  /** No container starts on an instance. */
+  FAILED_START,
+  /** The containers of an instance run until their stop timeout. */
+  SLOW_STOP
+}

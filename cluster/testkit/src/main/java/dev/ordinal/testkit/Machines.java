@@ -1,0 +1,94 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.judge.Judge;
+import dev.ordinal.testkit.loop.EventLoop;
+import dev.ordinal.testkit.machine.Script;
+import dev.ordinal.testkit.machine.SimulatedContainer;
+import dev.ordinal.testkit.machine.SimulatedEngine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The instances of a simulated cluster, and what their tasks do. */
+final class Machines {
+
+  private static final Duration JOINING_MAX = Duration.ofMinutes(30);
+
+  private final SimulatedCluster cluster;
+  private final Managers managers;
+  private final Judge judge;
+  private final List<SimulatedInstance> all = new ArrayList<>();
+  private Function<Task, TaskBehavior> behavior = _ -> TaskBehavior.endless();
+
+  Machines(SimulatedCluster cluster, Managers managers, Judge judge) {
+    this.cluster = cluster;
+    this.managers = managers;
+    this.judge = judge;
+  }
+
+  List<SimulatedInstance> all() {
+    return List.copyOf(all);
+  }
+
+  /** Starts machines, and waits until each has connected. */
+  List<SimulatedInstance> add(List<InstanceSpec> specs) {
+    EventLoop loop = cluster.loop();
+    List<SimulatedInstance> added = new ArrayList<>();
+    for (InstanceSpec spec : specs) {
+      String name = spec.name().orElse("instance-" + (all.size() + 1));
+      SimulatedEngine engine =
+          new SimulatedEngine(
+              loop.world(), name, spec.machine(cluster.name()), this::script, judge::observe);
+      added.add(new SimulatedInstance(loop, managers, engine));
+      all.add(added.getLast());
+    }
+    for (SimulatedInstance each : added) {
+      cluster.advanceUntil(
+          seen ->
+              each.engine()
+                  .instanceId()
+                  .filter(id -> seen.isConnected(cluster.name(), id))
+                  .isPresent(),
+          JOINING_MAX);
+    }
+    return List.copyOf(added);
+  }
+
+  SimulatedInstance find(String id) {
+    return all.stream()
+        .filter(each -> each.engine().instanceId().equals(Optional.of(id)))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no simulated instance has the ID " + id));
+  }
+
+  void behave(Function<Task, TaskBehavior> next) {
+    behavior = next;
+  }
+
+  /** An agent would report an exception as a failed start, and so hide it from the test. */
+  private Script script(String task) {
+    try {
+      return judge.task(task).map(behavior).orElseGet(TaskBehavior::endless).script();
+    } catch (RuntimeException bug) {
+      cluster.loop().fail("the behavior of task " + task, bug);
+      throw bug;
+    }
+  }
+
+  void exit(String task, int code) {
+    List<SimulatedContainer> running =
+        judge.task(task).stream()
+            .flatMap(known -> find(known.instanceId()).engine().running().stream())
+            .filter(each -> each.taskId().equals(task) && each.definition().essential())
+            .toList();
+    if (running.isEmpty()) {
+      throw new IllegalStateException(
+          "no task with the ID " + task + " runs; if it is about to start, call settle() first");
+    }
+    cluster.loop().markActive();
+    running.forEach(container -> container.exit(code));
+  }
+}

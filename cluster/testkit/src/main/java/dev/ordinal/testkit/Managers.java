@@ -1,0 +1,68 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.testkit.loop.EventLoop;
+import dev.ordinal.testkit.loop.SimulatedProcess;
+import dev.ordinal.testkit.network.SimulatedNetwork;
+import dev.ordinal.testkit.network.Uplink;
+import dev.ordinal.testkit.store.SimulatedStore;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** The managers of a simulated cluster, and the ways to them. */
+final class Managers {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
+
+  private final EventLoop loop;
+  private final SimulatedNetwork network = new SimulatedNetwork();
+  private final List<SimulatedManager> all = new ArrayList<>();
+  private final Uplink ofTest;
+  private final ManagerClient api;
+  private int clients;
+
+  Managers(EventLoop loop, SimulatedStore store, Realm realm, int count) {
+    this.loop = loop;
+    for (int number = 1; number <= count; number++) {
+      all.add(new SimulatedManager(loop, store, network, realm, number));
+      loop.world().join(all.getLast().launch());
+    }
+    this.ofTest = newUplink();
+    this.api = client(ofTest, loop.world()).within(PATIENCE);
+  }
+
+  List<SimulatedManager> all() {
+    return List.copyOf(all);
+  }
+
+  Uplink newUplink() {
+    return new Uplink(network, loop.newRandom());
+  }
+
+  /** Each client begins with another manager. */
+  ManagerClient client(Uplink uplink, SimulatedProcess process) {
+    List<URI> addresses = new ArrayList<>(all.stream().map(SimulatedManager::address).toList());
+    Collections.rotate(addresses, -clients++);
+    return uplink.client(process, addresses);
+  }
+
+  /** A call of the test. */
+  JsonNode call(String operation, Object body) {
+    try {
+      return api.call(operation, body);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the test was interrupted in " + operation, e);
+    }
+  }
+
+  void loseNextAnswer() {
+    loop.announce("the test loses its next answer of the API");
+    ofTest.loseNextAnswer();
+  }
+}

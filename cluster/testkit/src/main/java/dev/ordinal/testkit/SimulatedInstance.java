@@ -1,0 +1,173 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.agent.Agent;
+import dev.ordinal.manager.agents.AgentLink;
+import dev.ordinal.testkit.loop.EventLoop;
+import dev.ordinal.testkit.loop.SimulatedProcess;
+import dev.ordinal.testkit.machine.SimulatedContainer;
+import dev.ordinal.testkit.machine.SimulatedEngine;
+import dev.ordinal.testkit.network.Uplink;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A machine with the real agent and simulated containers, and the faults that it can suffer. Each
+ * fault begins at once, and takes its course while the test lets time pass.
+ */
+public final class SimulatedInstance {
+
+  /** What Docker reports of a container that ran when its machine went down. */
+  private static final int POWER_LOST = 255;
+
+  private final EventLoop loop;
+  private final Managers managers;
+  private final SimulatedEngine engine;
+  private final Uplink uplink;
+  private SimulatedProcess agent;
+  private boolean isOn = true;
+
+  SimulatedInstance(EventLoop loop, Managers managers, SimulatedEngine engine) {
+    this.loop = loop;
+    this.managers = managers;
+    this.engine = engine;
+    this.uplink = managers.newUplink();
+    this.agent = startAgent();
+  }
+
+  private SimulatedProcess startAgent() {
+    SimulatedProcess own = loop.process("the agent of " + name());
+    Agent started =
+        new Agent(managers.client(uplink, own), engine.machine(), engine, engine.identity());
+    var _ =
+        started.refusal().thenAccept(why -> loop.fail(own.name(), new IllegalStateException(why)));
+    started.start();
+    loop.markActive();
+    return own;
+  }
+
+  SimulatedEngine engine() {
+    return engine;
+  }
+
+  public String name() {
+    return engine.name();
+  }
+
+  /** The ID of its container instance, as in {@code Task.instanceId()}. */
+  public String id() {
+    return engine.instanceId().orElseThrow();
+  }
+
+  public String arn() {
+    return engine.identity().read().orElseThrow();
+  }
+
+  /** The IDs of the tasks that really run here, whatever the store says. */
+  public List<String> runningTasks() {
+    return engine.running().stream().map(SimulatedContainer::taskId).distinct().toList();
+  }
+
+  /** Sets its status to {@code DRAINING}. */
+  public void drain() {
+    setStatus("DRAINING");
+  }
+
+  /** Sets its status to {@code ACTIVE}. */
+  public void activate() {
+    setStatus("ACTIVE");
+  }
+
+  private void setStatus(String status) {
+    managers.call(
+        "UpdateContainerInstancesState",
+        Map.of("containerInstances", List.of(arn()), "status", status));
+  }
+
+  /** Whether the machine is on, and its agent has not crashed. */
+  public boolean isRunning() {
+    return agent.isAlive();
+  }
+
+  boolean isOn() {
+    return isOn;
+  }
+
+  /** Kills the agent. Its manager notices that at once, and its containers keep running. */
+  public void crashAgent() {
+    if (isRunning()) {
+      loop.announce(agent + " crashes");
+      agent.kill();
+    }
+  }
+
+  /** Starts a new agent, which takes the containers over. The machine must be on. */
+  public void restartAgent() {
+    if (!isOn) {
+      throw new IllegalStateException(name() + " is off; call powerOn()");
+    }
+    crashAgent();
+    loop.announce(agent + " restarts");
+    agent = startAgent();
+  }
+
+  /** Pauses the agent. Its manager notices that within 90 s, and its containers keep running. */
+  public void freezeAgent(Duration duration) {
+    fault("has a frozen agent", duration, agent::thaw);
+    agent.freeze();
+  }
+
+  /** Lets no message pass between it and the managers. Both sides notice that within 90 s. */
+  public void disconnect(Duration duration) {
+    fault("is disconnected", duration, uplink::restore);
+    uplink.cut();
+  }
+
+  /** Loses the answer to the agent's next call, after a manager has carried it out. */
+  public void loseNextAnswer() {
+    loop.announce(agent + " loses its next answer");
+    uplink.loseNextAnswer();
+  }
+
+  /** Makes every start of a container fail. */
+  public void failStarts(Duration duration) {
+    fault("starts no container", duration, engine.impair(SimulatedEngine.Defect.FAILS_STARTS));
+  }
+
+  /** Makes containers ignore the signal to stop, so that they run until their stop timeout. */
+  public void slowStops(Duration duration) {
+    fault(
+        "stops containers slowly", duration, engine.impair(SimulatedEngine.Defect.IGNORES_SIGNALS));
+  }
+
+  /** Ends the agent and all containers. Its manager notices that within 90 s. */
+  public void powerOff() {
+    if (isOn) {
+      isOn = false;
+      loop.announce(name() + " loses power");
+      loop.fault(AgentLink.SILENCE_MAX, () -> {});
+      uplink.cut();
+      agent.kill();
+      engine.running().forEach(container -> container.exit(POWER_LOST));
+    }
+  }
+
+  /** Starts it again as the same instance. Its agent reports that the tasks exited with 255. */
+  public void powerOn() {
+    if (!isOn) {
+      isOn = true;
+      uplink.restore();
+      restartAgent();
+    }
+  }
+
+  private void fault(String what, Duration duration, Runnable end) {
+    loop.fault(duration, end);
+    loop.announce(name() + " " + what, duration);
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}
