@@ -1,6 +1,7 @@
 package dev.ordinal.kit;
 
 import com.google.common.collect.Maps;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
@@ -14,9 +15,11 @@ import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.manager.waiting.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,15 +31,13 @@ import org.slf4j.LoggerFactory;
 final class PolicyReconciler implements Reconciler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-  private static final WaitReason NAME_IS_USED =
-      new WaitReason.Invalid("a wish of this name has run already; choose another name");
-
   private final ClusterStore store;
   private final Scheduler.Identity self;
   private final Policy policy;
   private final Engine engine;
   private final Name group;
-  private volatile SortedMap<String, WaitReason> waiting = Collections.emptySortedMap();
+  private final QueueReader queue;
+  private volatile Map<String, WaitReason> waiting = Map.of();
 
   /** When this copy records its reasons again; 0: in this pass. */
   private long recordAtMillis;
@@ -51,13 +52,14 @@ final class PolicyReconciler implements Reconciler {
     this.store = store;
     this.self = self;
     this.policy = policy;
+    this.queue = new QueueReader(new TaskQueue(self.cluster(), self.name()));
     this.engine = new Engine(store, self.realm());
     this.group = new Name(self.cluster(), self.group());
   }
 
   /** Why wishes had to wait in the last pass, by name. */
   SortedMap<String, String> waiting() {
-    return Maps.transformValues(waiting, WaitWords::line);
+    return Maps.transformValues(new TreeMap<>(waiting), WaitWords::line);
   }
 
   @Override
@@ -72,13 +74,7 @@ final class PolicyReconciler implements Reconciler {
         && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
       return all(seen);
     }
-    return policy.isAffectedBy(change) || !change.on(queue().shelf()).isEmpty()
-        ? List.of(group)
-        : List.of();
-  }
-
-  private TaskQueue queue() {
-    return new TaskQueue(self.cluster(), self.name());
+    return policy.isAffectedBy(change) || queue.isAffectedBy(change) ? List.of(group) : List.of();
   }
 
   /** A policy may wait for a time, so it is asked once a second. */
@@ -92,17 +88,16 @@ final class PolicyReconciler implements Reconciler {
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
     Set<Tasks> done = new HashSet<>();
-    SortedMap<String, WaitReason> reasons = new TreeMap<>();
+    Map<String, WaitReason> reasons = new LinkedHashMap<>();
     List<WaitingTask> queued =
-        queue()
-            .waiting(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
+        queue.read(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
     for (Wish wish : policy.wishes(seen, queued)) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
         case Wish.Run run when isFulfilled(seen, run) -> {
           done.add(new Tasks(run.name(), run.count()));
           if (!run.changes().stream().allMatch(change -> change.isDoneIn(seen))) {
-            reasons.put(run.name(), NAME_IS_USED);
+            reasons.put(run.name(), WishRound.NAME_IS_USED);
           }
         }
         case Wish.Run run -> open.add(run);
@@ -118,6 +113,9 @@ final class PolicyReconciler implements Reconciler {
   }
 
   private boolean isFulfilled(Catalog seen, Wish.Run wish) {
+    if (!wish.changes().isEmpty() && wish.changes().getFirst().isOfQueue()) {
+      return false; // Its start would have taken it out of the queue.
+    }
     return fulfilled.contains(new Tasks(wish.name(), wish.count()))
         || IntStream.range(0, wish.count())
             .allMatch(index -> seen.hasTask(self.cluster(), self.taskId(wish.name(), index)));
@@ -136,26 +134,30 @@ final class PolicyReconciler implements Reconciler {
     return !running.isEmpty();
   }
 
-  private void tell(SortedMap<String, WaitReason> reasons) {
+  private void tell(Map<String, WaitReason> reasons) {
+    // Many wishes share one reason object, so each pair of them is compared once.
+    IdentityHashMap<WaitReason, WaitReason> alike = new IdentityHashMap<>();
     reasons.forEach((wish, reason) -> {
       WaitReason before = waiting.get(wish);
-      if (before == null || !reason.isLike(before)) {
+      if (before != null && (before.equals(alike.get(reason)) || reason.isLike(before))) {
+        alike.put(reason, before);
+      } else {
         recordAtMillis = 0;
         LOG.atInfo()
-            .addKeyValue("wish", wish)
-            .addKeyValue("reason", WaitWords.line(reason))
+            .addKeyValue("wish", Printable.of(wish))
+            .addKeyValue("reason", () -> Printable.line(WaitWords.line(reason)))
             .log("no place");
       }
     });
     if (reasons.size() != waiting.size()) {
       recordAtMillis = 0;
     }
-    waiting = Collections.unmodifiableSortedMap(reasons);
+    waiting = reasons;
     // Copies with different wishes must not answer each other's records with commits.
     long now = engine.clock().millis();
     if (now >= recordAtMillis) {
       WaitRecords.recorder(store, self.cluster(), Waiting.Kind.WISH)
-          .recordAll(self.name(), reasons, new Moment(now));
+          .recordAll(self.name(), new TreeMap<>(reasons), new Moment(now));
       recordAtMillis = now + Waiting.REFRESH_MILLIS;
     }
   }

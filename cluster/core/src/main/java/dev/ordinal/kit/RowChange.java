@@ -22,6 +22,10 @@ public record RowChange<T>(Shelf<T> shelf, String name, @Nullable T value) {
     }
   }
 
+  boolean isOfQueue() {
+    return !shelf.isOfUser();
+  }
+
   boolean isDoneIn(Catalog seen) {
     return seen.on(shelf, name).equals(Optional.ofNullable(value));
   }

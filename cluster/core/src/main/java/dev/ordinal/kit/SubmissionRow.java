@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record SubmissionRow(
     @Nullable String definition,
-    @Nullable Integer count,
-    int priority,
-    @Nullable Integer cpu,
-    @Nullable Integer memory,
+    @Nullable Number count,
+    @Nullable Number priority,
+    @Nullable Number cpu,
+    @Nullable Number memory,
     @Nullable String gpus,
     @Nullable List<String> gpuModels,
     @Nullable List<String> command,
@@ -60,12 +60,25 @@ record SubmissionRow(
     }
     TaskSpec spec =
         new TaskSpec(
-            cpu,
-            memory,
+            whole("cpu", cpu),
+            whole("memory", memory),
             gpus == null ? null : MainContainer.parseGpus(gpus).ofModels(models),
             Objects.requireNonNullElse(command, List.of()),
             Objects.requireNonNullElse(environment, Map.of()),
             Objects.requireNonNullElse(tags, Map.of()));
-    return new Submission(definition, Objects.requireNonNullElse(count, 1), priority, spec);
+    return new Submission(
+        definition,
+        Objects.requireNonNullElse(whole("count", count), 1),
+        Objects.requireNonNullElse(whole("priority", priority), 0),
+        spec);
+  }
+
+  /** The JSON reader would take a CPU of 0.5 for 0. */
+  private static @Nullable Integer whole(String field, @Nullable Number number) {
+    if (number != null && number.doubleValue() != number.intValue()) {
+      throw new IllegalArgumentException(
+          "the field '%s' is a whole number of 32 bits, not %s".formatted(field, number));
+    }
+    return number == null ? null : number.intValue();
   }
 }

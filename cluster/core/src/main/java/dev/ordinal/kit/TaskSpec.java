@@ -66,11 +66,6 @@ public record TaskSpec(
     return after;
   }
 
-  /** The part that decides where the task fits. */
-  TaskSpec resources() {
-    return new TaskSpec(cpu, memory, gpus, List.of(), Map.of(), Map.of());
-  }
-
   /** Validates here and not in the constructor, so that one bad wish does not fail its policy. */
   TaskTemplate applyTo(TaskTemplate plain) {
     MainContainer.checkSize(cpu, memory);

@@ -10,6 +10,7 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Resolves definitions and specs in one catalog. Equal requests are resolved once. */
 final class Templates {
@@ -17,6 +18,7 @@ final class Templates {
   private final String cluster;
   private final String scheduler;
   private final Map<Request, Resolved> known = new HashMap<>();
+  private final Map<String, Optional<TaskDefinition>> definitions = new HashMap<>();
 
   private record Request(String definition, TaskSpec spec) {}
 
@@ -38,13 +40,17 @@ final class Templates {
     return "scheduler:" + scheduler;
   }
 
+  Optional<TaskDefinition> definition(String text) {
+    return definitions.computeIfAbsent(text, seen::definition);
+  }
+
   Resolved resolve(String definition, TaskSpec spec) {
     return known.computeIfAbsent(new Request(definition, spec), this::resolve);
   }
 
   private Resolved resolve(Request request) {
     try {
-      TaskDefinition definition = seen.definition(request.definition()).orElse(null);
+      TaskDefinition definition = definition(request.definition()).orElse(null);
       if (definition == null) {
         return new Invalid("there is no task definition " + request.definition());
       }

@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Need;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,9 +24,14 @@ public record WaitingTask(TaskQueue queue, String name, Submission submission, N
    * The wish that starts it as submitted, and takes it out of the queue in the same transaction.
    */
   public Wish.Run run(Choice choice) {
-    return Wish.run(name, submission.definition(), choice)
-        .times(submission.count())
-        .with(submission.spec())
-        .deleting(queue.shelf(), name);
+    return new Wish.Run(
+        name,
+        submission.definition(),
+        submission.count(),
+        true,
+        false,
+        choice,
+        submission.spec(),
+        List.of(new RowChange<SubmissionRow>(queue.shelf(), name, null)));
   }
 }

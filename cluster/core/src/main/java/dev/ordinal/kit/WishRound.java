@@ -12,33 +12,52 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Offers the missing tasks of wishes to the engine, in one pass. */
 final class WishRound {
   /** After so many tasks the policy is asked again. */
   private static final int TASKS_MAX = 1_000;
 
+  static final WaitReason NAME_IS_USED =
+      new WaitReason.Invalid("a wish of this name has run already; choose another name");
+
   private final Catalog seen;
   private final Scheduler.Identity self;
   private final Shares shares;
   private final Round round;
   private final Templates templates;
-  private final SortedMap<String, WaitReason> waiting = new TreeMap<>();
+  private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
 
   /** Wishes of the same shape share the reason, until another task is placed. */
   private final Map<Shape, WaitReason> reasons = new HashMap<>();
 
+  /**
+   * The shapes that fit on no instance. A long queue has few shapes, so most of it is not planned.
+   */
+  private final Map<Shape, WaitReason> withoutRoom = new HashMap<>();
+
   private int offered;
 
-  private record Shape(String definition, Need need) {}
+  /** What decides where the tasks of a wish fit. */
+  private record Shape(
+      String definition, @Nullable Integer cpu, @Nullable Integer memory, @Nullable GpuNeed gpus) {
+    static Shape of(Wish.Run wish) {
+      TaskSpec spec = wish.spec();
+      return new Shape(wish.definition(), spec.cpu(), spec.memory(), spec.gpus());
+    }
+
+    TaskSpec spec() {
+      return new TaskSpec(cpu, memory, gpus, List.of(), Map.of(), Map.of());
+    }
+  }
 
   WishRound(Engine engine, Catalog seen, Scheduler.Identity self, Shares shares) {
     this.seen = seen;
@@ -50,30 +69,44 @@ final class WishRound {
   }
 
   /** Why wishes have to wait, by name. */
-  SortedMap<String, WaitReason> waiting() {
+  Map<String, WaitReason> waiting() {
     return waiting;
   }
 
   /** Starts the wishes in this order, and returns whether there was anything to commit. */
   boolean start(List<Wish.Run> wishes) {
-    Map<Need, Integer> sizes = new LinkedHashMap<>();
-    for (Wish.Run wish : wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))) {
-      if (templates.resolve(wish.definition(), wish.spec()) instanceof Templates.Valid valid) {
-        sizes.merge(valid.need(), wish.count(), Integer::sum);
-      }
-    }
-    round.expect(sizes);
+    round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
-      Wish.Run wish = wishes.get(index);
-      switch (resolve(wish)) {
-        case Templates.Valid(TaskTemplate tasks, _) ->
-            offer(wish, missing(wish, wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks));
-        case Templates.Invalid(String problem) ->
-            waiting.put(wish.name(), new WaitReason.Invalid(problem));
-      }
+      start(wishes.get(index));
     }
     var _ = round.finish();
     return offered > 0;
+  }
+
+  private void start(Wish.Run wish) {
+    WaitReason known = wish.together() && wish.count() > 1 ? null : withoutRoom.get(Shape.of(wish));
+    if (known != null) {
+      waiting.put(wish.name(), known);
+      return;
+    }
+    switch (resolve(wish)) {
+      case Templates.Valid(TaskTemplate tasks, _) ->
+          offer(wish, missing(wish, wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks));
+      case Templates.Invalid(String problem) ->
+          waiting.put(wish.name(), new WaitReason.Invalid(problem));
+    }
+  }
+
+  private Map<Need, Integer> sizes(List<Wish.Run> wishes) {
+    Map<Shape, Integer> shapes = new LinkedHashMap<>();
+    wishes.forEach(wish -> shapes.merge(Shape.of(wish), wish.count(), Integer::sum));
+    Map<Need, Integer> sizes = new LinkedHashMap<>();
+    shapes.forEach((shape, count) -> {
+      if (templates.resolve(shape.definition(), shape.spec()) instanceof Templates.Valid valid) {
+        sizes.merge(valid.need(), count, Integer::sum);
+      }
+    });
+    return sizes;
   }
 
   private List<NewTask> missing(Wish.Run wish, TaskTemplate template) {
@@ -85,6 +118,10 @@ final class WishRound {
   }
 
   private void offer(Wish.Run wish, List<NewTask> tasks) {
+    if (tasks.size() < wish.count() && !wish.changes().isEmpty()) {
+      waiting.put(wish.name(), NAME_IS_USED);
+      return;
+    }
     List<WorkItem> items =
         wish.together() ? List.of(whole(wish, tasks)) : tasks.stream().map(WorkItem::of).toList();
     for (WorkItem item : items) {
@@ -95,14 +132,21 @@ final class WishRound {
             wish.name(),
             item.tasks().size() > 1
                 ? why.reason().forGang(tasks.indexOf(why.task()), tasks.size())
-                : reasons.computeIfAbsent(
-                    new Shape(wish.definition(), why.need()), _ -> why.reason()));
+                : reason(Shape.of(wish), why));
         return;
       } else if (result == null) {
         reasons.clear();
         offered += isOwn ? item.tasks().size() : 0;
       }
     }
+  }
+
+  private WaitReason reason(Shape shape, NoPlace why) {
+    WaitReason reason = reasons.computeIfAbsent(shape, _ -> why.reason());
+    if (reason instanceof WaitReason.NoPlace none && none.declined() == 0) {
+      withoutRoom.put(shape, reason);
+    }
+    return reason;
   }
 
   private WorkItem whole(Wish.Run wish, List<NewTask> tasks) {

@@ -22,10 +22,18 @@ public final class Cheapest {
   private Cheapest() {}
 
   /** A wish to run {@code count} tasks, each on an instance that costs at most {@code priceMax}. */
-  record Bid(String name, String definition, int count, int priceMax) {}
+  record Bid(String name, String definition, int count, int priceMax) {
+    Bid {
+      // The kit leaves out a row whose constructor throws, and logs its key.
+      if (name == null || definition == null || count < 1 || count > Wish.Run.COUNT_MAX) {
+        throw new IllegalArgumentException(
+            "a bid needs a name, a definition, and a count of 1 to 100");
+      }
+    }
+  }
 
-  /** The bids are rows in the store: {@code ecs/bids/NAME}. */
-  static final Shelf<Bid> BIDS = new Shelf<>("bids", Bid.class);
+  /** The bids are rows in the store: {@code ecs/user/bids/NAME}. */
+  static final Shelf<Bid> BIDS = Shelf.user("bids", Bid.class);
 
   public static void main(String... arguments) {
     SchedulerProgram.run("cheapest", _ -> Cheapest::wishes, arguments);
