@@ -23,6 +23,7 @@ import dev.ordinal.demo.workload.BuiltInWorkload;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.Run;
 import dev.ordinal.manager.audit.Promises;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
@@ -132,6 +133,29 @@ class SchedulerGroupIT {
         followers.forEach(store::start);
         followers.clear();
       }
+    }
+  }
+
+  @Test
+  void outagesWithProgressBetweenThemEndNoRunAndEveryTransactionIsCounted() throws Exception {
+    PlacementWorkload workload = section(50, 240);
+    SchedulerListener failing =
+        new SchedulerListener() {
+          @Override
+          public void onAnswered(Outcome outcome, long latencyNanos) {
+            throw new EcsException(EcsException.Kind.SERVER, "The store does not answer.");
+          }
+        };
+    try (TestCluster store = TestCluster.start(folder, 1);
+        OrdinalClient client = OrdinalClient.connect(store.addresses());
+        SchedulerGroup group =
+            group(workload, client, DemoPolicy.FIRST_FIT, PlanShape.single(), 1)) {
+      group.register();
+      SchedulerReport report = group.work(failing).getFirst();
+
+      SchedulerReport.Transactions sent = report.transactions();
+      assertThat(sent.committed() + sent.refused() + sent.unknown()).isEqualTo(report.attempts());
+      verify(client, workload, List.of(report));
     }
   }
 

@@ -32,7 +32,7 @@ public final class Audit {
     record WrongModel(Placement placement) implements Violation {}
   }
 
-  /** Every violation, ordered by kind and then by name; none if the placements are right. */
+  /** Every violation, ordered by kind; none if the placements are right. */
   public static List<Violation> violations(Collection<Placement> placements) {
     List<Violation> violations = new ArrayList<>();
     Map<String, List<Placement>> byTask = new TreeMap<>();

@@ -3,11 +3,10 @@ package dev.ordinal.demo.model;
 /**
  * What a transaction looks like.
  *
- * @param batch tasks in one transaction, 1 to 1,000 by the number of alternatives
- * @param alternatives nodes named for each task, 1 to 10: the policy's choice, then random ones
- *     that fit, of which the store takes the first that still does. The versions that {@link
- *     Detection#NODE} compares are those of all of them, so that alternatives help with {@link
- *     Detection#RESOURCE} only
+ * @param batch the most tasks in one transaction, 1 to 1,000 divided by the number of alternatives
+ * @param alternatives the most nodes that a task names, 1 to 10. The store takes the first that
+ *     still fits. {@link Detection#NODE} compares the versions of all of them, so alternatives help
+ *     with {@link Detection#RESOURCE} only
  */
 public record PlanShape(Detection detection, CommitMode commit, int batch, int alternatives) {
   /** All alternatives of all tasks together: each is a few of the 4,096 operations allowed. */

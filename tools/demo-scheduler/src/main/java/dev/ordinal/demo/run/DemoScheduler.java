@@ -39,6 +39,7 @@ import java.util.SplittableRandom;
 
 /** Gives tasks to the engine, and counts what becomes of them. It runs once, on one thread. */
 final class DemoScheduler implements RoundListener {
+  /** So many rounds in a row may fail without placing a task. */
   private static final int OUTAGES_MAX = 10;
 
   private final ClusterStore store;
@@ -54,6 +55,7 @@ final class DemoScheduler implements RoundListener {
   private final Map<PendingTask, NoPlace> blocked = new HashMap<>();
 
   private boolean hasSent;
+  private int outages;
 
   DemoScheduler(
       ClusterStore store,
@@ -76,7 +78,6 @@ final class DemoScheduler implements RoundListener {
         new Engine(
             store, EcsRecords.REALM, InstantSource.system(), new SplittableRandom(settings.seed()));
     open.addAll(tasks);
-    int outages = 0;
     // A launch in flight may hold room that it does not get. So the last round must send nothing.
     do {
       hasSent = false;
@@ -84,6 +85,7 @@ final class DemoScheduler implements RoundListener {
       try {
         offerAll(engine.round(EcsRecords.CLUSTER, settings.forEngine(), this));
       } catch (EcsException failure) {
+        tally.abandoned();
         if (!hasSent || ++outages > OUTAGES_MAX || Thread.currentThread().isInterrupted()) {
           throw failure;
         }
@@ -154,6 +156,7 @@ final class DemoScheduler implements RoundListener {
 
   private void placed(Task task, long order) {
     Placement placement = records.placement(task.id(), task.instanceId(), task.gpuIds());
+    outages = 0;
     open.remove(placement.task());
     tally.placed(placement, OrderId.of(order));
   }

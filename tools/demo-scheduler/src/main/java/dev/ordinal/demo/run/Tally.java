@@ -30,6 +30,7 @@ public final class Tally {
   private long stale;
   private long notAccepted;
   private long unknown;
+  private long unanswered;
 
   public Tally(SchedulerListener listener) {
     this.listener = listener;
@@ -37,11 +38,13 @@ public final class Tally {
 
   public void proposed(int tasks, long decidingNanos) {
     attempts += tasks;
+    unanswered++;
     decidingMicros.recordValue(decidingNanos / 1_000);
     listener.onProposed(tasks, decidingNanos);
   }
 
   public void answered(Outcome outcome, long latencyNanos) {
+    unanswered--;
     switch (outcome) {
       case Outcome.Committed(_, List<GroupOutcome> groups) -> {
         committed++;
@@ -58,6 +61,12 @@ public final class Tally {
     }
     committingMicros.recordValue(latencyNanos / 1_000);
     listener.onAnswered(outcome, latencyNanos);
+  }
+
+  /** Nobody will read the answers to the transactions in flight. */
+  void abandoned() {
+    unknown += unanswered;
+    unanswered = 0;
   }
 
   public void placed(Placement placement, OrderId order) {
