@@ -8,6 +8,7 @@ import dev.ordinal.local.LocalConsole;
 import dev.ordinal.local.LocalTls;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.Supervisor;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.Verb;
@@ -164,12 +165,17 @@ final class CloudUp extends Verb {
     }
   }
 
+  static String ready(int instances) {
+    return "ready: %s in the cluster default"
+        .formatted(Phrases.count(instances, "container instance"));
+  }
+
   private String firstSteps(Cloud cloud, Optional<LocalConsole> console, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
     String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();
     return """
-    ready: %2$d container instances in the cluster default, at %1$s%7$s
+    %2$s, at %1$s%7$s
 
     Use any AWS CLI, with any keys and region:%4$s
       export AWS_ACCESS_KEY_ID=any AWS_SECRET_ACCESS_KEY=any AWS_DEFAULT_REGION=us-east-1
@@ -192,7 +198,7 @@ final class CloudUp extends Verb {
     """
         .formatted(
             cloud.endpoint(),
-            agents,
+            ready(agents),
             cloud.daemonsEndpoint(),
             trust,
             identity,

@@ -2,6 +2,7 @@ package dev.ordinal.ecscli;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.CommandLines;
@@ -147,7 +148,9 @@ public final class EcsCliMain {
           new FleetFolder.Wanted(where.cluster(), where.endpoint(), size, last.instanceType()),
           api);
     }
-    target.out().printf("Cluster %s has %d container instances%n", where.cluster(), size);
+    target
+        .out()
+        .printf("Cluster %s has %s%n", where.cluster(), Phrases.count(size, "container instance"));
   }
 
   @Command(name = "down", description = "Deletes the cluster and the container instances of 'up'.")
