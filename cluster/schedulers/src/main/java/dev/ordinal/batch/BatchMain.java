@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -71,7 +72,7 @@ public final class BatchMain {
               .filter(each -> !each.job().isOver())
               .toList();
       jobs.cancelAll(open, new ProgressLines("cancelled"));
-      System.out.printf("cancelled %d jobs%n", open.size());
+      System.out.printf("cancelled %s%n", Phrases.count(open.size(), "job"));
     });
   }
 
@@ -88,7 +89,7 @@ public final class BatchMain {
               .filter(each -> each.job().isOver())
               .toList();
       jobs.forget(ended, new ProgressLines("deleted"));
-      System.out.printf("deleted %d jobs%n", ended.size());
+      System.out.printf("deleted %s%n", Phrases.count(ended.size(), "job"));
     });
   }
 

@@ -37,9 +37,10 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
     Room room = Rooms.of(seen, cluster, Rooms.capacity(seen, cluster));
     SequencedMap<String, Turn> turns = new LinkedHashMap<>();
+    EmptyCluster empty = new EmptyCluster(seen, cluster);
     for (Turn turn :
         new QueuePlanner(queue, backlog, room, now, new Random(0)).forecast().turns()) {
-      turns.put(turn.candidate().name(), turn);
+      turns.put(turn.candidate().name(), turn.preferring(() -> empty.whyNot(turn.candidate())));
     }
     return new Forecast(seen.order(), Collections.unmodifiableSequencedMap(turns));
   }

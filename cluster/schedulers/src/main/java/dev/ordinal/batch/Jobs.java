@@ -34,7 +34,9 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   /** Of one store. Every manager and scheduler keeps them in memory. */
   static final int JOBS_MAX = 200_000;
 
-  /** So many of the largest jobs or tasks fit into one transaction. */
+  /**
+   * Of one transaction, because more jobs or tasks would too often conflict with their progress.
+   */
   private static final int ROWS_MAX = 200;
 
   /** Hears how far a change of many jobs has come. */
@@ -233,46 +235,47 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   void preempt(Job important, Map<Slice, List<Integer>> victims) {
     UnaryOperator<Slice> yielding =
         slice -> slice.yielding(Objects.requireNonNull(victims.get(slice)));
-    for (List<Slice> batch :
-        batches(List.copyOf(victims.keySet()), slice -> yielding.apply(slice).stopping().size())) {
-      if (!store.changeIf(
-          now ->
-              JobRows.head(now, important.name()).equals(Optional.of(important))
-                  && batch.stream().allMatch(slice -> JobRows.isUnchanged(now, slice)),
-          draft -> batch.forEach(slice -> JobRows.put(draft, slice, yielding.apply(slice))))) {
-        return;
-      }
+    List<Slice> left = List.copyOf(victims.keySet());
+    while (!left.isEmpty()) {
+      List<Slice> batch = firstBatch(left, slice -> yielding.apply(slice).stopping().size());
+      int done =
+          store.change(draft -> {
+            boolean isUnchanged =
+                JobRows.head(draft, important.name()).equals(Optional.of(important))
+                    && batch.stream().allMatch(slice -> JobRows.isUnchanged(draft, slice));
+            return isUnchanged
+                ? draft.changeSome(
+                    batch, (part, slice) -> JobRows.put(part, slice, yielding.apply(slice)))
+                : 0;
+          });
+      left = done == 0 ? List.of() : left.subList(done, left.size());
     }
   }
 
   private <T> void inBatches(
       List<T> items, ToIntFunction<T> rows, BiConsumer<Draft, T> change, Progress progress) {
     int done = 0;
-    for (List<T> batch : batches(items, rows)) {
-      store.update(draft -> batch.forEach(item -> change.accept(draft, item)));
-      done += batch.size();
+    while (done < items.size()) {
+      List<T> batch = firstBatch(items.subList(done, items.size()), rows);
+      done += store.change(draft -> draft.changeSome(batch, change));
       progress.reached(done, items.size());
     }
   }
 
   /**
-   * Divides items among transactions.
+   * The items for the next transaction. It takes fewer if their rows are large.
    *
    * @param rows about how many jobs, slices or tasks the change of an item writes at most
    */
-  private static <T> List<List<T>> batches(List<T> items, ToIntFunction<T> rows) {
-    List<List<T>> batches = new ArrayList<>();
-    int left = 0;
-    for (T item : items) {
-      int size = rows.applyAsInt(item);
-      if (batches.isEmpty() || size > left) {
-        batches.add(new ArrayList<>());
-        left = ROWS_MAX;
+  private static <T> List<T> firstBatch(List<T> items, ToIntFunction<T> rows) {
+    int sum = rows.applyAsInt(items.getFirst());
+    for (int count = 1; count < items.size(); count++) {
+      sum += rows.applyAsInt(items.get(count));
+      if (sum > ROWS_MAX) {
+        return items.subList(0, count);
       }
-      batches.getLast().add(item);
-      left -= size;
     }
-    return batches;
+    return items;
   }
 
   /** Changes the queue settings of a cluster. */

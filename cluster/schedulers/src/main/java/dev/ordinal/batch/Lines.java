@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
@@ -55,15 +56,15 @@ final class Lines {
   static List<String> of(Turn turn, Function<WaitReason, List<String>> wording) {
     List<String> words = new ArrayList<>();
     if (!turn.places().isEmpty()) {
-      words.add("It starts %d tasks.".formatted(turn.places().size()));
+      words.add("It starts %s.".formatted(Phrases.count(turn.places().size(), "task")));
     }
     turn.reason().map(wording).ifPresent(words::addAll);
     if (turn.way() != null) {
       words.add("Instances reserved for it: %d.".formatted(turn.way().places().size()));
       turn.way()
           .stops()
-          .forEach(
-              (job, tasks) -> words.add("It stops %d tasks of %s.".formatted(tasks.size(), job)));
+          .forEach((job, tasks) ->
+              words.add("It stops %s of %s.".formatted(Phrases.count(tasks.size(), "task"), job)));
     }
     return words.stream().map(Printable::line).toList();
   }
@@ -72,7 +73,9 @@ final class Lines {
   static String summary(Collection<JobState.Status> jobs) {
     Map<JobState.Status, Integer> counts = new EnumMap<>(JobState.Status.class);
     jobs.forEach(status -> counts.merge(status, 1, Integer::sum));
-    StringJoiner line = new StringJoiner(", ", jobs.size() + " jobs: ", "").setEmptyValue("0 jobs");
+    StringJoiner line =
+        new StringJoiner(", ", Phrases.count(jobs.size(), "job") + ": ", "")
+            .setEmptyValue("0 jobs");
     counts.forEach((status, count) -> line.add(count + " " + status));
     return line.toString();
   }

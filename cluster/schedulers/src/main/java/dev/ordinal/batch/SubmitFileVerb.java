@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.manager.diagnosis.Phrases;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,11 +49,13 @@ final class SubmitFileVerb implements Callable<Integer> {
       }
       int known = wishes.size() - fresh.size();
       System.out.printf(
-          "%s %d jobs, %d tasks%s%n",
+          "%s %s, %s%s%n",
           dryRun ? "would submit" : "submitted",
-          fresh.size(),
-          fresh.stream().mapToLong(job -> job.wish().count()).sum(),
-          known == 0 ? "" : "; %d jobs were submitted before".formatted(known));
+          Phrases.count(fresh.size(), "job"),
+          Phrases.count(fresh.stream().mapToLong(job -> job.wish().count()).sum(), "task"),
+          known == 0
+              ? ""
+              : "; %s had been submitted before".formatted(Phrases.count(known, "job")));
     });
   }
 }

@@ -2,7 +2,12 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +156,12 @@ final class SubmitVerb implements Callable<Integer> {
             "at order ID %d: %s%n", forecast.order(), Lines.of(forecast.turn(name).orElseThrow()));
       } else {
         Job job = each.submit(name, wish);
-        System.out.printf("submitted %s, %d tasks%n", job.name(), wish.count());
+        System.out.printf("submitted %s, %s%n", job.name(), Phrases.count(wish.count(), "task"));
+        Catalog seen = each.store().latest();
+        new Shapes()
+            .candidate(seen, JobState.of(job))
+            .flatMap(new EmptyCluster(seen, wish.cluster())::whyNot)
+            .ifPresent(why -> System.err.println(Printable.line(WaitWords.line(why))));
       }
     });
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
@@ -27,6 +28,7 @@ import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * A transaction being built. Reads count as read by the transaction. Writes take effect at the
@@ -207,6 +209,31 @@ public final class Draft extends Catalog {
   public void deleteWebhook(String name) {
     view.delete(Keys.WEBHOOKS.key(name));
     view.delete(Keys.POSTED.key(name));
+  }
+
+  /**
+   * Makes the changes of the first items, as long as they use at most half of each limit of a
+   * transaction. The rest is for what else this draft reads and writes.
+   *
+   * @return how many items it has changed; at least one, if there is any
+   */
+  @Internal
+  public <T> int changeSome(List<T> items, BiConsumer<Draft, T> change) {
+    TransactionSize size = TransactionSize.ZERO;
+    int taken = 0;
+    for (T item : items) {
+      GroupView trial = new GroupView(view);
+      change.accept(new Draft(trial, documents()), item);
+      Group changes = trial.group();
+      size = size.plus(TransactionSize.of(changes));
+      if (taken > 0 && !size.plus(size).isAllowed()) {
+        break;
+      }
+      changes.guards().forEach(view::require);
+      changes.alternatives().getFirst().operations().forEach(view::operation);
+      taken++;
+    }
+    return taken;
   }
 
   /** Gives back the room that {@code holder} has in {@code seen}. Later writes can use it. */

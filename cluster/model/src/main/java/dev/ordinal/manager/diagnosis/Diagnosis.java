@@ -73,7 +73,7 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
           case WaitReason.NoPlace none -> cause(none);
           case WaitReason.Behind _, WaitReason.Stopping _ -> Cause.NO_ROOM;
           case WaitReason.Failing _ -> Cause.CRASHED;
-          case WaitReason.Invalid _ -> Cause.CANNOT_START;
+          case WaitReason.Invalid _, WaitReason.NeverFits _ -> Cause.CANNOT_START;
           case WaitReason.DeploymentLimits _, WaitReason.Protected _, WaitReason.NoAddress _ ->
               Cause.BLOCKED;
         };

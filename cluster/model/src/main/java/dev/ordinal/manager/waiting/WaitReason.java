@@ -92,6 +92,9 @@ public sealed interface WaitReason {
     }
   }
 
+  /** The tasks would have no place even if nothing else ran, so waiting does not help. */
+  record NeverFits(NoPlace whenEmpty) implements WaitReason {}
+
   /** This job is first in the queue and does not fit, and no other may pass it. */
   record Behind(String job) implements WaitReason {}
 

@@ -29,6 +29,7 @@ public final class WaitWords {
   public static List<String> sentences(WaitReason reason) {
     return switch (reason) {
       case WaitReason.NoPlace none -> noPlace(none);
+      case WaitReason.NeverFits(WaitReason.NoPlace whenEmpty) -> neverFits(whenEmpty);
       case WaitReason.Behind(String job) -> List.of("It waits behind job %s.".formatted(job));
       case WaitReason.Stopping(int tasks) ->
           List.of("It waits for %s to stop.".formatted(count(tasks, "task")));
@@ -65,6 +66,20 @@ public final class WaitWords {
             ? "There is room for %d of %d tasks that must start together."
                 .formatted(none.placeable(), none.wanted())
             : "No instance can take another task.");
+    return sentences;
+  }
+
+  private static List<String> neverFits(WaitReason.NoPlace none) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add("It does not fit this cluster, even if nothing else runs.");
+    if (none.placeable() > 0) {
+      sentences.add(
+          "The empty cluster has room for %d of %d tasks that must start together."
+              .formatted(none.placeable(), none.wanted()));
+    } else {
+      none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
+    }
+    sentences.add("Ask for less, or add instances that suit it.");
     return sentences;
   }
 

@@ -89,6 +89,8 @@ class WaitReasonTest {
             on(free(1, 0)),
             "Behind",
             new WaitReason.Behind("j"),
+            "NeverFits",
+            new WaitReason.NeverFits(new NoPlace(List.of(), null, 0, 0, 1, 2)),
             "Stopping",
             new WaitReason.Stopping(2),
             "Failing",

@@ -50,7 +50,7 @@ public record Candidate(JobState state, Shape shape) {
   }
 
   /** How many tasks must find a place for any to start. */
-  int together() {
+  public int together() {
     return job().wish().gang() ? waiting() : 1;
   }
 

@@ -27,6 +27,14 @@ public record Turn(
     places = Collections.unmodifiableSortedMap(places);
   }
 
+  /** The same with the reason that {@code stronger} gives, if it gives one. */
+  public Turn preferring(Supplier<Optional<WaitReason>> stronger) {
+    Supplier<WaitReason> own = why;
+    return own == null
+        ? this
+        : new Turn(candidate, places, way, held, () -> stronger.get().orElseGet(own));
+  }
+
   public Optional<WaitReason> reason() {
     return Optional.ofNullable(why).map(Supplier::get);
   }

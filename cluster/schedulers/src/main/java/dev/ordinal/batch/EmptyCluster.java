@@ -1,0 +1,95 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.Shape;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A cluster as it would be without any task, and with every instance active and connected. A job
+ * that does not fit here waits in vain.
+ */
+final class EmptyCluster {
+  private final List<Instance> instances;
+  private final Map<Request, Optional<WaitReason>> known = new HashMap<>();
+
+  private record Request(Shape shape, int together) {}
+
+  EmptyCluster(Catalog seen, String cluster) {
+    this.instances =
+        seen.instanceStatesFrom(cluster, "")
+            .filter(state -> state.instance().isRegistered())
+            .map(EmptyCluster::emptied)
+            .toList();
+  }
+
+  private static Instance emptied(InstanceState state) {
+    ContainerInstance machine = state.instance();
+    Instance now = state.forPlacement();
+    Instance.Agent agent = now.agent();
+    return new Instance(
+        now.id(),
+        true,
+        new Instance.Agent(
+            true,
+            agent.version(),
+            agent.ec2InstanceId(),
+            agent.registeredAtMillis(),
+            agent.runsContainers()),
+        new Free(
+            machine.registered(Resource.CPU),
+            machine.registered(Resource.MEMORY),
+            Collections.emptySortedSet(),
+            machine.gpuIds().size()),
+        now.attributes(),
+        Collections.emptySortedMap());
+  }
+
+  /** Why the job does not fit. Empty if it does, or if the cluster has no instances yet. */
+  Optional<WaitReason> whyNot(Candidate job) {
+    return instances.isEmpty()
+        ? Optional.empty()
+        : known.computeIfAbsent(new Request(job.shape(), job.together()), this::whyNot);
+  }
+
+  private Optional<WaitReason> whyNot(Request request) {
+    Need need = request.shape().need();
+    Rules all = request.shape().rules();
+    // A constraint on other tasks may come true.
+    Rules rules =
+        new Rules(
+            all.group(),
+            all.queries().stream().filter(query -> !query.looksAtTasks()).toList(),
+            all.distinctInstance(),
+            List.of());
+    List<Instance> filled = new ArrayList<>();
+    int placed = 0;
+    for (Instance empty : instances) {
+      Instance instance = empty;
+      while (Planner.obstacle(instance, need, rules) == null) {
+        if (++placed >= request.together()) {
+          return Optional.empty();
+        }
+        instance = instance.with(need, rules.group());
+      }
+      filled.add(instance);
+    }
+    return Optional.of(
+        new WaitReason.NeverFits(
+            WaitReason.NoPlace.of(filled, need, rules).forGang(placed, request.together())));
+  }
+}
