@@ -375,7 +375,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /**
    * Lets time pass until {@code moment}, unless that is over. It is faster than {@link #advance}:
-   * after 100 ms without a change it jumps to the next end of a task or fault. Schedulers are not
+   * once no message is on its way, it jumps to the next end of a task or fault. Schedulers are not
    * polled in between.
    */
   public void skipTo(Instant moment) {

@@ -17,6 +17,9 @@ final class VirtualTime {
   /** Later events never happen. Sums of such times do not overflow. */
   private static final long NANOS_MAX = Long.MAX_VALUE / 3;
 
+  /** A shorter delay is part of some work: a latency or a backoff. A longer one is a poll. */
+  private static final long POLL_NANOS_MIN = Duration.ofMillis(250).toNanos();
+
   private final Instant start;
   private final NavigableSet<Timer> monotonic = new TreeSet<>(Timer::compare);
   private final NavigableSet<Timer> wall = new TreeSet<>(Timer::compare);
@@ -25,6 +28,7 @@ final class VirtualTime {
   private long nanos;
   private long skippedNanos;
   private long activeAtWallNanos;
+  private long busyUntilNanos;
 
   /** The monotonic time of the last activity or skip. */
   private long awakeSinceNanos;
@@ -63,7 +67,11 @@ final class VirtualTime {
   }
 
   Timer after(Duration delay, SimulatedProcess process, Timer.Step step) {
-    return add(monotonic, nanos + bounded(delay), process, step);
+    long due = nanos + bounded(delay);
+    if (due - nanos < POLL_NANOS_MIN) {
+      busyUntilNanos = Math.max(busyUntilNanos, due);
+    }
+    return add(monotonic, due, process, step);
   }
 
   Timer at(Instant moment, SimulatedProcess process, Timer.Step step) {
@@ -99,7 +107,10 @@ final class VirtualTime {
   }
 
   private void skipIfIdle(long monotonicDue, long wallDue) {
-    long untilSkip = Math.max(0, skipping.nanosUntilSkip(idleNanos(), nanos - awakeSinceNanos));
+    long untilSkip =
+        Math.max(
+            0,
+            skipping.nanosUntilSkip(idleNanos(), nanos - awakeSinceNanos, busyUntilNanos - nanos));
     if (untilSkip < monotonicDue - nanos && untilSkip < wallDue - wallNanos()) {
       nanos += untilSkip;
       skippedNanos += Math.min(wallDue - wallNanos(), skipping.stepNanos(idleNanos()));

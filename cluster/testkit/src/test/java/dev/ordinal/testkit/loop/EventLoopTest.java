@@ -129,6 +129,16 @@ class EventLoopTest {
   }
 
   @Test
+  void aJumpWaitsForShortPausesButNotForPolls() {
+    Duration pause = Duration.ofMillis(200);
+    process.schedule(pause, () -> process.schedule(pause, () -> note("work")));
+    process.schedule(Duration.ofSeconds(1), () -> note("poll"));
+    loop.runUntil(loop.now().plusSeconds(1000), IdleSkipping.AT_ONCE);
+    note("end");
+    assertThat(log).containsExactly("work@0", "end@1000");
+  }
+
+  @Test
   void anExceptionOfAnEventFailsTheTestWithTheSeed() {
     process.execute(() -> {
       throw new IllegalStateException("broken");
