@@ -9,6 +9,8 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Scheduler;
+import dev.ordinal.kit.Submission;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.audit.ClusterAudit;
 import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.catalog.Catalog;
@@ -301,6 +303,11 @@ public final class SimulatedCluster implements AutoCloseable {
   /** The same for a reconciler, which is made from the scheduler's own store at each start. */
   public SimulatedScheduler reconcile(String name, Function<ClusterStore, Reconciler> reconciler) {
     return launch(name, SimulatedScheduler.ofReconciler(name, reconciler));
+  }
+
+  /** Adds a task to the {@link TaskQueue} of a scheduler, which need not be running. */
+  public void submit(String scheduler, String name, Submission submission) {
+    store.update(draft -> new TaskQueue(NAME, scheduler).submit(draft, name, submission));
   }
 
   /** Starts one more scheduler of services. The ports of all running tasks count as open. */
