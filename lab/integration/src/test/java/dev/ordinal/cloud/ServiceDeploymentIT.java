@@ -1,29 +1,24 @@
 package dev.ordinal.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.manager.testing.TestManager;
-import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.manager.testing.SimulatedEcs;
 import dev.ordinal.services.dns.DnsServer;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.TaskBehavior;
+import dev.ordinal.testkit.junit.OrdinalTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -34,41 +29,28 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import tools.jackson.databind.JsonNode;
 
-/** Deployments through the API, with two schedulers. Each test has a service of its own. */
+/** Deployments through the API, with two schedulers. */
+@OrdinalTest(shippedSchedulers = false)
 class ServiceDeploymentIT {
-  private static final ServiceScheduler.Pace PACE =
-      new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
+  private SimulatedCluster cluster;
+  private SimulatedEcs ecs;
 
-  private static TestManager manager;
-  private static EcsClient ecs;
-  private static Fleet fleet;
-  private static List<ServiceScheduler> schedulers;
-
-  @BeforeAll
-  static void start(@TempDir Path folder) {
-    manager = TestManager.start(folder);
-    ecs = new EcsClient(manager.port());
-    ecs.call("CreateCluster", "{}");
-    fleet = new Fleet("default", List.of(manager.port()));
-    fleet.add("t2.micro", "us-east-1a");
-    fleet.awaitConnected(ecs);
-    schedulers = List.of(scheduler(), scheduler());
+  @BeforeEach
+  void start(SimulatedCluster simulated) {
+    cluster = simulated;
+    ecs = new SimulatedEcs(cluster);
+    cluster.addInstances(1, 1_024, 1_000);
+    cluster.serviceScheduler();
+    cluster.serviceScheduler();
+    cluster.taskBehavior(task ->
+        task.taskDefinitionArn().endsWith("/bad:1")
+            ? TaskBehavior.endless().unhealthyAfter(Duration.ZERO)
+            : TaskBehavior.endless());
     register("good", "true");
     register("bad", "false");
   }
 
-  private static ServiceScheduler scheduler() {
-    return ServiceScheduler.start(manager.storeAddresses(), manager.realm(), PACE);
-  }
-
-  @AfterAll
-  static void stop() {
-    schedulers.forEach(ServiceScheduler::close);
-    fleet.close();
-    manager.close();
-  }
-
-  private static void register(String family, String check) {
+  private void register(String family, String check) {
     ecs.call(
         "RegisterTaskDefinition",
         """
@@ -78,7 +60,7 @@ class ServiceDeploymentIT {
             .formatted(family, check));
   }
 
-  private static void create(String name, int count, String more) {
+  private void create(String name, int count, String more) {
     ecs.call(
         "CreateService",
         "{'serviceName': '%s', 'taskDefinition': 'good', 'desiredCount': %d, %s}"
@@ -86,29 +68,26 @@ class ServiceDeploymentIT {
     awaitStatus(name, "SUCCESSFUL");
   }
 
-  private static JsonNode update(String name, String fields) {
+  private JsonNode update(String name, String fields) {
     return ecs.call("UpdateService", "{'service': '%s', %s}".formatted(name, fields))
         .path("service");
   }
 
-  private static JsonNode service(String name) {
+  private JsonNode service(String name) {
     return ecs.call("DescribeServices", "{'services': ['%s']}".formatted(name)).at("/services/0");
   }
 
-  private static JsonNode history(String name) {
+  private JsonNode history(String name) {
     return ecs.call(
             "ListServiceDeployments", "{'service': '%s', 'maxResults': 100}".formatted(name))
         .path("serviceDeployments");
   }
 
-  private static void awaitStatus(String name, String status) {
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () -> assertThat(history(name).at("/0/status").asString()).isEqualTo(status));
+  private void awaitStatus(String name, String status) {
+    cluster.advanceUntil(() -> history(name).at("/0/status").asString().equals(status));
   }
 
-  private static JsonNode tasks(String name) {
+  private JsonNode tasks(String name) {
     return ecs.call("ListTasks", "{'serviceName': '%s'}".formatted(name)).path("taskArns");
   }
 
@@ -181,9 +160,8 @@ class ServiceDeploymentIT {
         "UpdateTaskProtection",
         "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': true}".formatted(kept));
     update("work", "'desiredCount': 0");
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() -> service("work").path("events").toString().contains("under protection"));
+    cluster.advanceUntil(
+        () -> service("work").path("events").toString().contains("under protection"));
     assertThat(tasks("work")).extracting(JsonNode::asString).containsExactly(kept);
   }
 
@@ -211,16 +189,13 @@ class ServiceDeploymentIT {
   @Test
   void settingsSurviveAWriterThatKnowsOnlyTheRecordOfTheService() {
     create("old", 0, "'healthCheckGracePeriodSeconds': 7, 'launchType': 'FARGATE'");
-    try (OrdinalClient client = OrdinalClient.builder(manager.storeAddresses()).build();
-        ClusterStore store = new ClusterStore(client)) {
-      var _ = store.current();
-      store.update(draft -> {
-        Service old = draft.service("default", "old").orElseThrow();
-        draft.put(
-            "default",
-            old.deploying(old.taskDefinition(), new Moment(old.createdAt().millis() + 1)));
-      });
-    }
+    ClusterStore store = cluster.store();
+    var _ = store.current();
+    store.update(draft -> {
+      Service old = draft.service("default", "old").orElseThrow();
+      draft.put(
+          "default", old.deploying(old.taskDefinition(), new Moment(old.createdAt().millis() + 1)));
+    });
     awaitStatus("old", "SUCCESSFUL");
     assertThat(history("old")).hasSize(2);
     assertThat(service("old").path("launchType").asString()).isEqualTo("FARGATE");
@@ -237,7 +212,7 @@ class ServiceDeploymentIT {
         "StopServiceDeployment",
         "{'serviceDeploymentArn': '%s', 'stopType': 'ABORT'}".formatted(arn));
     awaitStatus("abort", "STOPPED");
-    await().atMost(Duration.ofMinutes(2)).until(() -> tasks("abort").equals(good));
+    cluster.advanceUntil(() -> tasks("abort").equals(good));
     assertThat(service("abort").at("/deployments/0/rolloutState").asString()).isEqualTo("FAILED");
   }
 
@@ -265,11 +240,9 @@ class ServiceDeploymentIT {
         "{'serviceName': 'logged', 'taskDefinition': 'logged', 'desiredCount': 1}");
     awaitStatus("logged", "SUCCESSFUL");
     update("logged", "'desiredCount': 2");
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() ->
-            tasks("logged").size() == 2
-                && service("logged").at("/events/0/message").asString().endsWith(Service.STEADY));
+    cluster.advanceUntil(() ->
+        tasks("logged").size() == 2
+            && service("logged").at("/events/0/message").asString().endsWith(Service.STEADY));
     assertThat(service("logged").path("events").toString())
         .containsOnlyOnce("runs tasks on (container-instance ")
         .containsOnlyOnce("where these have no effect: logConfiguration.");
@@ -292,13 +265,11 @@ class ServiceDeploymentIT {
     awaitStatus("daemon", "SUCCESSFUL");
     JsonNode good = tasks("daemon");
     update("daemon", "'taskDefinition': 'daemon:2'");
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .until(() ->
-            service("daemon")
-                .path("events")
-                .toString()
-                .contains("an attribute is missing: ecs.os-type"));
+    cluster.advanceUntil(() ->
+        service("daemon")
+            .path("events")
+            .toString()
+            .contains("an attribute is missing: ecs.os-type"));
     assertThat(tasks("daemon")).hasSize(1).isEqualTo(good);
     assertThat(history("daemon").at("/0/status").asString()).isEqualTo("IN_PROGRESS");
   }
@@ -325,12 +296,15 @@ class ServiceDeploymentIT {
          'serviceRegistries': [{'registryArn': 'any', 'containerName': 'web', 'containerPort': 90}]}
         """);
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    try (DnsServer names = DnsServer.start(any, "test", schedulers.getFirst()::latest)) {
+    try (DnsServer names = DnsServer.start(any, "test", cluster.store()::latest)) {
       SimpleResolver resolver = new SimpleResolver("127.0.0.1");
       resolver.setPort(names.port());
-      await().atMost(Duration.ofMinutes(2)).until(() -> ports(resolver).equals(List.of(9090)));
+      awaitStatus("found", "SUCCESSFUL");
+      cluster.settle();
+      assertThat(ports(resolver)).containsExactly(9090);
       update("found", "'desiredCount': 0");
-      await().atMost(Duration.ofMinutes(2)).until(() -> ports(resolver).isEmpty());
+      cluster.settle();
+      assertThat(ports(resolver)).isEmpty();
     }
   }
 
@@ -346,18 +320,13 @@ class ServiceDeploymentIT {
   void theDetailsOfAServiceAreDeletedAfterItsRecord() {
     create("gone", 0, "'healthCheckGracePeriodSeconds': 7");
     create("stays", 0, "'healthCheckGracePeriodSeconds': 7");
-    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
-      ManagedService gone = ServiceRecords.find(store.current(), "default", "gone").orElseThrow();
-      ecs.call("DeleteService", "{'service': 'gone'}");
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> service("gone").path("status").asString().equals("INACTIVE"));
-      assertThat(ServiceRecords.isStored(store.current(), gone)).isTrue();
-      int _ = store.forget(new Moment(Long.MAX_VALUE));
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .until(() -> !ServiceRecords.isStored(store.current(), gone));
-      assertThat(service("stays").path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
-    }
+    ClusterStore store = cluster.store();
+    ManagedService gone = ServiceRecords.find(store.current(), "default", "gone").orElseThrow();
+    ecs.call("DeleteService", "{'service': 'gone'}");
+    cluster.advanceUntil(() -> service("gone").path("status").asString().equals("INACTIVE"));
+    assertThat(ServiceRecords.isStored(store.current(), gone)).isTrue();
+    int _ = store.forget(new Moment(Long.MAX_VALUE));
+    cluster.advanceUntil(() -> !ServiceRecords.isStored(store.current(), gone));
+    assertThat(service("stays").path("healthCheckGracePeriodSeconds").asInt()).isEqualTo(7);
   }
 }

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Scheduler;
@@ -32,14 +31,12 @@ class ExamplesIT {
   @Test
   void schedulersThatWantTheSameInstancesKeepTheirPromises() {
     try (TestManager manager = TestManager.start(folder);
-        Fleet fleet = new Fleet("default", List.of(manager.port()));
         OrdinalClient client = OrdinalClient.connect(manager.storeAddresses());
         ClusterStore store = new ClusterStore(client)) {
       EcsClient ecs = new EcsClient(manager.port());
       ecs.call("CreateCluster", "{}");
       List.of("t2.micro", "t2.micro", "t2.small", "c5.large", "c5.large")
-          .forEach(type -> fleet.add(type, "us-east-1a"));
-      fleet.awaitConnected(ecs);
+          .forEach(type -> manager.addInstance("default", type, "us-east-1a"));
       ecs.call(
           "RegisterTaskDefinition",
           """

@@ -1,9 +1,7 @@
 package dev.ordinal.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
@@ -13,44 +11,34 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.manager.testing.SimulatedEcs;
 import dev.ordinal.scheduler.chain.Rules;
-import java.nio.file.Path;
-import java.time.InstantSource;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.junit.OrdinalTest;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What several schedulers start that have seen the same two instances, each with room for one task.
  */
+@OrdinalTest(shippedSchedulers = false)
 class LaunchIT {
-  @TempDir private Path folder;
-
-  private TestManager manager;
-  private Fleet fleet;
-  private EcsClient ecs;
+  private SimulatedCluster cluster;
+  private SimulatedEcs ecs;
   private ClusterStore store;
   private Catalog seen;
   private String first;
   private String second;
 
   @BeforeEach
-  void start() {
-    manager = TestManager.start(folder);
-    fleet = new Fleet("default", List.of(manager.port()));
-    store = ClusterStore.connect(manager.storeAddresses(), "test");
-    ecs = new EcsClient(manager.port());
-    ecs.call("CreateCluster", "{}");
-    fleet.add("t2.micro", "us-east-1a");
-    fleet.add("t2.micro", "us-east-1b");
-    fleet.awaitConnected(ecs);
+  void start(SimulatedCluster simulated) {
+    cluster = simulated;
+    ecs = new SimulatedEcs(cluster);
+    store = cluster.store();
+    cluster.addInstances(2, 1_024, 1_000);
     define("large", 1_000);
     define("small", 100);
     define("tiny", 1);
@@ -71,20 +59,13 @@ class LaunchIT {
             .formatted(family, cpu));
   }
 
-  @AfterEach
-  void stop() {
-    store.close();
-    fleet.close();
-    manager.close();
-  }
-
   private boolean launch(String id, String family, boolean isAlone, String... instances) {
     return store.launch(
         seen, List.of(engine().launch(template(family, isAlone), id, List.of(instances))), false);
   }
 
   private Engine engine() {
-    return new Engine(store, manager.realm(), InstantSource.system(), new Random(0));
+    return new Engine(store, cluster.realm());
   }
 
   private TaskTemplate template(String family, boolean isAlone) {
@@ -185,6 +166,6 @@ class LaunchIT {
 
   private void stopAndAwait(String id) {
     ecs.call("StopTask", "{'task': '%s'}".formatted(id));
-    await().until(() -> task(id).progress().isStopped());
+    cluster.advanceUntil(() -> task(id).progress().isStopped());
   }
 }

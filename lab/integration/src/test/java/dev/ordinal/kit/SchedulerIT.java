@@ -1,10 +1,7 @@
 package dev.ordinal.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.testing.Fleet;
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
@@ -17,59 +14,34 @@ import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
-import java.nio.file.Path;
-import java.time.InstantSource;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.junit.OrdinalTest;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** On one instance, on which three tasks fit. */
+@OrdinalTest(shippedSchedulers = false)
 class SchedulerIT {
   private static final Choice FIRST = fitting -> fitting.stream().findFirst();
 
-  @TempDir private Path folder;
-
-  private TestManager manager;
-  private Fleet fleet;
-  private OrdinalClient client;
+  private SimulatedCluster cluster;
   private ClusterStore store;
 
   @BeforeEach
-  void start() {
-    manager = TestManager.start(folder);
-    fleet = new Fleet("default", List.of(manager.port()));
-    client = OrdinalClient.connect(manager.storeAddresses());
-    store = new ClusterStore(client);
-    EcsClient ecs = new EcsClient(manager.port());
-    ecs.call("CreateCluster", "{}");
-    fleet.add("t2.micro", "us-east-1a");
-    fleet.awaitConnected(ecs);
-    ecs.call(
-        "RegisterTaskDefinition",
-        """
-        {'family': 'hello', 'containerDefinitions': [
-          {'name': 'hello', 'image': 'any', 'cpu': 300, 'memory': 100}]}
-        """);
-  }
-
-  @AfterEach
-  void stop() {
-    store.close();
-    client.close();
-    fleet.close();
-    manager.close();
+  void start(SimulatedCluster simulated) {
+    cluster = simulated;
+    store = cluster.store();
+    cluster.addInstances(1, 1_024, 1_000);
+    cluster.define("hello", 300, 100);
   }
 
   @Test
@@ -80,34 +52,33 @@ class SchedulerIT {
                 Wish.run("first", "hello", FIRST),
                 Wish.run("gang", "hello", FIRST).times(3).allOrNone(),
                 Wish.run("typo", "helo", FIRST)));
-    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
-    try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> queue.get())) {
-      await().until(() -> scheduler.waiting().size() == 2);
-      assertThat(scheduler.waiting().get("gang"))
-          .contains("room for 2 of 3 tasks", "On 1 instance, too little CPU is free");
-      assertThat(scheduler.waiting())
-          .containsEntry("typo", "It cannot start: there is no task definition helo.");
-      await().until(() -> WaitRecords.all(store.latest(), "default").size() == 2);
-      assertThat(
-              String.join(
-                  " ",
-                  new Inspector(store.latest(), new Moment(0))
-                      .diagnose(null, "scheduler:own")
-                      .sentences()))
-          .contains(scheduler.waiting().values());
-      assertThat(tasks(store.current())).extracting(Task::startedBy).containsExactly("own");
+    SimulatedScheduler scheduler = cluster.schedule("own", _ -> queue.get());
+    cluster.settle();
+    cluster.advanceUntil(() -> scheduler.waiting().size() == 2);
+    assertThat(scheduler.waiting().get("gang"))
+        .contains("room for 2 of 3 tasks", "On 1 instance, too little CPU is free");
+    assertThat(scheduler.waiting())
+        .containsEntry("typo", "It cannot start: there is no task definition helo.");
+    cluster.advanceUntil(() -> WaitRecords.all(store.latest(), "default").size() == 2);
+    assertThat(
+            String.join(
+                " ",
+                new Inspector(store.latest(), new Moment(0))
+                    .diagnose(null, "scheduler:own")
+                    .sentences()))
+        .contains(scheduler.waiting().values());
+    assertThat(tasks(store.current())).extracting(Task::startedBy).containsExactly("own");
 
-      Task first = tasks(store.current()).getFirst();
-      queue.set(List.of(Wish.stop(first), queue.get().get(1)));
-      await().until(() -> tasks(store.latest()).size() == 4);
-      await().until(() -> WaitRecords.all(store.latest(), "default").isEmpty());
-      assertThat(scheduler.figures().conflicts()).isEmpty();
-    }
+    Task first = tasks(store.current()).getFirst();
+    queue.set(List.of(Wish.stop(first), queue.get().get(1)));
+    cluster.advanceUntil(() -> tasks(store.latest()).size() == 4);
+    cluster.advanceUntil(() -> WaitRecords.all(store.latest(), "default").isEmpty());
+    assertThat(scheduler.figures().conflicts()).isEmpty();
   }
 
   @Test
   void copiesWithDifferentWishesDoNotKeepRewritingTheirReasons() {
-    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
+    Scheduler.Identity self = new Scheduler.Identity("own", cluster.realm(), "default");
     Reconciler one = new PolicyReconciler(store, self, _ -> List.of(Wish.run("a", "no", FIRST)));
     Reconciler other = new PolicyReconciler(store, self, _ -> List.of(Wish.run("b", "no", FIRST)));
 
@@ -128,11 +99,11 @@ class SchedulerIT {
         List.of(
             Wish.run("share", "hello", packed).withGpus(GpuNeed.share(250)).times(2),
             Wish.run("plain", "hello", packed));
-    Scheduler.Identity self = new Scheduler.Identity("own", manager.realm(), "default");
-    try (Scheduler scheduler = Scheduler.start(manager.storeAddresses(), self, _ -> wishes)) {
-      await().until(() -> scheduler.waiting().size() == 1 && tasks(store.latest()).size() == 1);
-      assertThat(scheduler.waiting().get("share")).contains("0.25 of one GPU");
-    }
+    SimulatedScheduler scheduler = cluster.schedule("own", _ -> wishes);
+    cluster.settle();
+    cluster.advanceUntil(
+        () -> scheduler.waiting().size() == 1 && tasks(store.latest()).size() == 1);
+    assertThat(scheduler.waiting().get("share")).contains("0.25 of one GPU");
   }
 
   @Test
@@ -156,7 +127,7 @@ class SchedulerIT {
   }
 
   private Launch launch(String name) {
-    Engine engine = new Engine(store, manager.realm(), InstantSource.system(), new Random(0));
+    Engine engine = new Engine(store, cluster.realm());
     TaskTemplate tasks =
         TaskTemplate.of(
             "default",
