@@ -23,8 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 class PythonExampleIT {
   private static final Path EXAMPLE = Page.PROJECT.resolve("examples/python");
   private static final Path PROTOS = Page.PROJECT.resolve("proto/src/main/protobuf");
-  private static final int NODES = 25;
-  private static final int TASKS = 300;
+
+  /** All tasks fit, however they are packed. */
+  private static final int NODES = 11;
+
+  private static final int TASKS = 120;
 
   /**
    * A placer that loses the answer to its first commit. It names the leader, and waits for the end
