@@ -61,7 +61,7 @@ final class ChangeReader implements Subscription.Handler {
     SortedSet<InstanceName> names = Keys.instancesOf(record.changes().stream().map(Change::key));
     for (Change change : record.changes()) {
       Content content = change.content();
-      if (content != null && Keys.TASKS.has(change.key())) {
+      if (content != null && Keys.isTask(change.key())) {
         tasks.add(documents.read(new Row(change.key(), content, record.order()), Task.class));
       }
     }

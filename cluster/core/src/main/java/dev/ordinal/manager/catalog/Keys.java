@@ -118,6 +118,12 @@ public enum Keys {
     return parts(key).get(1).equals(word);
   }
 
+  /** Whether the key has the form of a task's. A user may have put others beside them. */
+  static boolean isTask(Key key) {
+    List<String> parts = parts(key);
+    return parts.size() == 4 && parts.get(1).equals(TASKS.word);
+  }
+
   static Key count(String cluster, ClusterCounter tally) {
     return COUNTS.key(cluster, tally.name().toLowerCase(Locale.ROOT));
   }

@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.ServiceDeployment.Cause;
 import dev.ordinal.manager.model.ServiceDeployment.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,8 @@ public record ServiceDetails(
   public static final int HISTORY_MAX = 25;
 
   public ServiceDetails {
+    Objects.requireNonNull(cluster, "the field 'cluster' is missing");
+    Objects.requireNonNull(serviceName, "the field 'serviceName' is missing");
     history = Lists.copyOrEmpty(history);
   }
 

@@ -30,7 +30,7 @@ final class Evidence {
     stored.id(change).filter(_ -> change.isDeletion()).ifPresent(runs::remove);
     // An instance has its counters from its registration to its deregistration.
     String[] key = change.key().text().split("/", -1);
-    if (key[1].equals("free")) {
+    if (key.length > 3 && key[1].equals("free")) {
       boolean _ = change.isDeletion() ? registered.remove(key[3]) : registered.add(key[3]);
     }
   }

@@ -1,0 +1,121 @@
+package dev.ordinal.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Subscription;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.ChangeFollower;
+import dev.ordinal.manager.catalog.Changed;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** Rows that a user has put in the wrong form or the wrong place. */
+class ForeignRowsIT {
+  private static final List<String> SHELVES =
+      List.of(
+          "jobs",
+          "job-slices",
+          "queues",
+          "environments",
+          "waiting",
+          "service-details",
+          "submitted",
+          "user",
+          "user/work");
+  private static final Shelf<Work> WORK = Shelf.user("work", Work.class);
+
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final Logger logger = (Logger) LoggerFactory.getLogger("dev.ordinal");
+
+  record Work(String name, String definition) {
+    Work {
+      Objects.requireNonNull(definition, "definition");
+    }
+
+    Wish wish() {
+      return Wish.run(name, definition, fitting -> fitting.stream().findFirst());
+    }
+  }
+
+  /** Reads the journal as the managers do for events. */
+  private static final class Follower implements ChangeFollower {
+    final Set<String> tasks = new HashSet<>();
+
+    @Override
+    public void changed(Changed changed) {
+      changed.tasks().forEach(task -> tasks.add(task.id()));
+    }
+
+    @Override
+    public void passed(long order) {}
+
+    @Override
+    public void ended(RuntimeException why) {}
+  }
+
+  @BeforeEach
+  void listen() {
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(log);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no JSON", "null", "{}", "{\"name\": \"one\", \"count\": 1}"})
+  void theyAreNamedOnceAndStopNoScheduler(String value) {
+    try (SimulatedCluster cluster = SimulatedCluster.builder().audit(false).start()) {
+      Follower events = new Follower();
+      Subscription _ = cluster.store().follow(cluster.catalog().order(), events);
+      Transaction.Builder rows = Transaction.blind();
+      Stream.of(Keys.values()).forEach(kind -> rows.put(kind.key("one"), Value.of(value)));
+      SHELVES.forEach(shelf -> rows.put(Key.of("ecs/" + shelf + "/one"), Value.of(value)));
+      cluster.client().commit(rows.build()).orThrow();
+
+      cluster.addInstances(1, 1_024, 1_024);
+      cluster.define("hello", 1, 8);
+      cluster.schedule("mine", seen -> seen.all(WORK).stream().map(Work::wish).toList());
+      cluster.store().update(draft -> draft.put(WORK, "good", new Work("good", "hello")));
+      cluster.call(
+          "CreateService",
+          Map.of("serviceName", "web", "taskDefinition", "hello", "desiredCount", 1));
+      new Jobs(cluster.store(), cluster::now)
+          .submit("job", new JobRequest("default", "hello", List.of(), 1, false, 0, "x", 0, 0));
+      cluster.advance(Duration.ofMinutes(2));
+
+      assertThat(cluster.store().forget(new Moment(0))).isZero();
+      assertThat(events.tasks).hasSize(3);
+      assertThat(cluster.running()).hasSize(3);
+      assertThat(log.list).allMatch(line -> line.getThrowableProxy() == null);
+      for (String key : List.of("ecs/user/work/one", "ecs/jobs/one")) {
+        assertThat(log.list)
+            .filteredOn(line -> String.valueOf(line.getKeyValuePairs()).contains(key))
+            .hasSize(1);
+      }
+    }
+  }
+}
