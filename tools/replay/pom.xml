@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-backup</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -36,10 +36,6 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-cluster-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -70,15 +66,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.google.errorprone</groupId>

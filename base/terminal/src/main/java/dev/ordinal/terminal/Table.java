@@ -38,10 +38,17 @@ public final class Table {
   private final List<List<String>> rows = new ArrayList<>();
   private final int[] widths;
   private boolean @Nullable [] numbers;
+  private int numbersFrom = Integer.MAX_VALUE;
 
   public Table(String... names) {
     this.names = List.of(names);
     this.widths = new int[names.length];
+  }
+
+  /** Treats this column, from 0, and all later ones as numbers, even if they have units. */
+  public Table withNumbersFrom(int column) {
+    numbersFrom = column;
+    return this;
   }
 
   /** One cell a column, shown by {@code toString}. */
@@ -99,7 +106,8 @@ public final class Table {
     for (int column = 0; column < found.length; column++) {
       int here = column;
       found[column] =
-          !rows.isEmpty() && rows.stream().allMatch(row -> looksLikeNumber(row.get(here)));
+          column >= numbersFrom
+              || (!rows.isEmpty() && rows.stream().allMatch(row -> looksLikeNumber(row.get(here))));
     }
     return found;
   }

@@ -40,6 +40,8 @@ final class House {
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",
     "dev.ordinal.manager.waiting..",
+    "dev.ordinal.replay.measure..",
+    "dev.ordinal.replay.trace..",
     "dev.ordinal.scheduler.chain..",
     "dev.ordinal.scheduler.query..",
     "dev.ordinal.server.access..",

@@ -1,0 +1,45 @@
+package dev.ordinal.replay.measure;
+
+import dev.ordinal.replay.trace.Period;
+import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.replay.trace.TraceTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What became of one task in a run. Its attempts are in order. */
+public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attempts) {
+  public TaskHistory {
+    attempts = List.copyOf(attempts);
+  }
+
+  /** Whether it still waited when the run ended. */
+  public boolean isLeftWaiting() {
+    return attempts.isEmpty() || attempts.getLast().preempted();
+  }
+
+  /** The times in which it waited. */
+  List<Period> waits() {
+    List<Period> waits = new ArrayList<>();
+    long since = task.arrival();
+    for (Attempt attempt : attempts) {
+      waits.add(new Period(since, attempt.held().from()));
+      since = attempt.held().until();
+    }
+    if (isLeftWaiting()) {
+      waits.add(new Period(since, Trace.NEVER));
+    }
+    return waits;
+  }
+
+  /** Their sum in a run that ends at {@code end}. */
+  long waited(long end) {
+    return waits().stream()
+        .mapToLong(wait -> Math.max(0, Math.min(end, wait.until()) - wait.from()))
+        .sum();
+  }
+
+  Stream<Attempt> preemptions() {
+    return attempts.stream().filter(Attempt::preempted);
+  }
+}

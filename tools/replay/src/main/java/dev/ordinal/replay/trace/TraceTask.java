@@ -1,0 +1,39 @@
+package dev.ordinal.replay.trace;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task of a trace.
+ *
+ * @param taskClass the class for which its wait is reported
+ * @param duration how long it holds its room, or {@link Trace#NEVER}
+ * @param pinnedTo the name of its instance, if no scheduler has a choice. Such a task takes room,
+ *     and counts in no other figure
+ */
+public record TraceTask(
+    String name,
+    String taskClass,
+    int priority,
+    Demand demand,
+    long arrival,
+    long duration,
+    @Nullable String pinnedTo) {
+  /** The tag in which a waiting task has its class. */
+  public static final String CLASS_TAG = "qos";
+
+  public boolean isPinned() {
+    return pinnedTo != null;
+  }
+
+  public TraceTask named(String other) {
+    return new TraceTask(other, taskClass, priority, demand, arrival, duration, pinnedTo);
+  }
+
+  public TraceTask arrivingAt(long time) {
+    return new TraceTask(name, taskClass, priority, demand, time, duration, pinnedTo);
+  }
+
+  public TraceTask lasting(long millis) {
+    return new TraceTask(name, taskClass, priority, demand, arrival, millis, pinnedTo);
+  }
+}
