@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds and prints the moments of a store. */
-final class Moments {
+public final class Moments {
   private Moments() {}
 
   /** A moment as commands print it, such as {@code order ID 1,042 (2026-12-27T13:03:00.250Z)}. */
@@ -25,7 +25,7 @@ final class Moments {
    *
    * @throws OrdinalException if it is not there; the message says why
    */
-  static StoreMoment find(MomentArgument moment, OrdinalClient client) {
+  public static StoreMoment find(MomentArgument moment, OrdinalClient client) {
     return switch (moment) {
       case MomentArgument.Latest() -> withTime(client.snapshot().order(), client);
       case MomentArgument.AtOrder(long order) -> withTime(OrderId.of(order), client);

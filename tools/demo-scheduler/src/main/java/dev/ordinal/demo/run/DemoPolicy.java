@@ -25,9 +25,12 @@ public enum DemoPolicy {
   }
 
   public Strategy strategy(NodePool cluster) {
-    Strategy.Scale scale =
+    return strategy(
         new Strategy.Scale(
-            cluster.largestCpuMilli(), cluster.largestMemoryMib(), cluster.largestGpuMilli());
+            cluster.largestCpuMilli(), cluster.largestMemoryMib(), cluster.largestGpuMilli()));
+  }
+
+  public Strategy strategy(Strategy.Scale scale) {
     return switch (this) {
       case FIRST_FIT -> new Strategy.FirstFit();
       case BEST_FIT -> new Strategy.BestFit(scale);

@@ -3,7 +3,6 @@ package dev.ordinal.demo.stored;
 import static dev.ordinal.demo.stored.EcsRecords.CLUSTER;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.demo.model.Node;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
@@ -25,15 +24,27 @@ public final class ClusterSetup {
   public static void register(ClusterStore store, EcsRecords records) {
     store.update(ClusterSetup::createCluster);
     Moment now = new Moment(System.currentTimeMillis());
-    for (List<Node> nodes :
-        Lists.partition(records.workload().cluster().nodes(), RECORDS_IN_TRANSACTION)) {
+    addInstances(
+        store,
+        records.workload().cluster().nodes().stream()
+            .map(node -> records.instance(node, now))
+            .toList());
+    define(store, records.definitions());
+  }
+
+  /** Registers instances that need no agent, in the cluster {@code default}. */
+  public static void addInstances(ClusterStore store, List<ContainerInstance> all) {
+    for (List<ContainerInstance> instances : Lists.partition(all, RECORDS_IN_TRANSACTION)) {
       store.update(draft -> {
-        nodes.forEach(node -> add(draft, records.id(node), records.instance(node, now)));
-        draft.count(CLUSTER, ClusterCounter.INSTANCES, nodes.size());
+        instances.forEach(instance -> add(draft, instance));
+        draft.count(CLUSTER, ClusterCounter.INSTANCES, instances.size());
       });
     }
-    for (List<TaskDefinition> definitions :
-        Lists.partition(records.definitions(), RECORDS_IN_TRANSACTION)) {
+  }
+
+  /** Stores task definitions as they are. */
+  public static void define(ClusterStore store, List<TaskDefinition> all) {
+    for (List<TaskDefinition> definitions : Lists.partition(all, RECORDS_IN_TRANSACTION)) {
       store.update(draft -> definitions.forEach(definition -> add(draft, definition)));
     }
   }
@@ -52,7 +63,8 @@ public final class ClusterSetup {
             EcsRecords.REALM.arn(Realm.Kind.CLUSTER, CLUSTER), CLUSTER, Cluster.Status.ACTIVE));
   }
 
-  private static void add(Draft draft, String id, ContainerInstance instance) {
+  private static void add(Draft draft, ContainerInstance instance) {
+    String id = Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance.containerInstanceArn());
     draft.put(CLUSTER, id, instance);
     draft.createRoom(CLUSTER, id, instance, List.of());
     draft.putSimulatedAgent(CLUSTER, id);

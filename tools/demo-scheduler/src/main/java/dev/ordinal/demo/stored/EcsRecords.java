@@ -108,17 +108,35 @@ public final class EcsRecords {
     return List.copyOf(definitions.values());
   }
 
-  /** The node's name is the ID of the machine, and the index of a GPU is its ID. */
+  /** The node's name is the ID of the machine. */
   ContainerInstance instance(Node node, Moment now) {
     NodeShape shape = node.shape();
+    return new ContainerInstance(
+        ARNS.instance(CLUSTER, id(node)),
+        node.name(),
+        ContainerInstance.Status.ACTIVE,
+        null,
+        resources(shape.cpuMilli(), shape.memoryMib(), shape.gpus()),
+        attributes(shape),
+        now,
+        null);
+  }
+
+  /** The resources of an instance. The index of a GPU is its ID. */
+  public static List<Resource> resources(long cpu, long memory, int gpus) {
     List<Resource> resources = new ArrayList<>();
-    resources.add(Resource.amount(Resource.CPU, shape.cpuMilli()));
-    resources.add(Resource.amount(Resource.MEMORY, shape.memoryMib()));
-    if (shape.gpus() > 0) {
+    resources.add(Resource.amount(Resource.CPU, cpu));
+    resources.add(Resource.amount(Resource.MEMORY, memory));
+    if (gpus > 0) {
       resources.add(
           Resource.taken(
-              Resource.GPU, IntStream.range(0, shape.gpus()).mapToObj(Integer::toString).toList()));
+              Resource.GPU, IntStream.range(0, gpus).mapToObj(Integer::toString).toList()));
     }
+    return resources;
+  }
+
+  /** The instance type and the GPU model of such a node. */
+  public static List<Attribute> attributes(NodeShape shape) {
     List<Attribute> attributes = new ArrayList<>();
     attributes.add(
         Attribute.of(
@@ -127,23 +145,23 @@ public final class EcsRecords {
     if (!shape.model().isEmpty()) {
       attributes.add(Attribute.of(Gpu.MODEL, shape.model()));
     }
-    return new ContainerInstance(
-        ARNS.instance(CLUSTER, id(node)),
-        node.name(),
-        ContainerInstance.Status.ACTIVE,
-        null,
-        resources,
-        attributes,
-        now,
-        null);
+    return attributes;
   }
 
   private static TaskDefinition define(String family, ResourceRequest request) {
     GpuNeed gpu = new GpuNeed(request.gpus(), request.gpuMilli(), request.models());
+    return MAPPER.treeToValue(
+        definitionJson(REALM, family, request.cpuMilli(), request.memoryMib(), gpu),
+        TaskDefinition.class);
+  }
+
+  /** The first revision of a task definition with one container of this size. */
+  public static ObjectNode definitionJson(
+      Realm realm, String family, long cpu, long memory, GpuNeed gpu) {
     ObjectNode definition =
         MAPPER
             .createObjectNode()
-            .put("taskDefinitionArn", REALM.arn(Realm.Kind.TASK_DEFINITION, family + ":1"))
+            .put("taskDefinitionArn", realm.arn(Realm.Kind.TASK_DEFINITION, family + ":1"))
             .put("family", family)
             .put("revision", 1)
             .put("status", TaskDefinition.Status.ACTIVE.name());
@@ -153,9 +171,9 @@ public final class EcsRecords {
         .put("name", "main")
         .put("image", "demo")
         .put("essential", true)
-        .put("cpu", request.cpuMilli())
-        .put("memory", request.memoryMib())
+        .put("cpu", cpu)
+        .put("memory", memory)
         .set("resourceRequirements", MAPPER.valueToTree(GpuRequirements.of(gpu)));
-    return MAPPER.treeToValue(definition, TaskDefinition.class);
+    return definition;
   }
 }

@@ -60,6 +60,11 @@ public final class CsvRow {
     return fields.getStartingLineNumber();
   }
 
+  /** Whether the table has this column. */
+  public boolean has(String column) {
+    return layout.columns().containsKey(column);
+  }
+
   /** The trimmed field, or the empty string if there is no such column. */
   public String text(String column) {
     Integer at = layout.columns().get(column);

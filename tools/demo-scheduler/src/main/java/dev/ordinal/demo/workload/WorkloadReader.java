@@ -41,10 +41,11 @@ public final class WorkloadReader {
    * @throws IOException if a file cannot be read
    */
   public static PlacementWorkload read(Path nodes, Path tasks) throws IOException {
-    return new PlacementWorkload(readNodes(nodes), readTasks(tasks));
+    return new PlacementWorkload(readNodes(nodes), readTasks(tasks, (task, _) -> task));
   }
 
-  private static NodePool readNodes(Path file) throws IOException {
+  /** Reads only the nodes. */
+  public static NodePool readNodes(Path file) throws IOException {
     List<Node> nodes = new ArrayList<>();
     RowNames names = new RowNames("sn");
     CsvTable.read(
@@ -54,7 +55,13 @@ public final class WorkloadReader {
     return new NodePool(nodes);
   }
 
-  private static List<PendingTask> readTasks(Path file) throws IOException {
+  /** Adds what further columns say about a task. */
+  public interface TaskColumns<T> {
+    T read(PendingTask task, CsvRow row) throws MalformedCsvException;
+  }
+
+  /** Reads only the tasks. */
+  public static <T> List<T> readTasks(Path file, TaskColumns<T> more) throws IOException {
     RowNames names = new RowNames("name");
     // The same few requests come again and again; one object for each.
     Map<ResourceRequest, ResourceRequest> requests = new HashMap<>();
@@ -64,7 +71,8 @@ public final class WorkloadReader {
         row -> {
           String name = names.next(row);
           ResourceRequest request = request(row);
-          return new PendingTask(name, requests.computeIfAbsent(request, same -> same));
+          return more.read(
+              new PendingTask(name, requests.computeIfAbsent(request, same -> same)), row);
         });
   }
 

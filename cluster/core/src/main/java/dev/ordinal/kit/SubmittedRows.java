@@ -1,0 +1,39 @@
+package dev.ordinal.kit;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.scheduler.chain.Need;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The rows of {@linkplain TaskQueue queues}, for programs that read a journal without a catalog.
+ */
+@Internal
+public final class SubmittedRows {
+  private static final JsonMapper MAPPER = Times.MILLIS.mapper();
+
+  private SubmittedRows() {}
+
+  /** The keys go on with {@code SCHEDULER/NAME}. */
+  public static Key prefix(String cluster) {
+    return Key.of(Keys.ROOT.text() + TaskQueue.SHELF.name() + "/" + cluster + "/");
+  }
+
+  /** Throws a {@link RuntimeException} if the row is not valid. */
+  public static Submission parse(Value row) {
+    return MAPPER.readValue(row.toBytes(), SubmissionRow.class).submission();
+  }
+
+  /** What each task of a submission takes, whose definition this is. */
+  public static Need need(Submission submission, TaskDefinition definition) {
+    TaskTemplate plain = TaskTemplate.of("", definition, PlacementRules.of("", definition), "");
+    return Needs.of(submission.spec().applyTo(plain).definition());
+  }
+}

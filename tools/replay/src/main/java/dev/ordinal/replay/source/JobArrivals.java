@@ -1,0 +1,101 @@
+package dev.ordinal.replay.source;
+
+import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.replay.trace.Demand;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The tasks of a job arrive when it is submitted. A retry arrives as a new task. */
+final class JobArrivals {
+  private final TaskLog log;
+  private final Demands demands;
+
+  /** The jobs that have not ended, by name. */
+  private final Map<String, TaskLog.Request> open = new HashMap<>();
+
+  /** The slices that had begun before their job's row was seen, so before the span. */
+  private final Map<String, List<JobTask>> earlySlices = new HashMap<>();
+
+  JobArrivals(TaskLog log, Demands demands) {
+    this.log = log;
+    this.demands = demands;
+  }
+
+  void job(Job job, long now) {
+    if (job.isOver()) {
+      ended(job.name());
+    } else if (open.containsKey(job.name())) {
+      arrive(job.name(), 0, job.parts(), now);
+    } else {
+      JobRequest wish = job.wish();
+      TaskDefinition definition = demands.definition(wish.taskDefinition());
+      Demand demand =
+          Demands.of(
+              Needs.of(definition.with(job.overrides(0, definition))), definition, List.of());
+      open.put(
+          job.name(),
+          new TaskLog.Request(Job.SCHEDULER, "share:" + wish.share(), wish.priority(), demand));
+      for (int index = 0; index < job.sliceCount(); index++) {
+        List<JobTask> begun = earlySlices.remove(job.name() + "." + index);
+        arrive(job.name(), index, begun == null ? Slice.of(job, index).parts() : begun, now);
+      }
+    }
+  }
+
+  void earlySlice(String row, Slice.Stored slice) {
+    earlySlices.put(row, slice.parts());
+  }
+
+  /** The name of the row is {@code JOB.INDEX}. */
+  void slice(String row, Slice.Stored slice, long now) {
+    int dot = row.lastIndexOf('.');
+    arrive(
+        row.substring(0, Math.max(0, dot)),
+        Integer.parseInt(row.substring(dot + 1)),
+        slice.parts(),
+        now);
+  }
+
+  void ended(String job) {
+    open.remove(job);
+    log.withdrawAll(Job.GROUP + job);
+  }
+
+  /** The request of the task's job, if it has one that is open. */
+  Optional<TaskLog.Request> requestOf(Task task) {
+    return Job.nameIn(task.group()).map(open::get);
+  }
+
+  /** Whether the task has stopped because the scheduler told it to, while its job goes on. */
+  boolean wasPreempted(Task task) {
+    return requestOf(task).isPresent()
+        && String.valueOf(task.progress().stoppedReason()).startsWith(JobRows.STOPPED_BY_SCHEDULER);
+  }
+
+  static TaskLog.Place placeOf(Task task) {
+    return new TaskLog.Place(
+        task.group(), TaskSettings.numberOf(task).map(String::valueOf).orElse(task.id()));
+  }
+
+  private void arrive(String job, int slice, List<JobTask> parts, long now) {
+    TaskLog.Request request = open.get(job);
+    for (int index = 0; request != null && index < parts.size(); index++) {
+      if (parts.get(index).is(JobTask.State.WAITING)) {
+        log.arrive(
+            new TaskLog.Place(Job.GROUP + job, String.valueOf(slice * Slice.TASKS_MAX + index)),
+            request,
+            now);
+      }
+    }
+  }
+}
