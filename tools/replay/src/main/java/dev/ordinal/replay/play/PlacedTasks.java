@@ -1,0 +1,133 @@
+package dev.ordinal.replay.play;
+
+import com.google.common.math.LongMath;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the progress of the tasks that schedulers have placed. It takes the place of the agents
+ * and their manager, whose messages would take most of a replay's time.
+ */
+final class PlacedTasks {
+  private static final int TERMINATED = 143;
+
+  private final SimulatedCluster cluster;
+  private final TraceClock clock;
+  private final Timetable timetable;
+  private final Map<String, Placement> live = new HashMap<>();
+
+  /** They are stored as running with the next event, which saves a transaction for each. */
+  private final Set<String> pending = new LinkedHashSet<>();
+
+  /** Whether each task was preempted, in the last attempt of the transaction that ends it. */
+  private final Map<String, Boolean> ending = new LinkedHashMap<>();
+
+  private int finished;
+  private long lastChange;
+
+  private record Placement(PlayedTask played, long end) {}
+
+  PlacedTasks(SimulatedCluster cluster, TraceClock clock, Timetable timetable) {
+    this.cluster = cluster;
+    this.clock = clock;
+    this.timetable = timetable;
+  }
+
+  /** The number of tasks that run or have finished. */
+  int started() {
+    return live.size() + finished;
+  }
+
+  long lastChange() {
+    return lastChange;
+  }
+
+  /** Takes a task that has changed. It may be new, or told to stop. */
+  void observe(Task task, PlayedTask played, String instance) {
+    if (!live.containsKey(task.id()) && !task.progress().isStopped()) {
+      lastChange = clock.now();
+      long end = LongMath.saturatedAdd(lastChange, played.task().duration());
+      played.started(instance, lastChange);
+      live.put(task.id(), new Placement(played, end));
+      pending.add(task.id());
+      timetable.at(end).ends().add(task.id());
+    }
+    if (task.progress().isToStop()) {
+      timetable.at(clock.now()).ends().add(task.id());
+    }
+  }
+
+  /** The writes that end these tasks. Call {@link #committed} after them. */
+  List<Consumer<Draft>> reports(List<String> ends) {
+    List<Consumer<Draft>> writes = new ArrayList<>();
+    ends.forEach(pending::remove);
+    pending.forEach(id -> writes.add(draft -> run(draft, id)));
+    pending.clear();
+    ends.stream()
+        .distinct()
+        .filter(live::containsKey)
+        .forEach(id -> writes.add(draft -> end(draft, id)));
+    return writes;
+  }
+
+  /** A preempted task of a policy arrives again. The batch scheduler sees to its own. */
+  void committed() {
+    ending.forEach((id, wasCutShort) -> {
+      PlayedTask played = Objects.requireNonNull(live.remove(id)).played();
+      boolean preempted = wasCutShort && !played.task().isPinned();
+      lastChange = clock.now();
+      played.ended(lastChange, preempted);
+      if (!preempted) {
+        finished++;
+      } else if (played.owner() instanceof Contender.OfPolicy) {
+        timetable.at(lastChange).arrivals().add(played);
+      }
+    });
+    ending.clear();
+  }
+
+  private void run(Draft draft, String id) {
+    Task task = draft.task(cluster.name(), id).orElseThrow().value();
+    draft.update(task, running(task));
+  }
+
+  private void end(Draft draft, String id) {
+    Task task = draft.task(cluster.name(), id).orElseThrow().value();
+    boolean isCutShort =
+        task.progress().isToStop() || clock.now() < Objects.requireNonNull(live.get(id)).end();
+    ending.put(id, isCutShort);
+    draft.update(
+        task,
+        running(task)
+            .after(
+                report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0),
+                new Moment(cluster.now().toEpochMilli())));
+  }
+
+  private static Task.Progress running(Task task) {
+    return task.progress().after(report(task, TaskStatus.RUNNING, null), task.createdAt());
+  }
+
+  private static TaskReport report(Task task, TaskStatus status, @Nullable Integer exitCode) {
+    return new TaskReport(
+        status,
+        null,
+        task.progress().containers().stream()
+            .map(each -> new TaskReport.OfContainer(each.name(), status, exitCode, null, List.of()))
+            .toList());
+  }
+}

@@ -1,0 +1,123 @@
+package dev.ordinal.replay.play;
+
+import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
+import dev.ordinal.demo.stored.ClusterSetup;
+import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.kit.Policy;
+import dev.ordinal.kit.WaitingTask;
+import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.replay.trace.Period;
+import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.replay.trace.TraceInstance;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The instances of the trace during one run. They are rows without agents, as in the demo. */
+final class PlayedInstances {
+  private static final int ID_DIGITS = String.valueOf(Trace.INSTANCES_MAX).length();
+
+  private final SimulatedCluster cluster;
+  private final Map<String, String> idsByName = new HashMap<>();
+  private final SortedMap<String, TraceInstance> byId = new TreeMap<>();
+
+  /** IDs sort in the order of the trace, because the planner breaks ties by ID. */
+  PlayedInstances(SimulatedCluster cluster, Trace trace) {
+    this.cluster = cluster;
+    for (TraceInstance instance : trace.instances()) {
+      String id = "i" + Strings.padStart(String.valueOf(byId.size()), ID_DIGITS, '0');
+      idsByName.put(instance.name(), id);
+      byId.put(id, instance);
+    }
+  }
+
+  /**
+   * Adds the instances that are there from the start, and gives all changes to {@code later}.
+   *
+   * @param evict ends the tasks of the instance with this ID
+   */
+  void plan(BiConsumer<Long, Runnable> later, Consumer<String> evict) {
+    add(Maps.filterValues(byId, each -> each.registered().from() == 0));
+    byId.forEach((id, instance) -> {
+      Period registered = instance.registered();
+      if (registered.from() > 0) {
+        later.accept(registered.from(), () -> add(Map.of(id, instance)));
+      }
+      for (Period closed : instance.closed()) {
+        later.accept(closed.from(), () -> setStatus(id, ContainerInstance.Status.DRAINING));
+        later.accept(closed.until(), () -> setStatus(id, ContainerInstance.Status.ACTIVE));
+      }
+      later.accept(
+          registered.until(),
+          () -> {
+            setStatus(id, ContainerInstance.Status.DRAINING);
+            evict.accept(id);
+            setStatus(id, ContainerInstance.Status.INACTIVE);
+          });
+    });
+  }
+
+  String nameOf(Task task) {
+    return Objects.requireNonNull(byId.get(task.instanceId())).name();
+  }
+
+  /** Starts each task on the instance that its tag names. */
+  Policy pinning() {
+    return Policy.ofWaiting((_, waiting) -> waiting.stream().map(this::pinned).toList());
+  }
+
+  private Wish pinned(WaitingTask task) {
+    String id = idsByName.get(task.tag(Submitter.INSTANCE_TAG).orElseThrow());
+    return task.run(fitting -> fitting.stream().filter(each -> each.id().equals(id)).findFirst());
+  }
+
+  private void add(Map<String, TraceInstance> instances) {
+    ArnFormat arns = cluster.catalog().arnFormat(cluster.realm());
+    ClusterSetup.addInstances(
+        cluster.store(),
+        instances.entrySet().stream()
+            .map(each -> row(arns.instance(cluster.name(), each.getKey()), each.getValue()))
+            .toList());
+  }
+
+  private ContainerInstance row(String arn, TraceInstance instance) {
+    long joined = instance.registered().from();
+    boolean joinsClosed =
+        joined > 0 && instance.closed().stream().anyMatch(each -> each.from() == joined);
+    Resources capacity = instance.capacity();
+    return new ContainerInstance(
+        arn,
+        instance.name(),
+        joinsClosed ? ContainerInstance.Status.DRAINING : ContainerInstance.Status.ACTIVE,
+        null,
+        EcsRecords.resources(capacity.cpu(), capacity.memory(), instance.gpus()),
+        instance.attributes(),
+        new Moment(cluster.now().toEpochMilli()),
+        null);
+  }
+
+  private void setStatus(String id, ContainerInstance.Status status) {
+    String name = cluster.name();
+    cluster
+        .store()
+        .update(draft -> {
+          draft.put(name, id, draft.instance(name, id).orElseThrow().with(status));
+          if (status == ContainerInstance.Status.INACTIVE) {
+            draft.deleteRoom(name, id);
+            draft.count(name, ClusterCounter.INSTANCES, -1);
+          }
+        });
+  }
+}

@@ -1,0 +1,67 @@
+package dev.ordinal.replay.play;
+
+import com.google.common.base.Throwables;
+import dev.ordinal.replay.measure.RunHistory;
+import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+
+/**
+ * Plays a trace, each time on a new simulated cluster.
+ *
+ * @param progress gets a line whenever a task starts
+ */
+public record Player(Trace trace, long seed, Consumer<String> progress) {
+  /** The name of the scheduler that starts the pinned tasks. */
+  public static final String PINNED = "pinned";
+
+  /**
+   * Plays one run.
+   *
+   * @param contenders with distinct names. They get the tasks in turn
+   * @throws IllegalArgumentException if one of them fails
+   */
+  public RunHistory play(String name, List<Contender> contenders) {
+    // The simulation switches threads at each wait, which is cheapest among virtual ones.
+    try {
+      return CompletableFuture.supplyAsync(
+              () -> playHere(name, contenders), Thread::startVirtualThread)
+          .join();
+    } catch (CompletionException failure) {
+      Throwables.throwIfUnchecked(Objects.requireNonNull(failure.getCause()));
+      throw failure;
+    }
+  }
+
+  private RunHistory playHere(String name, List<Contender> contenders) {
+    try (SimulatedCluster cluster =
+        SimulatedCluster.builder().seed(seed).shippedSchedulers(false).audit(false).start()) {
+      return new Playback(cluster, trace, line -> progress.accept(name + ": " + line))
+          .play(name, contenders);
+    } catch (AssertionError failure) {
+      throw misconduct(failure, contenders).orElseThrow(() -> failure);
+    }
+  }
+
+  /** Empty if no policy is at fault. */
+  private static Optional<IllegalArgumentException> misconduct(
+      AssertionError failure, List<Contender> contenders) {
+    return switch (failure.getCause()) {
+      case null -> Optional.empty();
+
+      case Throwable cause ->
+          contenders.stream()
+              .filter(Contender.OfPolicy.class::isInstance)
+              .map(each -> "scheduler %s failed".formatted(each.name()))
+              .filter(String.valueOf(failure.getMessage())::contains)
+              .findFirst()
+              .map(
+                  who -> new IllegalArgumentException(who + ": " + CompiledSource.describe(cause)));
+    };
+  }
+}

@@ -1,0 +1,99 @@
+package dev.ordinal.replay.play;
+
+import com.google.common.base.Ascii;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.kit.Scheduler;
+import dev.ordinal.kit.Submission;
+import dev.ordinal.kit.TaskQueue;
+import dev.ordinal.kit.TaskSpec;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.replay.trace.TraceTask;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Gives tasks to their schedulers as a client would: as jobs, or as rows of a queue. */
+final class Submitter {
+  /** The tag in which a pinned task has the name of its instance. */
+  static final String INSTANCE_TAG = "instance";
+
+  private static final int TAG_LENGTH_MAX = 128;
+  private static final Pattern NOT_IN_TAGS = Pattern.compile("[^\\p{L}\\p{N} _.:/=+@-]");
+
+  private final SimulatedCluster cluster;
+  private final Definitions definitions;
+  private final Map<String, PlayedTask> byJob = new HashMap<>();
+  private final Map<String, PlayedTask> byTaskId = new HashMap<>();
+
+  Submitter(SimulatedCluster cluster, Trace trace) {
+    this.cluster = cluster;
+    this.definitions = new Definitions(trace, cluster.realm());
+    definitions.register(cluster.store());
+  }
+
+  /** Throws {@link IllegalArgumentException} if the task was not submitted here. */
+  PlayedTask find(Task task) {
+    return Job.nameIn(task.group())
+        .map(byJob::get)
+        .or(() -> Optional.ofNullable(byTaskId.get(task.id())))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                task.startedBy()
+                    + " started a task that the trace does not have; use WaitingTask.run"));
+  }
+
+  /** Returns the write that submits the task. */
+  Consumer<Draft> submission(PlayedTask played) {
+    return switch (played.owner()) {
+      case Contender.Batch _ -> job(played);
+      case Contender.OfPolicy(String scheduler, _) -> row(played, scheduler);
+    };
+  }
+
+  /** A job counts it as a failure if somebody else stops its task, so it gets endless retries. */
+  private Consumer<Draft> job(PlayedTask played) {
+    JobRequest request =
+        new JobRequest(
+            cluster.name(),
+            definitions.arnOf(played.task()),
+            List.of(),
+            1,
+            false,
+            played.task().priority(),
+            "default",
+            Integer.MAX_VALUE,
+            0);
+    Job job =
+        Job.submitted(
+            played.nextName(), request, new Moment(cluster.now().toEpochMilli()), byJob.size());
+    byJob.put(job.name(), played);
+    return draft -> draft.put(Job.SHELF, job.name(), job);
+  }
+
+  private Consumer<Draft> row(PlayedTask played, String scheduler) {
+    TraceTask task = played.task();
+    String instance = task.pinnedTo();
+    TaskSpec spec =
+        instance == null
+            ? TaskSpec.NONE.withTag(TraceTask.CLASS_TAG, tagValue(task.taskClass()))
+            : TaskSpec.NONE.withTag(INSTANCE_TAG, instance);
+    Submission submission = new Submission(definitions.arnOf(task), 1, task.priority(), spec);
+    String name = played.nextName();
+    byTaskId.put(
+        new Scheduler.Identity(scheduler, cluster.realm(), cluster.name()).taskId(name, 0), played);
+    return draft -> new TaskQueue(cluster.name(), scheduler).submit(draft, name, submission);
+  }
+
+  /** A class is any text, and a tag is not. */
+  private static String tagValue(String text) {
+    return Ascii.truncate(NOT_IN_TAGS.matcher(text).replaceAll("_"), TAG_LENGTH_MAX, "");
+  }
+}
