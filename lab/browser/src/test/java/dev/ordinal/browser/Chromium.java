@@ -25,6 +25,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -154,6 +155,13 @@ final class Chromium implements AutoCloseable {
 
   void clickFirst(String selector) {
     onElement(By.cssSelector(selector), WebElement::click);
+  }
+
+  /** Drags from the middle of an element to the right. */
+  void drag(String selector, int pixels) {
+    onElement(
+        By.cssSelector(selector),
+        element -> new Actions(driver).dragAndDropBy(element, pixels, 0).perform());
   }
 
   void press(String selector, CharSequence... keys) {

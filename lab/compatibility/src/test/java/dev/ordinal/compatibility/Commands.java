@@ -47,6 +47,7 @@ public final class Commands {
     PROGRAMS.put("run", "dev.ordinal.kit.SchedulerProgram");
     PROGRAMS.put("ecs-cli", "dev.ordinal.ecscli.EcsCliMain");
     PROGRAMS.put("cloud", "dev.ordinal.cloud.CloudMain");
+    PROGRAMS.put("replay", "dev.ordinal.replay.ReplayMain");
     PROGRAMS.put("sim", "dev.ordinal.simulation.SimMain");
     PROGRAMS.put("sim system", "dev.ordinal.chaos.system.SystemMain");
     PROGRAMS.put("chaos", "dev.ordinal.chaos.campaign.ChaosMain");

@@ -29,6 +29,7 @@ record OtherProgram(String name) implements Runnable {
           "blox",
           "ecs-cli",
           "run",
+          "replay",
           "chaos",
           "sim",
           "bench",

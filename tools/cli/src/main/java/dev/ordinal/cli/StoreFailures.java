@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.OptionalInt;
 
 /** Maps the failures of verbs to an {@link ExitCode}. */
-final class StoreFailures implements Failures {
+public final class StoreFailures implements Failures {
   @Override
   public OptionalInt exitCode(Exception failure) {
     if (failure instanceof ExpectedFailure expected) {
