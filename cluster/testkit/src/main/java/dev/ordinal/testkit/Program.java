@@ -34,7 +34,8 @@ public abstract class Program {
   final CompletableFuture<Void> launch() {
     SimulatedProcess own = process;
     loop.markActive();
-    return own.start(own.name(), Thread::new, () -> main(own, store.client(own))).ended();
+    OrdinalClient client = store.client(own); // Now, so that faults can strike before it runs.
+    return own.start(own.name(), Thread::new, () -> main(own, client)).ended();
   }
 
   final SimulatedProcess process() {

@@ -75,7 +75,8 @@ public final class SimulatedScheduler extends Program {
       if (!failure.isOfTheService()) {
         throw failure;
       }
-      own.schedule(Duration.ofSeconds(1), this::restart); // As its supervisor would.
+      store.close();
+      own.schedule(Duration.ofSeconds(1), () -> main(own, client)); // As its supervisor would.
     }
   }
 

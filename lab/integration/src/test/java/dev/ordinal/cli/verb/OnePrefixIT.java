@@ -34,6 +34,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,6 +189,7 @@ class OnePrefixIT {
       leases(client);
       locks(client);
       asksAboutTheStore(client);
+      assertThat(client.host()).isSameAs(Host.system());
     }
     Set<String> missing = new TreeSet<>(calls.notCalled());
     missing.removeIf(method -> METHODS_OF_ADMINISTRATORS.stream().anyMatch(method::startsWith));

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class SimulatedSchedulerTest {
+class SimulatedSchedulerIT {
 
   @AutoClose
   private final SimulatedCluster cluster =
@@ -62,6 +62,14 @@ class SimulatedSchedulerTest {
       fault.run();
       assertThat(listed()).isOne();
     }
+  }
+
+  @Test
+  void aFaultStrikesBeforeTheFirstPass() {
+    schedule(() -> {}).cutOff(Duration.ofSeconds(90));
+    cluster.advance(Duration.ofSeconds(89));
+    assertThat(calls).hasValue(0);
+    assertThat(listed()).isOne();
   }
 
   @Test
