@@ -1,0 +1,63 @@
+package dev.ordinal.testkit.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Throwables;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code -Dsweep.first=N -Dsweep.seeds=1} repeats one seed. */
+@Tag("cluster")
+class ClusterSweepIT {
+
+  private static final int FAILURES_MAX = 10;
+  private static final int PROGRESS_SEEDS = 100;
+
+  @Test
+  void someSeedsBreakNoRule() {
+    sweep(Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 20));
+  }
+
+  @Test
+  @Tag("long")
+  void aThousandSeedsBreakNoRule() {
+    sweep(1, 1_000);
+  }
+
+  private static void sweep(long first, int seeds) {
+    List<SeededRun.Summary> passed = new ArrayList<>();
+    List<Long> failed = new ArrayList<>();
+    for (long seed = first; seed < first + seeds && failed.size() < FAILURES_MAX; seed++) {
+      try {
+        passed.add(SeededRun.run(seed));
+      } catch (AssertionError | RuntimeException failure) {
+        failed.add(seed);
+        System.out.printf("seed %s fails: %s%n", seed, Throwables.getStackTraceAsString(failure));
+      }
+      if (seed % PROGRESS_SEEDS == 0 || seed == first + seeds - 1) {
+        print(passed);
+      }
+    }
+    assertThat(failed)
+        .as(
+            "failed seeds; repeat one with: mvn verify -Pintegration -pl lab/integration -am"
+                + " -Dit.test=ClusterSweepIT -Dsweep.seeds=1 -Dsweep.first=SEED")
+        .isEmpty();
+  }
+
+  private static void print(List<SeededRun.Summary> runs) {
+    System.out.printf(
+        "%s seeds passed: %s transactions, %s tasks, %s faults and restarts, %s virtual minutes%n",
+        runs.size(),
+        runs.stream().mapToLong(SeededRun.Summary::transactions).sum(),
+        runs.stream().mapToLong(SeededRun.Summary::tasks).sum(),
+        runs.stream().mapToLong(SeededRun.Summary::faults).sum(),
+        runs.stream()
+            .map(SeededRun.Summary::time)
+            .reduce(Duration.ZERO, Duration::plus)
+            .toMinutes());
+  }
+}

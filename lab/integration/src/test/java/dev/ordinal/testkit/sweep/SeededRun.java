@@ -1,0 +1,125 @@
+package dev.ordinal.testkit.sweep;
+
+import dev.ordinal.blox.model.Environment;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
+import dev.ordinal.testkit.TaskBehavior;
+import dev.ordinal.testkit.judge.BrokenRule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.LongFunction;
+import java.util.random.RandomGenerator;
+
+/** One seed: random requests under all faults, then recovery, and then the goals of all work. */
+public final class SeededRun implements LongFunction<String> {
+
+  static final int INSTANCES_MIN = 3;
+  static final InstanceSpec INSTANCE = InstanceSpec.of(2_048, 2_048).withGpus(1);
+
+  private static final int STEPS = 25;
+  private static final int PAUSE_MILLIS_MAX = 10_000;
+
+  /** A service whose tasks have failed often pauses for 15 minutes. */
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(30);
+
+  /** What a seed has done. */
+  record Summary(String digest, long transactions, int tasks, int faults, Duration time) {}
+
+  /** The broken rule, a colon and the report; empty if the seed breaks none. */
+  @Override
+  public String apply(long seed) {
+    try {
+      Summary _ = run(seed);
+      return "";
+    } catch (BrokenRule broken) {
+      return broken.rule() + ": " + broken.getMessage();
+    }
+  }
+
+  static Summary run(long seed) {
+    RandomGenerator random = new SplittableRandom(~seed);
+    try (SimulatedCluster cluster =
+        SimulatedCluster.builder()
+            .seed(seed)
+            .managers(random.nextInt(1, 3))
+            .shippedSchedulers(false)
+            .promises(new ShippedPromises())
+            .start()) {
+      Instant start = cluster.now();
+      List<String> faults = new ArrayList<>();
+      cluster.loop().onAnnouncement(faults::add);
+      cluster.addInstances(INSTANCES_MIN + random.nextInt(2), INSTANCE);
+      startSchedulers(cluster, random);
+      cluster.taskBehavior(task ->
+          random.nextInt(10) == 0
+              ? behavior(task, random).unhealthyAfter(upTo(30, random))
+              : behavior(task, random));
+      List<Work> works =
+          List.of(
+              ServiceWork.create(cluster, random),
+              new DaemonWork(cluster),
+              new JobWork(cluster, random),
+              new CallWork(cluster, random),
+              new QueueWork(cluster));
+      cluster.startFaults();
+      for (int step = 0; step < STEPS; step++) {
+        request(works.get(random.nextInt(works.size())));
+        cluster.advance(
+            Duration.ofMillis(random.nextInt(random.nextBoolean() ? PAUSE_MILLIS_MAX : 10)));
+      }
+      cluster.taskBehavior(task -> behavior(task, random));
+      cluster.recover();
+      cluster.instances().forEach(SimulatedInstance::activate);
+      works.forEach(work -> cluster.eventually(work.rule(), RECOVERY_MAX, work::assertDone));
+      cluster.recover();
+      cluster.settle();
+      return new Summary(
+          cluster.journalDigest(),
+          cluster.catalog().order(),
+          cluster.tasks().size(),
+          faults.size(),
+          start.until(cluster.now()));
+    }
+  }
+
+  /** Each scheduler has one copy or two. */
+  private static void startSchedulers(SimulatedCluster cluster, RandomGenerator random) {
+    List<Runnable> kinds =
+        List.of(
+            cluster::serviceScheduler,
+            cluster::batchScheduler,
+            cluster::daemonScheduler,
+            () -> cluster.schedule(QueueWork.SCHEDULER, QueueWork.POLICY));
+    kinds.forEach(kind -> Collections.nCopies(random.nextInt(1, 3), kind).forEach(Runnable::run));
+  }
+
+  /** A request fails while the store has no leader. It may have taken effect or not. */
+  private static void request(Work work) {
+    try {
+      work.step();
+    } catch (EcsException failure) {
+      if (!failure.isOfTheService()) {
+        throw failure;
+      }
+    }
+  }
+
+  private static TaskBehavior behavior(Task task, RandomGenerator random) {
+    boolean isKept = task.group().startsWith("service:") || Environment.isDaemon(task.group());
+    return (isKept ? TaskBehavior.endless() : TaskBehavior.exitsAfter(upTo(30, random)))
+        .startsIn(upTo(3, random))
+        .stopsIn(upTo(5, random));
+  }
+
+  /** Often zero, so that events meet. */
+  private static Duration upTo(int seconds, RandomGenerator random) {
+    return Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(seconds * 1_000));
+  }
+}
