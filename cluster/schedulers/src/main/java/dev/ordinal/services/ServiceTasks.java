@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
@@ -15,6 +16,7 @@ import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.NetworkConfiguration;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -25,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,28 +71,31 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
                           new Where.On(List.of(instance))));
         };
     Round round = engine.round(service.clusterName());
+    long generation = ServiceRecords.generation(seen, service);
+    Predicate<Catalog> isWanted = now -> ServiceRecords.generation(now, service) == generation;
     int placed = 0;
     for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
       boolean isBlocked =
-          round.offer(WorkItem.of(rest.next())).orElse(null) instanceof ItemResult.Blocked;
+          round.offer(WorkItem.of(rest.next()).onlyIf(isWanted)).orElse(null)
+              instanceof ItemResult.Blocked;
       placed += isBlocked ? 0 : 1;
       if ((isBlocked && starts instanceof Starts.Anywhere) || hasChanged(seen, service)) {
         break;
       }
     }
     return round.finish().stream()
-        .filter(each -> each instanceof ItemResult.Committed || each instanceof ItemResult.Obsolete)
         .map(each -> each.item().name())
+        .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
   }
 
-  /** This is no premise of the items, because the events of other copies change the same record. */
+  /** Reads the service itself, because managers of release 0.3.0 count no generations. */
   private boolean hasChanged(Catalog seen, Service service) {
     Function<Catalog, Optional<List<?>>> goal =
         catalog ->
             catalog
                 .service(service.clusterName(), service.serviceName())
-                .map(each -> List.of(each.isActive(), each.deployments(), each.desiredCount()));
+                .map(ServiceDetails::goalOf);
     return !goal.apply(engine.store().latest()).equals(goal.apply(seen));
   }
 

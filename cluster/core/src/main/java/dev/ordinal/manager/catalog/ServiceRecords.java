@@ -62,12 +62,22 @@ public final class ServiceRecords {
   public static void put(Draft draft, ManagedService managed) {
     Service service = managed.service();
     String cluster = service.clusterName();
-    if (!draft.service(cluster, service.serviceName()).equals(Optional.of(service))) {
+    Optional<Service> before = draft.service(cluster, service.serviceName());
+    if (!before.equals(Optional.of(service))) {
       draft.put(cluster, service);
     }
-    if (!isStored(draft, managed)) {
-      draft.put(DETAILS.in(cluster), service.serviceName(), managed.details());
+    boolean keepsGoal =
+        before.map(ServiceDetails::goalOf).equals(Optional.of(ServiceDetails.goalOf(service)));
+    ServiceDetails details =
+        managed.details().withGeneration(generation(draft, service) + (keepsGoal ? 0 : 1));
+    if (!details(draft, service).equals(Optional.of(details))) {
+      draft.put(DETAILS.in(cluster), service.serviceName(), details);
     }
+  }
+
+  /** Counts the changes of the service's goal. It does not read the row that has the events. */
+  public static long generation(Catalog catalog, Service service) {
+    return details(catalog, service).map(ServiceDetails::generation).orElse(0L);
   }
 
   /** Deletes the details of services that are no longer in the store. */

@@ -14,13 +14,16 @@ import java.util.Optional;
  * @param cluster its name
  * @param createdAt of the service; tells it from an earlier one of the same name
  * @param history the newest first
+ * @param generation changes with the {@linkplain #goalOf goal} of the service; release 0.3.0 drops
+ *     it
  */
 public record ServiceDetails(
     String cluster,
     String serviceName,
     Moment createdAt,
     ServiceSettings settings,
-    List<ServiceDeployment> history) {
+    List<ServiceDeployment> history,
+    long generation) {
   /** Older entries stay only while they are in use, or are the last successful one. */
   public static final int HISTORY_MAX = 25;
 
@@ -32,7 +35,7 @@ public record ServiceDetails(
 
   static ServiceDetails of(Service service, ServiceSettings settings) {
     return new ServiceDetails(
-        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of());
+        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of(), 0);
   }
 
   boolean belongsTo(Service service) {
@@ -74,7 +77,7 @@ public record ServiceDetails(
         all.add(each.isInProgress() ? replaced(each, revision) : each);
       }
     }
-    return new ServiceDetails(cluster, serviceName, createdAt, settings, all);
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, all, generation);
   }
 
   private static ServiceDeployment replaced(ServiceDeployment old, ServiceRevision by) {
@@ -85,10 +88,23 @@ public record ServiceDetails(
   ServiceDetails withLatest(ServiceDeployment latest) {
     List<ServiceDeployment> all = new ArrayList<>(history);
     all.set(0, latest);
-    return new ServiceDetails(cluster, serviceName, createdAt, settings, all);
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, all, generation);
   }
 
   ServiceDetails with(ServiceSettings others) {
-    return new ServiceDetails(cluster, serviceName, createdAt, others, history);
+    return new ServiceDetails(cluster, serviceName, createdAt, others, history, generation);
+  }
+
+  public ServiceDetails withGeneration(long other) {
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, history, other);
+  }
+
+  /** What decides which tasks a service starts, and how many. */
+  public static List<?> goalOf(Service service) {
+    return List.of(
+        service.isActive(),
+        service.deployments().stream().limit(1).map(Deployment::id).toList(),
+        service.desiredCount(),
+        service.deploymentConfiguration());
   }
 }
