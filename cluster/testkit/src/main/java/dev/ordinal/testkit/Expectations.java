@@ -67,9 +67,7 @@ record Expectations(SimulatedCluster cluster, Judge judge) {
 
   /** Waits for the end of all faults, then for the agents, and then for their tasks. */
   void awaitRecovery() {
-    while (cluster.loop().hasFaults()) {
-      cluster.advance(LOOK.plus(cluster.loop().idleTime().dividedBy(LOOK_DIVISOR)));
-    }
+    awaitEndOfFaults();
     if (cluster.managers().stream().anyMatch(Program::isRunning)) {
       awaitEndOf("CONNECTED", Agreement::ofAgent);
       awaitEndOf("AGREED", Agreement::ofTasks);
@@ -86,14 +84,24 @@ record Expectations(SimulatedCluster cluster, Judge judge) {
                 .flatMap(each -> differences.apply(judge.agreement(seen), each.engine()))
                 .collect(Collectors.toCollection(TreeSet::new));
     Set<String> lasting = present.apply(cluster.catalog());
-    eventually(
-        rule,
-        AGREEMENT_MAX,
-        seen -> {
-          lasting.retainAll(present.apply(seen));
-          if (!lasting.isEmpty()) {
-            throw new AssertionError(lasting.iterator().next());
-          }
-        });
+    // A lost answer strikes only at the next commit, so a fault can still begin.
+    while (!lasting.isEmpty()) {
+      awaitEndOfFaults();
+      eventually(
+          rule,
+          AGREEMENT_MAX,
+          seen -> {
+            lasting.retainAll(present.apply(seen));
+            if (!lasting.isEmpty() && !cluster.loop().hasFaults()) {
+              throw new AssertionError(lasting.iterator().next());
+            }
+          });
+    }
+  }
+
+  private void awaitEndOfFaults() {
+    while (cluster.loop().hasFaults()) {
+      cluster.advance(LOOK.plus(cluster.loop().idleTime().dividedBy(LOOK_DIVISOR)));
+    }
   }
 }

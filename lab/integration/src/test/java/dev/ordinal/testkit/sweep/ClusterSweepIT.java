@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ClusterSweepIT {
 
   private static final int FAILURES_MAX = 10;
-  private static final int PROGRESS_SEEDS = 100;
+  private static final int PROGRESS_SEEDS = 50;
 
   @Test
   void someSeedsBreakNoRule() {

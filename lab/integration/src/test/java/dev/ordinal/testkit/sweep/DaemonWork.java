@@ -17,6 +17,11 @@ record DaemonWork(SimulatedCluster cluster) implements Work {
   }
 
   @Override
+  public void startScheduler() {
+    cluster.daemonScheduler();
+  }
+
+  @Override
   public void step() {
     String definition = cluster.define(NAME, 10, 10);
     String id = cluster.store().host().randomUuid().toString();

@@ -53,6 +53,11 @@ final class JobWork implements Work {
   }
 
   @Override
+  public void startScheduler() {
+    cluster.batchScheduler();
+  }
+
+  @Override
   public void step() {
     List<Job> known = cluster.catalog().all(Job.SHELF);
     if (!known.isEmpty() && random.nextInt(5) == 0) {

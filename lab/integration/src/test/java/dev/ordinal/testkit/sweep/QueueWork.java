@@ -16,8 +16,8 @@ import java.util.List;
 /** Tasks for a scheduler that is written with the kit. */
 final class QueueWork implements Work {
 
-  static final String SCHEDULER = "packer";
-  static final Policy POLICY =
+  private static final String SCHEDULER = "packer";
+  private static final Policy POLICY =
       Policy.ofWaiting((_, waiting) ->
           waiting.stream()
               .map(task -> task.run(Choice.by(new Strategy.Binpack(Strategy.Amount.CPU))))
@@ -37,6 +37,11 @@ final class QueueWork implements Work {
   @Override
   public String rule() {
     return "QUEUE";
+  }
+
+  @Override
+  public void startScheduler() {
+    cluster.schedule(SCHEDULER, POLICY);
   }
 
   @Override

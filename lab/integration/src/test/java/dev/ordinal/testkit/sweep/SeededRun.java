@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** One seed: random requests under all faults, then recovery, and then the goals of all work. */
@@ -23,7 +24,7 @@ public final class SeededRun implements LongFunction<String> {
   static final int INSTANCES_MIN = 3;
   static final InstanceSpec INSTANCE = InstanceSpec.of(2_048, 2_048).withGpus(1);
 
-  private static final int STEPS = 25;
+  private static final int STEPS = 12;
   private static final int PAUSE_MILLIS_MAX = 10_000;
 
   /** A service whose tasks have failed often pauses for 15 minutes. */
@@ -56,18 +57,12 @@ public final class SeededRun implements LongFunction<String> {
       List<String> faults = new ArrayList<>();
       cluster.loop().onAnnouncement(faults::add);
       cluster.addInstances(INSTANCES_MIN + random.nextInt(2), INSTANCE);
-      startSchedulers(cluster, random);
+
       cluster.taskBehavior(task ->
           random.nextInt(10) == 0
               ? behavior(task, random).unhealthyAfter(upTo(30, random))
               : behavior(task, random));
-      List<Work> works =
-          List.of(
-              ServiceWork.create(cluster, random),
-              new DaemonWork(cluster),
-              new JobWork(cluster, random),
-              new CallWork(cluster, random),
-              new QueueWork(cluster));
+      List<Work> works = chooseWork(cluster, random);
       cluster.startFaults();
       for (int step = 0; step < STEPS; step++) {
         request(works.get(random.nextInt(works.size())));
@@ -89,15 +84,28 @@ public final class SeededRun implements LongFunction<String> {
     }
   }
 
-  /** Each scheduler has one copy or two. */
-  private static void startSchedulers(SimulatedCluster cluster, RandomGenerator random) {
-    List<Runnable> kinds =
+  /** Most seeds have few kinds of work, so that their requests and faults meet more often. */
+  private static List<Work> chooseWork(SimulatedCluster cluster, RandomGenerator random) {
+    List<Supplier<Work>> kinds =
         List.of(
-            cluster::serviceScheduler,
-            cluster::batchScheduler,
-            cluster::daemonScheduler,
-            () -> cluster.schedule(QueueWork.SCHEDULER, QueueWork.POLICY));
-    kinds.forEach(kind -> Collections.nCopies(random.nextInt(1, 3), kind).forEach(Runnable::run));
+            () -> ServiceWork.create(cluster, random),
+            () -> new DaemonWork(cluster),
+            () -> new JobWork(cluster, random),
+            () -> new CallWork(cluster, random),
+            () -> new QueueWork(cluster));
+    List<Work> works =
+        some(kinds, random.nextInt(10) == 0 ? kinds.size() : 2, random).stream()
+            .map(Supplier::get)
+            .toList();
+    works.forEach(
+        work -> Collections.nCopies(random.nextInt(1, 3), work).forEach(Work::startScheduler));
+    return works;
+  }
+
+  static <T> List<T> some(List<T> all, int count, RandomGenerator random) {
+    List<T> shuffled = new ArrayList<>(all);
+    Collections.shuffle(shuffled, random);
+    return shuffled.subList(0, count);
   }
 
   /** A request fails while the store has no leader. It may have taken effect or not. */

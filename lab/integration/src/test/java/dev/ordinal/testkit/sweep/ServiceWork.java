@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Services that are scaled and deployed. Together they always fit the cluster. */
-record ServiceWork(SimulatedCluster cluster, RandomGenerator random) implements Work {
+record ServiceWork(SimulatedCluster cluster, RandomGenerator random, List<String> names)
+    implements Work {
 
   /** Has at most one task on each instance. */
   static final String APART = "apart";
@@ -40,8 +41,9 @@ record ServiceWork(SimulatedCluster cluster, RandomGenerator random) implements 
         """);
     cluster.define(APART, 50, 50);
     cluster.define(DAEMON, 10, 10);
-    ServiceWork work = new ServiceWork(cluster, random);
-    NAMES.forEach(work::create);
+    ServiceWork work =
+        new ServiceWork(cluster, random, SeededRun.some(NAMES, random.nextInt(1, 3), random));
+    work.names.forEach(work::create);
     return work;
   }
 
@@ -74,8 +76,13 @@ record ServiceWork(SimulatedCluster cluster, RandomGenerator random) implements 
   }
 
   @Override
+  public void startScheduler() {
+    cluster.serviceScheduler();
+  }
+
+  @Override
   public void step() {
-    String name = NAMES.get(random.nextInt(NAMES.size()));
+    String name = names.get(random.nextInt(names.size()));
     if (name.equals(DAEMON) || random.nextBoolean()) {
       cluster.call("UpdateService", Map.of("service", name, "forceNewDeployment", true));
     } else {
@@ -85,7 +92,7 @@ record ServiceWork(SimulatedCluster cluster, RandomGenerator random) implements 
 
   @Override
   public void assertDone(Catalog seen) {
-    for (String name : NAMES) {
+    for (String name : names) {
       Service service = seen.service(cluster.name(), name).orElseThrow();
       int wanted = service.isDaemon() ? cluster.instances().size() : service.desiredCount();
       assertRuns(

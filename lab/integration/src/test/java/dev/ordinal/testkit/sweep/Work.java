@@ -8,6 +8,9 @@ interface Work {
   /** The name of the rule that {@link #assertDone} checks. */
   String rule();
 
+  /** Starts one copy of its scheduler, if it needs one. */
+  default void startScheduler() {}
+
   /** Makes one random request. */
   void step();
 

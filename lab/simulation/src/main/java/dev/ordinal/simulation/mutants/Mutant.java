@@ -13,7 +13,7 @@ import java.util.List;
  * @param breaks the name of the invariant that it breaks
  */
 public record Mutant(String name, int seedsMax, long knownSeed, String breaks, List<Edit> edits) {
-  /** {@code file} is the path behind {@code src/main/java/dev/ordinal/}. */
+  /** {@code file} is the path behind {@code src/main/java/dev/ordinal/}, or in the checkout. */
   public record Edit(String file, String find, String replace) {}
 
   public Mutant {

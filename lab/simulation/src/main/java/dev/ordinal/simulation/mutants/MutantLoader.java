@@ -12,12 +12,15 @@ import java.util.function.LongFunction;
  * that the mutant changed as {@link PlantedClasses} made them.
  */
 final class MutantLoader extends ClassLoader {
-  private static final List<String> RELOADED =
+  private static final List<String> OF_STORE =
       List.of(
           "dev.ordinal.consensus.",
           "dev.ordinal.journal.",
           "dev.ordinal.simulation.",
           "dev.ordinal.chaos.");
+
+  /** The prefixes of the classes that this loader defines. */
+  private final List<String> reloaded;
 
   /** The changed classes, by name. */
   private final Map<String, byte[]> changed;
@@ -25,6 +28,10 @@ final class MutantLoader extends ClassLoader {
   private MutantLoader(Map<String, byte[]> changed) {
     super(MutantLoader.class.getClassLoader());
     this.changed = changed;
+    // A bug outside the store can be used by any module.
+    boolean isInStore =
+        changed.keySet().stream().allMatch(name -> OF_STORE.stream().anyMatch(name::startsWith));
+    this.reloaded = isInStore ? OF_STORE : List.of("dev.ordinal.");
   }
 
   /** A {@code check} of its own, by a number, with {@code mutant} planted in what it uses. */
@@ -42,7 +49,7 @@ final class MutantLoader extends ClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (RELOADED.stream().noneMatch(name::startsWith)) {
+    if (reloaded.stream().noneMatch(name::startsWith)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {

@@ -69,7 +69,10 @@ public final class PlantedClasses {
           case "simulation" -> "lab/simulation";
           default -> name;
         };
-    Path path = checkout.resolve(module).resolve("src/main/java/dev/ordinal").resolve(file);
+    Path path =
+        file.contains("/src/")
+            ? checkout.resolve(file)
+            : checkout.resolve(module).resolve("src/main/java/dev/ordinal").resolve(file);
     try {
       return Files.readString(path);
     } catch (IOException e) {

@@ -1,0 +1,49 @@
+package dev.ordinal.testkit.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.simulation.mutants.Mutant;
+import dev.ordinal.simulation.mutants.MutantHunt;
+import dev.ordinal.simulation.mutants.Mutants;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each planted bug is found by the rule that it breaks. */
+@Tag("cluster")
+class ClusterMutantsIT {
+
+  private static final List<Mutant> ALL = Mutants.read(SeededRun.class, "cluster.diff");
+
+  /** One each of a scheduler, the manager and the agent. */
+  private static final int FIRST = 3;
+
+  static List<Mutant> first() {
+    return ALL.subList(0, FIRST);
+  }
+
+  static List<Mutant> others() {
+    return ALL.subList(FIRST, ALL.size());
+  }
+
+  @ParameterizedTest
+  @MethodSource("first")
+  void aBugOfEachProgramIsFound(Mutant mutant) {
+    hunt(mutant);
+  }
+
+  @ParameterizedTest
+  @MethodSource("others")
+  @Tag("long")
+  void everyOtherBugIsFound(Mutant mutant) {
+    hunt(mutant);
+  }
+
+  private static void hunt(Mutant mutant) {
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), SeededRun.class);
+    System.out.println(hunt + "\n" + hunt.violation());
+    assertThat(hunt.survived()).as("%s", hunt).isFalse();
+  }
+}
