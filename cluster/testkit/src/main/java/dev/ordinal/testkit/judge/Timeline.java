@@ -19,6 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The latest faults, transactions and events of containers. */
 final class Timeline {
@@ -28,6 +30,8 @@ final class Timeline {
   private static final int EVENTS_SHOWN_MAX = 16;
   private static final int CHANGES_SHOWN_MAX = 6;
   private static final int VALUE_LENGTH_MAX = 60;
+  private static final Predicate<String> IS_ID =
+      Pattern.compile("[0-9a-f-]{32,36}").asMatchPredicate();
   private static final Splitter WORDS = Splitter.onPattern("[^\\w-]+").omitEmptyStrings();
 
   private final InstantSource clock;
@@ -80,9 +84,7 @@ final class Timeline {
    * events, the last events of all tasks stand in.
    */
   String leadingTo(String detail) {
-    Set<String> names = new HashSet<>(WORDS.splitToList(detail));
-    names.removeAll(List.of(cluster, "cpu", "memory", "service", "job", "family"));
-    names.removeIf(name -> name.matches("\\d+"));
+    Set<String> names = namesIn(detail);
     boolean namesSome =
         entries.stream().anyMatch(entry -> entry instanceof OfCommit && concerns(entry, names));
     Deque<String> lines = new ArrayDeque<>();
@@ -99,6 +101,17 @@ final class Timeline {
       }
     }
     return String.join("\n", lines);
+  }
+
+  /** The IDs of tasks and instances, or else all words that can name a group. */
+  private Set<String> namesIn(String detail) {
+    Set<String> names = new HashSet<>(WORDS.splitToList(detail));
+    if (names.stream().anyMatch(IS_ID)) {
+      names.removeIf(IS_ID.negate());
+    }
+    names.removeAll(List.of(cluster, "cpu", "memory", "service", "job", "family"));
+    names.removeIf(name -> name.matches("\\d+"));
+    return names;
   }
 
   private static boolean isOfTasks(Entry entry) {
