@@ -12,8 +12,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -156,6 +159,44 @@ class MavenProjectsIT {
     }
   }
 
+  @Test
+  void theTutorialLeadsToATestedAndComparedScheduler(@TempDir Path empty) throws Exception {
+    for (String file : List.of("nodes.csv", "pods.csv")) {
+      Files.copy(Page.PROJECT.resolve("examples/replay").resolve(file), empty.resolve(file));
+    }
+    try (Reader reader = new Reader(empty, TutorialPorts.reserve())) {
+      reader.export(mavenVariables());
+      reader.follow(Page.read(TutorialsIT.WITH_MAVEN).text());
+    }
+    assertThat(empty.resolve("replay.html")).content().contains("SmallestFirst");
+  }
+
+  @Test
+  @Tag("long")
+  void theTestKitRunsBesideSpringBoot4() throws Exception {
+    testSpringScheduler("boot-4", UnaryOperator.identity());
+  }
+
+  @Test
+  @Tag("long")
+  void theTestKitRunsBesideSpringBoot3WithThePropertiesOfThePage() throws Exception {
+    String properties =
+        Page.read(Page.PROJECT.resolve("docs/develop/testing.md")).blocks().getLast().text();
+    testSpringScheduler(
+        "boot-3",
+        pom ->
+            pom.replaceFirst("<version>4[^<]+", "<version>3.5.16")
+                .replace("<properties>", properties.replace("</properties>", "")));
+  }
+
+  private void testSpringScheduler(String name, UnaryOperator<String> change) throws Exception {
+    Path project = folder.resolve(name);
+    copy(Page.PROJECT.resolve("examples/spring-scheduler"), project, Set.of("target"));
+    Path pom = project.resolve("pom.xml");
+    Files.writeString(pom, change.apply(Files.readString(pom)));
+    maven(project, "test", "-DfailIfNoTests");
+  }
+
   private static String pom(String dependency) {
     return """
     <project>
@@ -174,13 +215,20 @@ class MavenProjectsIT {
         .formatted(dependency);
   }
 
-  /** With the settings of this user, who may need them to reach a registry. */
   private void maven(Path project, String... goals) throws IOException, InterruptedException {
-    List<String> words =
-        Stream.concat(
-                Stream.of("mvn", "-q", "-B", "-Dmaven.repo.local=" + repository), Stream.of(goals))
-            .toList();
-    Program.run(0, new ProcessBuilder(words).directory(project.toFile()).redirectErrorStream(true));
+    List<String> words = Stream.concat(Stream.of("mvn", "-q", "-B"), Stream.of(goals)).toList();
+    ProcessBuilder maven = new ProcessBuilder(words).directory(project.toFile());
+    maven.environment().putAll(mavenVariables());
+    Program.run(0, maven.redirectErrorStream(true));
+  }
+
+  /** Includes the variables of this user, who may need them to reach a registry. */
+  private Map<String, String> mavenVariables() {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.put("JAVA_HOME", System.getProperty("java.home"));
+    variables.merge(
+        "MAVEN_OPTS", " -XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + repository, String::concat);
+    return variables;
   }
 
   /**

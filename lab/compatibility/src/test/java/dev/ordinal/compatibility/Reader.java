@@ -44,6 +44,7 @@ final class Reader implements AutoCloseable {
   private final Path folder;
   private final TutorialPorts ports;
   private final List<Process> started = new ArrayList<>();
+  private final Map<String, String> variables = new HashMap<>();
   private final Map<String, Process> terminals = new HashMap<>();
 
   /** IDs of the page, and those of this run, which later commands get in their place. */
@@ -56,6 +57,11 @@ final class Reader implements AutoCloseable {
     Files.createFile(folder.resolve(LOG));
     Program.script(
         folder.resolve("ordinal"), "exec '%s' \"$@\"".formatted(Page.PROJECT.resolve("ordinal")));
+  }
+
+  /** Adds these variables to the environment of all commands. */
+  void export(Map<String, String> more) {
+    variables.putAll(more);
   }
 
   void follow(String page) throws IOException, InterruptedException {
@@ -124,6 +130,7 @@ final class Reader implements AutoCloseable {
             : typed + "\ncode=$?; export -p >.env; exit $code";
     ProcessBuilder shell = Program.of(folder, "bash", "-c", ". ./.env\n" + script);
     Map<String, String> environment = shell.environment();
+    environment.putAll(variables);
     environment.putAll(ports.variables());
     environment.put("PATH", System.getenv("PATH"));
     environment.put("JAVA25_HOME", System.getProperty("java.home"));

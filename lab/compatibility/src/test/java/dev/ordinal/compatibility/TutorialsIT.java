@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TutorialsIT {
   static final Path TUTORIALS = Page.PROJECT.resolve("docs/start");
 
+  /** {@link MavenProjectsIT} follows it, because it needs the published libraries. */
+  static final Path WITH_MAVEN = TUTORIALS.resolve("first-scheduler.md");
+
   private static final TutorialPorts PORTS = TutorialPorts.reserve();
   private static final String CLOUD = "./ordinal cloud up";
   private static final String STORE =
@@ -35,7 +38,9 @@ class TutorialsIT {
   @TempDir private Path folder;
 
   static List<Page> ofTheStore() throws IOException {
-    return pagesIn(TUTORIALS).filter(page -> !page.text().contains(CLOUD)).toList();
+    return pagesIn(TUTORIALS)
+        .filter(page -> !page.text().contains(CLOUD) && !page.path().equals(WITH_MAVEN))
+        .toList();
   }
 
   static List<Page> ofAClusterWithTheAwsCli() throws IOException {

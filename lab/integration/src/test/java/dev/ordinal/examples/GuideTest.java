@@ -13,4 +13,10 @@ class GuideTest {
     assertThat(Files.readString(Path.of("../../docs/develop/schedulers.md")))
         .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByType.java")));
   }
+
+  @Test
+  void thePageOnTestingShowsTheTestAsItIs() throws IOException {
+    assertThat(Files.readString(Path.of("../../docs/develop/testing.md")))
+        .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByTypeTest.java")));
+  }
 }
