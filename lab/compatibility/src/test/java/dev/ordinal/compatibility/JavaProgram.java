@@ -12,6 +12,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -22,10 +24,19 @@ final class JavaProgram {
 
   private JavaProgram() {}
 
-  /** Statements as a program, with the client that they call {@code client}. */
+  /**
+   * Statements as a program, with the client that they call {@code client}. They may have imports.
+   */
   static String of(List<String> statements, String address) {
+    Map<Boolean, String> byIsImport =
+        statements.stream()
+            .flatMap(String::lines)
+            .collect(
+                Collectors.partitioningBy(
+                    line -> line.startsWith("import "), Collectors.joining("\n")));
     return """
     import dev.ordinal.client.*;
+    %s
 
     void main() throws Exception {
       try (OrdinalClient client = OrdinalClient.connect(List.of("%s"))) {
@@ -33,7 +44,7 @@ final class JavaProgram {
       }
     }
     """
-        .formatted(address, String.join("\n", statements));
+        .formatted(byIsImport.get(true), address, byIsImport.get(false));
   }
 
   static void run(String source, Path folder) throws Exception {

@@ -81,7 +81,7 @@ final class Documents {
     // Another reader may have taken the row for another type.
     return type.isInstance(known)
         ? type.cast(known)
-        : Objects.requireNonNull(parse(value, type), "the value is null");
+        : Objects.requireNonNull(parse(value, type), "the row holds null");
   }
 
   /** Empty if the row is unreadable, which is logged once. */

@@ -56,6 +56,9 @@ final class UnreadableRows {
         cause instanceof JacksonException json
             ? inJson(json)
             : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    if (cause instanceof NullPointerException) {
+      text = "a value is missing: " + text;
+    }
     return Ascii.truncate(text, PROBLEM_LENGTH_MAX, "...");
   }
 

@@ -8,7 +8,7 @@ public record Cluster(String clusterArn, String clusterName, Status status) {
   private static final String DEFAULT = "default";
 
   public Cluster {
-    Objects.requireNonNull(clusterName, "the field 'clusterName' is missing");
+    Objects.requireNonNull(clusterName, "clusterName");
   }
 
   /** Whether it can be used. */

@@ -28,8 +28,8 @@ public record ServiceDetails(
   public static final int HISTORY_MAX = 25;
 
   public ServiceDetails {
-    Objects.requireNonNull(cluster, "the field 'cluster' is missing");
-    Objects.requireNonNull(serviceName, "the field 'serviceName' is missing");
+    Objects.requireNonNull(cluster, "cluster");
+    Objects.requireNonNull(serviceName, "serviceName");
     history = Lists.copyOrEmpty(history);
   }
 
