@@ -104,7 +104,8 @@ final class PolicyReconciler implements Reconciler {
       }
     }
     fulfilled = done;
-    WishRound round = new WishRound(engine, seen, self, shares);
+    WishRound round =
+        new WishRound(engine, seen, self, shares, !(policy instanceof UnexplainedPolicy));
     boolean hasActed = round.start(open);
     hasActed |= stop(unwanted);
     reasons.putAll(round.waiting());

@@ -12,12 +12,16 @@ import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +32,8 @@ final class WishRound {
 
   static final WaitReason NAME_IS_USED =
       new WaitReason.Invalid("a wish of this name has run already; choose another name");
+
+  private static final Choice FIRST_FIT = Choice.by(new Strategy.FirstFit());
 
   private final Catalog seen;
   private final Scheduler.Identity self;
@@ -44,6 +50,12 @@ final class WishRound {
    */
   private final Map<Shape, WaitReason> withoutRoom = new HashMap<>();
 
+  /** Whether the reasons for a lack of room are wanted. Each takes a look at every instance. */
+  private final boolean explains;
+
+  /** If they are not, this is all that is known of a shape. */
+  private final Map<Shape, Boolean> mayFit = new HashMap<>();
+
   private int offered;
 
   /** What decides where the tasks of a wish fit. */
@@ -59,7 +71,8 @@ final class WishRound {
     }
   }
 
-  WishRound(Engine engine, Catalog seen, Scheduler.Identity self, Shares shares) {
+  WishRound(Engine engine, Catalog seen, Scheduler.Identity self, Shares shares, boolean explains) {
+    this.explains = explains;
     this.seen = seen;
     this.self = self;
     this.shares = shares;
@@ -83,7 +96,17 @@ final class WishRound {
     return offered > 0;
   }
 
+  private boolean fitsSomewhere(Shape shape) {
+    return !(templates.resolve(shape.definition(), shape.spec()) instanceof Templates.Valid valid)
+        || new Planner(round.fleet(), new SplittableRandom(0))
+            .choose(valid.need(), valid.template().rules(), FIRST_FIT, List.of())
+            .isPresent();
+  }
+
   private void start(Wish.Run wish) {
+    if (!explains && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
+      return;
+    }
     WaitReason known = wish.together() && wish.count() > 1 ? null : withoutRoom.get(Shape.of(wish));
     if (known != null) {
       waiting.put(wish.name(), known);
@@ -127,7 +150,9 @@ final class WishRound {
     for (WorkItem item : items) {
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
-      if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
+      if (!explains && result instanceof ItemResult.Blocked) {
+        return;
+      } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
         waiting.put(
             wish.name(),
             item.tasks().size() > 1
@@ -136,6 +161,7 @@ final class WishRound {
         return;
       } else if (result == null) {
         reasons.clear();
+        mayFit.values().removeIf(fits -> fits);
         offered += isOwn ? item.tasks().size() : 0;
       }
     }

@@ -71,11 +71,17 @@ final class PlacedTasks {
     }
   }
 
-  /** The writes that end these tasks. Call {@link #committed} after them. */
-  List<Consumer<Draft>> reports(List<String> ends) {
+  /**
+   * The writes that end these tasks. Call {@link #committed} after them.
+   *
+   * @param withStarts whether to store also that the others run
+   */
+  List<Consumer<Draft>> reports(List<String> ends, boolean withStarts) {
     List<Consumer<Draft>> writes = new ArrayList<>();
     ends.forEach(pending::remove);
-    pending.forEach(id -> writes.add(draft -> run(draft, id)));
+    if (withStarts) {
+      pending.forEach(id -> writes.add(draft -> run(draft, id)));
+    }
     pending.clear();
     ends.stream()
         .distinct()

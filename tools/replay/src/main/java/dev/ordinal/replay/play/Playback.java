@@ -7,6 +7,7 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.kit.Policy;
+import dev.ordinal.kit.UnexplainedPolicy;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
@@ -52,6 +53,9 @@ final class Playback {
   /** The IDs of the tasks that have changed since the last look. */
   private final Set<String> changed = new LinkedHashSet<>();
 
+  /** Only a policy can tell a running task from a pending one; the batch scheduler does not. */
+  private boolean hasPolicies;
+
   private CompletableFuture<Boolean> hasChanges = new CompletableFuture<>();
 
   Playback(SimulatedCluster cluster, Trace trace, Consumer<String> progress) {
@@ -67,6 +71,7 @@ final class Playback {
 
   RunHistory play(String name, List<Contender> contenders) {
     cluster.managers().forEach(SimulatedManager::crash); // No agent needs them.
+    hasPolicies = contenders.stream().anyMatch(Contender.OfPolicy.class::isInstance);
     cluster.onCommit(this::committed);
     instances.plan((time, change) -> timetable.at(time).instanceChanges().add(change), this::evict);
     Map<String, SimulatedScheduler> schedulers = new TreeMap<>();
@@ -95,7 +100,7 @@ final class Playback {
   private SimulatedScheduler start(Contender contender) {
     return switch (contender) {
       case Contender.OfPolicy(String name, Supplier<Policy> policy) ->
-          cluster.schedule(name, policy);
+          cluster.schedule(name, new UnexplainedPolicy(policy.get()));
       case Contender.Batch(_, boolean preempts) -> {
         var _ =
             new Jobs(cluster.store(), cluster::now)
@@ -169,7 +174,7 @@ final class Playback {
 
   /** Schedulers see the ends and arrivals of one time together, unless those are very many. */
   private void commit(List<String> ends, List<PlayedTask> arrivals) {
-    List<Consumer<Draft>> writes = new ArrayList<>(placed.reports(ends));
+    List<Consumer<Draft>> writes = new ArrayList<>(placed.reports(ends, hasPolicies));
     arrivals.forEach(each -> writes.add(submitter.submission(each)));
     for (List<Consumer<Draft>> some : Lists.partition(writes, WRITES_IN_TRANSACTION)) {
       cluster.store().update(draft -> some.forEach(write -> write.accept(draft)));

@@ -1,0 +1,28 @@
+package dev.ordinal.kit;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Touched;
+import java.util.List;
+
+/**
+ * A policy for which the kit does not find out why its wishes lack room. That is costly in a long
+ * queue, and nobody reads the reasons of a replay.
+ */
+@Internal
+public record UnexplainedPolicy(Policy policy) implements Policy {
+  @Override
+  public List<Wish> wishes(Catalog seen) {
+    return policy.wishes(seen);
+  }
+
+  @Override
+  public List<Wish> wishes(Catalog seen, List<WaitingTask> waiting) {
+    return policy.wishes(seen, waiting);
+  }
+
+  @Override
+  public boolean isAffectedBy(Touched change) {
+    return policy.isAffectedBy(change);
+  }
+}
