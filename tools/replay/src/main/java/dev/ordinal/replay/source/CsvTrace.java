@@ -16,11 +16,14 @@ import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Reads the demo's two CSV files, with the columns for times, class and priority. */
 public final class CsvTrace {
@@ -35,6 +38,9 @@ public final class CsvTrace {
   private static final long SECOND = 1_000;
 
   private final Set<String> notes = new LinkedHashSet<>();
+
+  /** The first spelling of each class. */
+  private final Map<String, String> classes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   private CsvTrace() {}
 
@@ -76,7 +82,9 @@ public final class CsvTrace {
         row.text(DELETION).isEmpty()
             ? Trace.NEVER
             : (row.integer(DELETION, created, SECONDS_MAX) - created) * SECOND;
-    String qos = row.text("qos");
+    String qos =
+        classes.computeIfAbsent(
+            Normalizer.normalize(row.text("qos"), Normalizer.Form.NFKC), first -> first);
     int priority =
         row.text(PRIORITY).isEmpty()
             ? priorityOf(qos)

@@ -53,6 +53,13 @@ class CsvTraceTest {
         .hasMessageContainingAll("line 2, column deletion_time", "'19'", "from 20");
   }
 
+  @Test
+  void spellingsOfAClassAreOneClass() throws IOException {
+    assertThat(read(HEADER + ",qos\na,1,1,0,0,LS\nb,1,1,0,0,ls\nc,1,1,0,0,ＬＳ\n").tasks())
+        .extracting(TraceTask::taskClass)
+        .containsOnly("LS");
+  }
+
   private Trace read(String pods) throws IOException {
     return CsvTrace.read(
         Files.writeString(
