@@ -33,6 +33,16 @@ public record ServiceDetails(
     history = Lists.copyOrEmpty(history);
   }
 
+  /** Without a generation, as in release 0.3.0. */
+  public ServiceDetails(
+      String cluster,
+      String serviceName,
+      Moment createdAt,
+      ServiceSettings settings,
+      List<ServiceDeployment> history) {
+    this(cluster, serviceName, createdAt, settings, history, 0);
+  }
+
   static ServiceDetails of(Service service, ServiceSettings settings) {
     return new ServiceDetails(
         service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of(), 0);
