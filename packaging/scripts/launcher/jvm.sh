@@ -57,10 +57,11 @@ run_client() {
   run_java "${@:2}"
 }
 
-# run_mirroring NAME MAIN ARGUMENT...: runs a program that mirrors the store. In a brief run it starts from the demo's AOT
-# cache, which has the classes of the client and its mirror.
+# run_mirroring NAME MAIN ARGUMENT...: runs a program that mirrors the store. It starts from the demo's AOT cache, which has
+# the classes of the client, its mirror and the scheduling engine.
 run_mirroring() {
-  if [ "${ORDINAL_BRIEF:-}" = 1 ] && [ -z "${ORDINAL_LEARN:-}" ]; then add_aot_cache cli demo; fi
+  if [ -z "${ORDINAL_LEARN:-}" ]; then add_aot_cache cli demo; fi
+  if [ "${ORDINAL_BRIEF:-}" != 1 ]; then add_flags jvm/long-running; fi
   run_client "$@"
 }
 

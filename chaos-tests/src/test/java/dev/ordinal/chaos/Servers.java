@@ -62,7 +62,7 @@ public final class Servers {
   private static List<String> usualOptions(Processors processors) {
     List<String> files = new ArrayList<>(List.of("common", "replica", "replica-jit"));
     if (Runtime.version().feature() == 25) {
-      files.addAll(List.of("replica.java25", "replica-jit.java25"));
+      files.addAll(List.of("replica.java25", "long-running.java25"));
     }
     Path folder = Path.of("..", "packaging", "scripts", "jvm").toAbsolutePath();
     return Stream.concat(
