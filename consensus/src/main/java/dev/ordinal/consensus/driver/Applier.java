@@ -1,5 +1,6 @@
 package dev.ordinal.consensus.driver;
 
+import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.List;
@@ -22,6 +23,14 @@ public interface Applier {
    *     The applier must answer each of them
    */
   void apply(LoggedEntry logged, List<Long> tickets);
+
+  /**
+   * Whether applying the small {@code entry} is sure to be quick. Only then may the consensus
+   * thread apply it, since that thread sends no heartbeat meanwhile.
+   */
+  default boolean isQuick(Entry entry) {
+    return false;
+  }
 
   /**
    * The state machine's current revision (the journal's order ID), which is comparable between

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The thread {@code consensus-apply} applies entries. There is one exception, if consensus runs
  * on an event loop ({@link StepLoop}; the server's {@code --threads peer_fused}): while the apply
- * thread is idle, the consensus thread applies a small entry itself, which is faster than waking
- * it. All methods are called on the consensus thread.
+ * thread is idle, the consensus thread applies a small, quick entry itself, which is faster than
+ * waking it. All methods are called on the consensus thread.
  */
 final class ApplyRunner {
   private static final int SMALL_BYTES_MAX = 1_024;
@@ -87,7 +87,8 @@ final class ApplyRunner {
     dispatched = apply.logged().slot();
     if (alone
         && consensusThread != null
-        && apply.logged().entry().payload().length() <= SMALL_BYTES_MAX) {
+        && apply.logged().entry().payload().length() <= SMALL_BYTES_MAX
+        && applier.isQuick(apply.logged().entry())) {
       small = apply;
       return;
     }

@@ -11,6 +11,9 @@ import java.util.function.LongConsumer;
 
 /** A state machine that remembers every command in order; it survives restarts of its replica. */
 final class Machine implements Applier {
+  /** A small entry that may take long. */
+  static final Entry SLOW = Entry.batch(Batch.encode(List.of(Payload.copyOf(new byte[] {-1}))));
+
   private final List<Payload> commands = new ArrayList<>();
   private final LongConsumer committed;
   private LogPoint applied = LogPoint.START;
@@ -28,6 +31,11 @@ final class Machine implements Applier {
   @Override
   public synchronized long reached() {
     return commands.size();
+  }
+
+  @Override
+  public boolean isQuick(Entry entry) {
+    return !entry.equals(SLOW);
   }
 
   synchronized List<Payload> commands() {

@@ -17,6 +17,7 @@ import dev.ordinal.consensus.quorum.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,23 @@ class PartsTest {
     assertThat(machine.applied().slot()).isZero();
     applying.stepEnded(false);
     assertThat(machine.applied().slot()).isEqualTo(1);
+  }
+
+  @Test
+  void aSmallEntryThatMayTakeLongLeavesTheConsensusThreadFree() throws Exception {
+    CompletableFuture<Thread> applier = new CompletableFuture<>();
+    Machine machine = new Machine(_ -> applier.complete(Thread.currentThread()));
+    Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 0, 0, () -> {});
+    ApplyRunner applying =
+        new ApplyRunner(machine, inbox, EMPTY, Runnable::run, applier::completeExceptionally);
+    applying.start();
+
+    LoggedEntry slow = LoggedEntry.after(EntryHash.START, 1, Machine.SLOW);
+    applying.submit(new Action.Apply(slow, List.of(1L), Action.NO_WRITE));
+    applying.stepEnded(true);
+
+    assertThat(applier.get()).isNotSameAs(Thread.currentThread());
+    applying.close();
   }
 
   private static Action.Apply apply(long slot, long after) {

@@ -7,6 +7,18 @@ import org.jspecify.annotations.Nullable;
 
 /** One command of the log. A slot holds a batch of them. */
 public sealed interface Command {
+  /** Whether its work depends on the state, and so may be far more than its size suggests. */
+  default boolean canAmplify() {
+    return switch (this) {
+      case Submit submit -> submit.transaction().canAmplify();
+      case Judged judged -> judged.command().canAmplify();
+      case Stamped stamped -> stamped.command().canAmplify();
+      case RevokeLease _, Tick _, Retain _, Configure _ -> true;
+      case OpenSession _, CloseSession _, GrantLease _, KeepAlive _, Barrier _, Malformed _ ->
+          false;
+    };
+  }
+
   /**
    * A transaction. The groups that its policy accepts commit atomically.
    *

@@ -62,6 +62,11 @@ final class JournalApplier implements Applier {
   }
 
   @Override
+  public boolean isQuick(Entry entry) {
+    return commands(entry, List.of()).stream().noneMatch(Command::canAmplify);
+  }
+
+  @Override
   public void apply(LoggedEntry logged, List<Long> from) {
     long began = System.nanoTime();
     List<Submitted> own = redeemed(from);
