@@ -1,6 +1,8 @@
 """Three replicas of Ordinal, a manager, and `batch run`, with agents that only acknowledge their tasks."""
 
+import itertools
 import json
+import resource
 import selectors
 import socket
 import subprocess
@@ -14,21 +16,32 @@ from rig import Processes, Size, http
 TEXT, PING, PONG = 0x81, 0x89, 0x8A
 MASKED, LENGTH_16, LENGTH_64 = 0x80, 126, 127
 
+# A manager uses half of its open files for connections. This share of them goes to agents.
+AGENTS_PER_FILE = 0.45
+
 
 class Ordinal:
-    def __init__(self, processes: Processes, first_port: int, schedulers: int) -> None:
+    def __init__(self, processes: Processes, first_port: int, schedulers: int, nodes: int) -> None:
         self._processes = processes
         self._schedulers = schedulers
-        self._port = first_port + 10
+        self._port = first_port + 30
         self._store = "--addresses=" + ",".join(f"127.0.0.1:{first_port + number}" for number in range(3))
         etcd_port = first_port + 20
         processes.start(
             "store", "up", "--port", str(first_port), "--etcd-port", str(etcd_port), "--no-console", "--data", "store"
         )
         processes.until(lambda: http(etcd_port, "/health"))
-        processes.start("manager", "manager", self._store, f"--listen=127.0.0.1:{self._port}", "--instances-max=100000")
+        agents_max = int(AGENTS_PER_FILE * resource.getrlimit(resource.RLIMIT_NOFILE)[0])
+        ports = range(self._port, self._port + 1 + nodes // agents_max)
+        for port in ports:
+            self._start_manager(port)
         processes.until(lambda: self._call("CreateCluster"))
-        self._agents = Agents(self._port)
+        self._agents = itertools.cycle([Agents(port) for port in ports])
+
+    def _start_manager(self, port: int) -> None:
+        options = [self._store, f"--listen=127.0.0.1:{port}", "--instances-max=100000"]
+        self._processes.start(f"manager-{port - self._port}", "manager", *options)
+        self._processes.until(lambda: socket.create_connection(("127.0.0.1", port))).close()
 
     def _call(self, operation: str, **body: object) -> Any:
         headers = {
@@ -41,7 +54,7 @@ class Ordinal:
         amounts = {"CPU": node.cpu, "MEMORY": node.memory}
         resources = [{"name": name, "type": "INTEGER", "integerValue": amount} for name, amount in amounts.items()]
         answer = self._call("RegisterContainerInstance", totalResources=resources)
-        self._agents.connect(answer["containerInstance"]["containerInstanceArn"])
+        next(self._agents).connect(answer["containerInstance"]["containerInstanceArn"])
 
     def submit(self, jobs: list[Size]) -> None:
         container = {"name": "t", "image": "x", "memory": 10}

@@ -64,11 +64,11 @@ def read_sizes(file: Path, name_column: str, options: argparse.Namespace) -> lis
     ]
 
 
-def start_system(options: argparse.Namespace, processes: Processes) -> System:
+def start_system(options: argparse.Namespace, processes: Processes, nodes: int) -> System:
     for port in range(options.port, options.port + PORTS):  # No request may reach another server.
         socket.create_server(("127.0.0.1", port)).close()
     if options.system == "ordinal":
-        return Ordinal(processes, options.port, options.schedulers)
+        return Ordinal(processes, options.port, options.schedulers, nodes)
     from nomad_system import Nomad  # Only this needs msgpack.
 
     return Nomad(processes, options.port, options.schedulers)
@@ -105,7 +105,7 @@ def time_placements(system: System, processes: Processes, limit_seconds: int) ->
 def measure(options: argparse.Namespace, processes: Processes) -> dict[str, object]:
     nodes = read_sizes(options.nodes, "sn", options)
     jobs = read_sizes(options.pods, "name", options)
-    system = start_system(options, processes)
+    system = start_system(options, processes, len(nodes))
     empty_mib = processes.usage().mib
     print(f"registering {len(nodes)} nodes", file=sys.stderr)
     for_each(system.add_node, nodes)
