@@ -146,7 +146,8 @@ class FollowingIT {
   void itCarriesTheLargestLeaseAndTheLargestDeletion() {
     Random random = new Random(1);
     try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
-        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+        OrdinalClient client =
+            OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMinutes(1)).build()) {
       await()
           .until(() ->
               store.server(1).replica().journal().head().settings().level() == FeatureLevel.NEWEST);

@@ -55,6 +55,7 @@ class LauncherTest {
         java.resolve("bin/java"), "#!/bin/sh\necho \"$* brief=${ORDINAL_BRIEF:-no}\"\n");
 
     assertThat(run("server", "")).contains("-XX:-AOTReplayTraining");
+    assertThat(run("batch", "")).contains("-XX:-AOTReplayTraining");
     assertThat(run("up", "")).contains("brief=no");
     assertThat(run("demo", "")).contains("brief=1");
     assertThat(run("server", "ORDINAL_BRIEF=1")).doesNotContain("-XX:-AOTReplayTraining");

@@ -9,7 +9,7 @@ import dev.ordinal.manager.fields.FieldTable.Kind;
 import dev.ordinal.manager.fields.FieldTable.Owner;
 import dev.ordinal.manager.fields.FieldTable.Row;
 import dev.ordinal.manager.fields.FieldTable.Support;
-import dev.ordinal.manager.model.Realm;
+import dev.ordinal.testkit.SimulatedCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -17,7 +17,6 @@ import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -87,11 +86,13 @@ class FieldTableTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // No operation is carried out, so none needs the store.
   void everyFieldThatWorksOrIsKeptIsBoundToARecord() {
-    Realm realm = new Realm("us-east-1", "012345678910");
-    SortedMap<String, Class<?>> types =
-        new EcsApi(new ApiContext(null, realm, InstantSource.system(), 1)).requestTypes();
+    SortedMap<String, Class<?>> types;
+    try (SimulatedCluster cluster = SimulatedCluster.start()) {
+      types =
+          new EcsApi(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 1))
+              .requestTypes();
+    }
     assertThat(types.keySet()).containsExactlyElementsOf(named(Kind.OPERATION, Kind.REPORT));
     types.forEach((name, type) -> compare(owner(name), type));
     assertThat(problems).isEmpty();
