@@ -167,6 +167,9 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         return Revisit.NEXT;
       }
       ServicePlan plan = ServicePlanner.plan(managed, demand, served, this::need, situation);
+      if (!plan.starts().isEmpty() && tasks.beginHour(seen, service)) {
+        return Revisit.NEXT;
+      }
       TargetPlan targets = traffic.plan(own, plan.stops(), situation);
       Revisit next = carryOut(plan, targets, shares);
       if (next == Revisit.WITH_INSTANCES && demand.rules().queriesLookAtTasks()) {

@@ -89,6 +89,33 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         .toList();
   }
 
+  /**
+   * Moves the service's generation to the present hour, unless it is there. That fences the starts
+   * with IDs of earlier hours, so all copies change to the new IDs at one order ID.
+   *
+   * @return whether {@code seen} is outdated now
+   */
+  boolean beginHour(Catalog seen, Service service) {
+    long now = clock.millis();
+    long generation = ServiceRecords.generation(seen, service);
+    if (hour(service, now) <= hour(service, generation)) {
+      return false;
+    }
+    boolean _ =
+        engine
+            .store()
+            .changeIf(
+                present -> ServiceRecords.generation(present, service) == generation,
+                draft -> ServiceRecords.putGeneration(draft, service, now));
+    return true;
+  }
+
+  /** The age of the newest deployment at {@code millis}, in whole hours. */
+  private static long hour(Service service, long millis) {
+    return Math.max(0, millis - service.deployments().getFirst().createdAt().millis())
+        / HOUR_MILLIS;
+  }
+
   /** Reads the service itself, because managers of release 0.3.0 count no generations. */
   private boolean hasChanged(Catalog seen, Service service) {
     Function<Catalog, Optional<List<?>>> goal =
@@ -101,12 +128,12 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
 
   /**
    * The IDs of the tasks that can still be started. They are derived from the newest deployment,
-   * also for tasks of older ones, and from the hour, because stopped tasks are deleted after a
-   * while, and their IDs must not be used again.
+   * also for tasks of older ones, and from the hour of the generation, because stopped tasks are
+   * deleted after a while, and their IDs must not be used again.
    */
   private Stream<String> free(Catalog seen, Service service, String place) {
     Deployment newest = service.deployments().getFirst();
-    long hour = (clock.millis() - newest.createdAt().millis()) / HOUR_MILLIS;
+    long hour = hour(service, ServiceRecords.generation(seen, service));
     String cluster = service.clusterName();
     String origin = service.serviceArn() + "/" + newest.id() + "/" + hour + "/" + place;
     return IntStream.iterate(0, number -> number + 1)

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
@@ -75,9 +76,18 @@ public final class ServiceRecords {
     }
   }
 
-  /** Counts the changes of the service's goal. It does not read the row that has the events. */
+  /** Grows with each change of the service's goal. It does not read the row that has the events. */
   public static long generation(Catalog catalog, Service service) {
     return details(catalog, service).map(ServiceDetails::generation).orElse(0L);
+  }
+
+  /** Sets the generation, if the service has details. It must grow. */
+  @Internal
+  public static void putGeneration(Draft draft, Service service, long generation) {
+    details(draft, service)
+        .map(each -> each.withGeneration(generation))
+        .ifPresent(
+            next -> draft.put(DETAILS.in(service.clusterName()), service.serviceName(), next));
   }
 
   /** Deletes the details of services that are no longer in the store. */

@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param cluster its name
  * @param createdAt of the service; tells it from an earlier one of the same name
  * @param history the newest first
- * @param generation changes with the {@linkplain #goalOf goal} of the service; release 0.3.0 drops
- *     it
+ * @param generation a hybrid clock. It grows by one with each new {@linkplain #goalOf goal}, and
+ *     jumps to the time in milliseconds before the first start of each further hour. Release 0.3.0
+ *     drops it
  */
 public record ServiceDetails(
     String cluster,
