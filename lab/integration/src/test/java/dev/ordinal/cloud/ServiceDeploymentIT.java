@@ -321,9 +321,9 @@ class ServiceDeploymentIT {
     create("gone", 0, "'healthCheckGracePeriodSeconds': 7");
     create("stays", 0, "'healthCheckGracePeriodSeconds': 7");
     ClusterStore store = cluster.store();
-    ManagedService gone = ServiceRecords.find(store.current(), "default", "gone").orElseThrow();
     ecs.call("DeleteService", "{'service': 'gone'}");
     cluster.advanceUntil(() -> service("gone").path("status").asString().equals("INACTIVE"));
+    ManagedService gone = ServiceRecords.find(store.current(), "default", "gone").orElseThrow();
     assertThat(ServiceRecords.isStored(store.current(), gone)).isTrue();
     int _ = store.forget(new Moment(Long.MAX_VALUE));
     cluster.advanceUntil(() -> !ServiceRecords.isStored(store.current(), gone));
