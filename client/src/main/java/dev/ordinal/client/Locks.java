@@ -2,11 +2,12 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,7 +41,7 @@ final class Locks {
   private final OrdinalClient client;
   private final ClientLoop loop;
   private final Duration commitTimeout;
-  private final Set<Acquisition> waiting = new CopyOnWriteArraySet<>();
+  private final Set<Acquisition> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
   Locks(OrdinalClient client, ClientLoop loop, Duration commitTimeout) {
     this.client = client;
@@ -50,8 +51,9 @@ final class Locks {
 
   /** Fails all pending acquisitions. */
   void close() {
-    waiting.forEach(
-        each -> each.fail(OrdinalException.Kind.CLOSED, "was not acquired: the client is closed"));
+    List.copyOf(waiting)
+        .forEach(each ->
+            each.fail(OrdinalException.Kind.CLOSED, "was not acquired: the client is closed"));
   }
 
   /** Acquires {@code key} once it is free, within {@code timeout}. */
