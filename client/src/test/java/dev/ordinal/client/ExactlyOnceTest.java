@@ -8,12 +8,14 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is lost on the way, a transaction takes effect once or its outcome is Unknown. */
@@ -21,6 +23,21 @@ class ExactlyOnceTest {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore first = new ScriptedStore(journal);
   private final ScriptedStore second = new ScriptedStore(journal);
+
+  /**
+   * The first call of a JVM loads gRPC. On a busy machine that outlasts the timeout of an attempt,
+   * and the client would go to the second replica before a script tells it to.
+   */
+  @BeforeAll
+  static void loadClasses() {
+    try (ScriptedStore store = new ScriptedStore(new ModelJournal());
+        OrdinalClient client =
+            OrdinalClient.builder(List.of(store.address()))
+                .commitTimeout(Duration.ofMinutes(1))
+                .build()) {
+      client.commit(put("a")).orThrow();
+    }
+  }
 
   @AfterEach
   void close() {
