@@ -10,7 +10,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.embedded.EmbeddedStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ class S3IT {
   @Test
   void allVerbsWorkOnABucket() {
     String address = "s3://backups/my store";
-    try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses());
         Destination bucket = open("my store", port);
         Following following = new Following(store.addresses(), bucket, Following.USUAL)) {

@@ -22,10 +22,10 @@ import dev.ordinal.demo.stored.StoreCheck;
 import dev.ordinal.demo.workload.BuiltInWorkload;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.Run;
+import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.Auditor;
-import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ class SchedulerGroupIT {
     Run expected = Run.of(workload.cluster(), workload.tasks(), DemoPolicy.FIRST_FIT, 0);
     assertThat(expected.unplaced()).isNotEmpty();
     var shape = new PlanShape(detection, CommitMode.INCREMENTAL, 1, 3);
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       SchedulerReport report = runAll(workload, client, DemoPolicy.FIRST_FIT, shape, 1).getFirst();
       assertThat(report.placements()).containsExactlyInAnyOrderElementsOf(expected.placements());
@@ -75,7 +75,7 @@ class SchedulerGroupIT {
       Detection detection, CommitMode commit, int batch, int alternatives) throws Exception {
     PlacementWorkload workload = section(50, 240);
     var shape = new PlanShape(detection, commit, batch, alternatives);
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       List<SchedulerReport> reports = runAll(workload, client, DemoPolicy.FULLEST_OF_8, shape, 4);
       assertThat(count(reports)).isEqualTo(240);
@@ -87,7 +87,7 @@ class SchedulerGroupIT {
   void aLostAnswerPlacesNothingTwiceAndLosesNothing() throws Exception {
     PlacementWorkload workload = section(50, 200);
     var shape = new PlanShape(Detection.RESOURCE, CommitMode.INCREMENTAL, 3, 2);
-    try (TestCluster store = TestCluster.start(folder, 3);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 3);
         OrdinalClient client = OrdinalClient.connect(store.addresses());
         OrdinalClient impatient = impatient(store)) {
       try (SchedulerGroup patient = group(workload, client, DemoPolicy.BEST_FIT, shape, 1)) {
@@ -109,11 +109,11 @@ class SchedulerGroupIT {
   private static final class Outage implements SchedulerListener {
     private static final int PLACED_BEFORE = 50;
 
-    private final TestCluster store;
+    private final EmbeddedStore store;
     private final List<Integer> followers = new ArrayList<>();
     private int placed;
 
-    Outage(TestCluster store) {
+    Outage(EmbeddedStore store) {
       this.store = store;
     }
 
@@ -121,16 +121,16 @@ class SchedulerGroupIT {
     public void onPlaced(Placement placement, OrderId order) {
       if (++placed == PLACED_BEFORE) {
         int leader = store.awaitLeader();
-        followers.addAll(store.members().nodes());
+        followers.addAll(List.of(1, 2, 3));
         followers.remove(Integer.valueOf(leader));
-        followers.forEach(store::stop);
+        followers.forEach(store::stopReplica);
       }
     }
 
     @Override
     public void onAnswered(Outcome outcome, long latencyNanos) {
       if (outcome instanceof Outcome.Unknown) {
-        followers.forEach(store::start);
+        followers.forEach(store::startReplica);
         followers.clear();
       }
     }
@@ -146,7 +146,7 @@ class SchedulerGroupIT {
             throw new EcsException(EcsException.Kind.SERVER, "The store does not answer.");
           }
         };
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses());
         SchedulerGroup group =
             group(workload, client, DemoPolicy.FIRST_FIT, PlanShape.single(), 1)) {
@@ -163,7 +163,7 @@ class SchedulerGroupIT {
   void aTaskThatFitsNowhereDoesNotHoldBackItsBatch() throws Exception {
     List<PendingTask> tasks = List.of(task("a", 4), task("big", 11), task("b", 4));
     var shape = new PlanShape(Detection.RESOURCE, CommitMode.GANG, 3, 1);
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       SchedulerReport report =
           runAll(new PlacementWorkload(ONE_NODE, tasks), client, DemoPolicy.FIRST_FIT, shape, 1)
@@ -188,7 +188,7 @@ class SchedulerGroupIT {
             new PendingTask("x".repeat(400), new ResourceRequest(1, 1, 11, 1_000, List.of(model))),
             new PendingTask("no gpu", new ResourceRequest(1, 1, 0, 0, List.of(model))));
     PlacementWorkload workload = new PlacementWorkload(nodes, tasks);
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       List<SchedulerReport> reports =
           runAll(workload, client, DemoPolicy.FIRST_FIT, PlanShape.single(), 1);
@@ -207,7 +207,7 @@ class SchedulerGroupIT {
   void theCheckFindsAMissingRowAndAnUnacknowledgedTask() throws Exception {
     PlacementWorkload workload = section(10, 10);
     EcsRecords records = new EcsRecords(workload);
-    try (TestCluster store = TestCluster.start(folder, 1);
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       List<Placement> placements =
           runAll(workload, client, DemoPolicy.LEAST_FRAGMENTED, PlanShape.single(), 1)
@@ -238,7 +238,7 @@ class SchedulerGroupIT {
   }
 
   /** A client that soon gives up waiting for an outcome. */
-  private static OrdinalClient impatient(TestCluster store) {
+  private static OrdinalClient impatient(EmbeddedStore store) {
     return OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMillis(500)).build();
   }
 
