@@ -12,6 +12,7 @@ import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.Round;
@@ -90,12 +91,7 @@ final class QueueRunner {
     for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
       Candidate job = known(id.job());
       Slice before = job.state().slice(id.index());
-      Slice after =
-          new JobReview(
-                  job.state(),
-                  job.shape().definition(),
-                  task -> seen.task(cluster, task).map(Versioned::value))
-              .of(before, now);
+      Slice after = reviewed(seen, job, before, now);
       if (after.equals(before)) {
         index.agenda().reviewed(id);
       } else {
@@ -104,6 +100,19 @@ final class QueueRunner {
     }
     commit(changes);
     return !changes.isEmpty();
+  }
+
+  /** A task whose row is unreadable may still run, so its slice waits until that row changes. */
+  private Slice reviewed(Catalog seen, Candidate job, Slice before, Moment now) {
+    try {
+      return new JobReview(
+              job.state(),
+              job.shape().definition(),
+              task -> seen.task(cluster, task).map(Versioned::value))
+          .of(before, now);
+    } catch (UnreadableRowException logged) {
+      return before;
+    }
   }
 
   /** Returns whether there were old jobs to delete. */

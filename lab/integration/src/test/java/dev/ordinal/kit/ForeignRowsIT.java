@@ -16,6 +16,7 @@ import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,12 @@ class ForeignRowsIT {
           "submitted",
           "user",
           "user/work");
+  private static final List<String> OF_RECORDS =
+      List.of("ecs/tasks/default/one", "ecs/services/default/one");
   private static final Shelf<Work> WORK = Shelf.user("work", Work.class);
+
+  /** The test, the manager and four schedulers share one log. */
+  private static final long PROGRAMS = 6;
 
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger("dev.ordinal");
@@ -94,6 +101,7 @@ class ForeignRowsIT {
       Transaction.Builder rows = Transaction.blind();
       Stream.of(Keys.values()).forEach(kind -> rows.put(kind.key("one"), Value.of(value)));
       SHELVES.forEach(shelf -> rows.put(Key.of("ecs/" + shelf + "/one"), Value.of(value)));
+      OF_RECORDS.forEach(key -> rows.put(Key.of(key), Value.of(value)));
       cluster.client().commit(rows.build()).orThrow();
 
       cluster.addInstances(1, 1_024, 1_024);
@@ -110,12 +118,49 @@ class ForeignRowsIT {
       assertThat(cluster.store().forget(new Moment(0))).isZero();
       assertThat(events.tasks).hasSize(3);
       assertThat(cluster.running()).hasSize(3);
+      assertThat(cluster.catalog().webhooks()).isEmpty();
+      assertThat(cluster.call("ListTasks", Map.of()).path("taskArns")).hasSize(3);
+      assertThat(cluster.call("ListServices", Map.of()).path("serviceArns")).hasSize(1);
       assertThat(log.list).allMatch(line -> line.getThrowableProxy() == null);
-      for (String key : List.of("ecs/user/work/one", "ecs/jobs/one")) {
+      for (String key : List.of("ecs/user/work/one", "ecs/jobs/one", "ecs/webhooks/one")) {
         assertThat(log.list)
             .filteredOn(line -> String.valueOf(line.getKeyValuePairs()).contains(key))
             .hasSize(1);
       }
+      for (String key : OF_RECORDS) {
+        assertThat(programsThatName(key)).as(key).isBetween(1L, PROGRAMS);
+      }
+    }
+  }
+
+  private long programsThatName(String key) {
+    return log.list.stream()
+        .filter(line -> String.valueOf(line.getKeyValuePairs()).contains(key))
+        .count();
+  }
+
+  @Test
+  void aDamagedTaskIsNotRunAgainAndStopsNoOtherJob() {
+    try (SimulatedCluster cluster = SimulatedCluster.builder().audit(false).start()) {
+      cluster.addInstances(1, 1_024, 1_024);
+      cluster.define("hello", 1, 8);
+      Jobs jobs = new Jobs(cluster.store(), cluster::now);
+      JobRequest retried = new JobRequest("default", "hello", List.of(), 1, false, 0, "x", 5, 0);
+      jobs.submit("damaged", retried);
+      cluster.settle();
+      Task task = cluster.running().getFirst();
+      cluster
+          .client()
+          .commit(
+              Transaction.blind().put(Keys.TASKS.key("default", task.id()), Value.of("?")).build())
+          .orThrow();
+
+      jobs.submit("next", retried);
+      cluster.advance(Duration.ofMinutes(2));
+
+      assertThat(cluster.running()).extracting(Task::startedBy).containsExactly("next");
+      assertThat(cluster.catalog().tasksOn("default", task.instanceId())).hasSize(1);
+      assertThat(log.list).allMatch(line -> line.getThrowableProxy() == null);
     }
   }
 }

@@ -203,7 +203,7 @@ public class Catalog {
 
   /** The same from the ID {@code first} on. */
   public Stream<Versioned<Task>> tasksFrom(String cluster, String first) {
-    return all(Keys.TASKS.from(first, cluster), Task.class);
+    return documents.readable(view.scan(Keys.TASKS.from(first, cluster)), Task.class);
   }
 
   /** Parses every task. For one group, use {@link #tasks(String, String)}. */
@@ -241,9 +241,13 @@ public class Catalog {
     return group(cluster, group).live().size();
   }
 
-  /** The tasks with these IDs, which must exist. */
+  /** The tasks with these IDs, except those that are missing or unreadable. */
   public Stream<Task> tasks(String cluster, Stream<String> ids) {
-    return ids.map(id -> task(cluster, id).orElseThrow().value());
+    return documents.readable(taskRows(cluster, ids), Task.class).map(Versioned::value);
+  }
+
+  Stream<Row> taskRows(String cluster, Stream<String> ids) {
+    return ids.map(id -> view.get(Keys.TASKS.key(cluster, id))).mapMulti(Optional::ifPresent);
   }
 
   private TaskGroup group(String cluster, String group) {
@@ -256,13 +260,13 @@ public class Catalog {
 
   /** The tasks that are on an instance and have not stopped, by ID. */
   public List<Versioned<Task>> tasksOn(String cluster, String instance) {
-    return view.scan(Keys.PLACED.under(cluster, instance))
-        .map(row -> task(cluster, Keys.last(row.key())).orElseThrow())
-        .toList();
+    var ids = view.scan(Keys.PLACED.under(cluster, instance)).map(row -> Keys.last(row.key()));
+    return documents.readable(taskRows(cluster, ids), Task.class).toList();
   }
 
   public Optional<Service> service(String cluster, String name) {
-    return find(Keys.SERVICES.key(cluster, name), Service.class).map(Versioned::value);
+    return view.get(Keys.SERVICES.key(cluster, name))
+        .flatMap(row -> documents.tryRead(row, Service.class));
   }
 
   /** All services of a cluster by name, including deleted ones. */
@@ -272,7 +276,7 @@ public class Catalog {
 
   /** The same from the name {@code first} on. */
   public Stream<Service> servicesFrom(String cluster, String first) {
-    return all(Keys.SERVICES.from(first, cluster), Service.class).map(Versioned::value);
+    return readable(Keys.SERVICES.from(first, cluster), Service.class);
   }
 
   /** The active services with this name in this cluster, ignoring case as DNS does. */
@@ -287,9 +291,7 @@ public class Catalog {
   /** The targets of a service, by task ID. */
   public List<Target> targets(Service service) {
     String cluster = service.clusterName();
-    return all(Keys.TARGETS.under(cluster, service.serviceName()), Target.class)
-        .map(Versioned::value)
-        .toList();
+    return readable(Keys.TARGETS.under(cluster, service.serviceName()), Target.class).toList();
   }
 
   /**
@@ -320,7 +322,9 @@ public class Catalog {
 
   /** All revisions of a family, in order. */
   public List<TaskDefinition> definitions(String family) {
-    return all(Keys.DEFINITIONS.under(family), TaskDefinition.class).map(Versioned::value).toList();
+    return view.scan(Keys.DEFINITIONS.under(family))
+        .map(row -> documents.require(row, TaskDefinition.class).value())
+        .toList();
   }
 
   /** All revisions of all families, in order. */
@@ -439,12 +443,12 @@ public class Catalog {
   }
 
   public Optional<Versioned<Webhook>> webhook(String name) {
-    return find(Keys.WEBHOOKS.key(name), Webhook.class);
+    return documents.readable(view.get(Keys.WEBHOOKS.key(name)).stream(), Webhook.class).findAny();
   }
 
   /** All of them, by name. */
   public List<Versioned<Webhook>> webhooks() {
-    return all(Keys.WEBHOOKS.under(), Webhook.class).toList();
+    return documents.readable(view.scan(Keys.WEBHOOKS.under()), Webhook.class).toList();
   }
 
   /** The position of a webhook; for one that does not exist, the present. */
@@ -483,18 +487,10 @@ public class Catalog {
   }
 
   private <T> Stream<T> readable(KeyRange range, Class<T> type) {
-    return view.scan(range).flatMap(row -> documents.tryRead(row, type).stream());
+    return documents.readable(view.scan(range), type).map(Versioned::value);
   }
 
   private <T> Optional<Versioned<T>> find(Key key, Class<T> type) {
-    return view.get(key).map(row -> versioned(row, type));
-  }
-
-  private <T> Stream<Versioned<T>> all(KeyRange range, Class<T> type) {
-    return view.scan(range).map(row -> versioned(row, type));
-  }
-
-  <T> Versioned<T> versioned(Row row, Class<T> type) {
-    return new Versioned<>(documents.read(row, type), row.modifiedAt().value());
+    return view.get(key).map(row -> documents.require(row, type));
   }
 }

@@ -4,8 +4,6 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.model.Task;
-import java.util.List;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
@@ -39,18 +37,7 @@ public class CatalogRows extends Catalog {
 
   /** Reads together, because each read may ask the store. */
   @Override
-  public Stream<Task> tasks(String cluster, Stream<String> ids) {
-    return readTogether(cluster, ids).map(Versioned::value);
-  }
-
-  @Override
-  public List<Versioned<Task>> tasksOn(String cluster, String instance) {
-    Stream<Row> placed = view().scan(Keys.PLACED.under(cluster, instance));
-    return readTogether(cluster, placed.map(row -> Keys.last(row.key()))).toList();
-  }
-
-  private Stream<Versioned<Task>> readTogether(String cluster, Stream<String> ids) {
-    return view().getAll(ids.map(id -> Keys.TASKS.key(cluster, id)).toList()).values().stream()
-        .map(row -> versioned(row, Task.class));
+  Stream<Row> taskRows(String cluster, Stream<String> ids) {
+    return view().getAll(ids.map(id -> Keys.TASKS.key(cluster, id)).toList()).values().stream();
   }
 }

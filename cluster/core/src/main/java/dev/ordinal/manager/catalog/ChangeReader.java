@@ -14,12 +14,13 @@ import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
- * Turns the records of the journal into changes of clusters. It stops at the first record that it
- * cannot read, so that none is skipped.
+ * Turns the records of the journal into changes of clusters. It leaves out unreadable rows of tasks
+ * and services. Any other failure ends it, so that no record is skipped.
  */
 final class ChangeReader implements Subscription.Handler {
   private final Function<OrderId, ReadView> snapshots;
@@ -62,7 +63,9 @@ final class ChangeReader implements Subscription.Handler {
     for (Change change : record.changes()) {
       Content content = change.content();
       if (content != null && Keys.isTask(change.key())) {
-        tasks.add(documents.read(new Row(change.key(), content, record.order()), Task.class));
+        documents
+            .tryRead(new Row(change.key(), content, record.order()), Task.class)
+            .ifPresent(tasks::add);
       }
     }
     return new Changed(record.order().value(), tasks, instances(record, names), services(record));
@@ -87,12 +90,18 @@ final class ChangeReader implements Subscription.Handler {
     Catalog after = new Catalog(snapshots.apply(record.order()), documents);
     List<ServiceChange> changes = new ArrayList<>();
     for (List<String> name : names) {
-      ManagedService old =
-          ServiceRecords.find(before, name.getFirst(), name.getLast()).orElse(null);
-      ServiceRecords.find(after, name.getFirst(), name.getLast())
-          .ifPresent(service -> changes.add(new ServiceChange(old, service)));
+      ManagedService old = service(before, name).orElse(null);
+      service(after, name).ifPresent(service -> changes.add(new ServiceChange(old, service)));
     }
     return changes;
+  }
+
+  private static Optional<ManagedService> service(Catalog seen, List<String> name) {
+    try {
+      return ServiceRecords.find(seen, name.getFirst(), name.getLast());
+    } catch (UnreadableRowException details) {
+      return Optional.empty();
+    }
   }
 
   private List<InstanceState> instances(JournalRecord record, SortedSet<InstanceName> names) {

@@ -9,8 +9,8 @@ import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,20 +73,34 @@ final class Documents {
   <T> T read(Row row, Class<T> type) {
     Value value = row.value();
     if (type == Task.class) {
-      return type.cast(tasks.get(row.key().hashCode(), value, any -> parse(any, Task.class)));
+      return type.cast(tasks.get(row.key().hashCode(), value, any -> whole(any, Task.class)));
     } else if (type == Placed.class) {
       return type.cast(placed.get(value.hashCode(), value, any -> parse(any, Placed.class)));
     }
-    Object known = read.get(row, _ -> parse(value, type));
+    Object known = read.get(row, _ -> whole(value, type));
     // Another reader may have taken the row for another type.
-    return type.isInstance(known)
-        ? type.cast(known)
-        : Objects.requireNonNull(parse(value, type), "the row holds null");
+    return type.isInstance(known) ? type.cast(known) : whole(value, type);
   }
 
   /** Empty if the row is unreadable, which is logged once. */
   <T> Optional<T> tryRead(Row row, Class<T> type) {
     return unreadable.tolerating(row.key()::text, () -> Optional.of(read(row, type)));
+  }
+
+  <T> Versioned<T> versioned(Row row, Class<T> type) {
+    return new Versioned<>(read(row, type), row.modifiedAt().value());
+  }
+
+  /** Throws {@link UnreadableRowException} if the row is unreadable, which is logged once. */
+  <T> Versioned<T> require(Row row, Class<T> type) {
+    return unreadable.naming(row.key()::text, () -> versioned(row, type));
+  }
+
+  /** Leaves out the unreadable rows, and logs each once. */
+  <T> Stream<Versioned<T>> readable(Stream<Row> rows, Class<T> type) {
+    return rows.map(
+            row -> unreadable.tolerating(row.key()::text, () -> Optional.of(versioned(row, type))))
+        .mapMulti(Optional::ifPresent);
   }
 
   /** Empty if the row is not a task. Such a row must not keep the others from being indexed. */
@@ -104,6 +118,10 @@ final class Documents {
     } catch (JacksonException malformed) {
       return Optional.empty();
     }
+  }
+
+  private static <T> T whole(Value value, Class<T> type) {
+    return RequiredFields.checked(parse(value, type));
   }
 
   private static <T> T parse(Value value, Class<T> type) {

@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.function.Function;
@@ -50,7 +51,17 @@ record Leftovers(Catalog seen) {
   }
 
   private boolean lacksResource(Row tags) {
-    return Keys.tagged(tags.key()).filter(resource -> seen.arn(resource).isEmpty()).isPresent();
+    return Keys.tagged(tags.key()).filter(this::isGone).isPresent();
+  }
+
+  /** A task or service whose row is unreadable keeps its tags, as the row may be corrected. */
+  private boolean isGone(ResourceName resource) {
+    return switch (resource.kind()) {
+      case TASK -> !seen.hasTask(resource.cluster(), resource.name());
+      case SERVICE ->
+          seen.view().get(Keys.SERVICES.key(resource.cluster(), resource.name())).isEmpty();
+      default -> seen.arn(resource).isEmpty();
+    };
   }
 
   private Stream<Row> rows(Keys kind, String... names) {

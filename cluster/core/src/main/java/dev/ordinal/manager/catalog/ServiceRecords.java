@@ -103,6 +103,9 @@ public final class ServiceRecords {
   }
 
   private static boolean isOrphan(Catalog catalog, ServiceDetails details) {
-    return catalog.service(details.cluster(), details.serviceName()).isEmpty();
+    return catalog
+        .view()
+        .get(Keys.SERVICES.key(details.cluster(), details.serviceName()))
+        .isEmpty();
   }
 }

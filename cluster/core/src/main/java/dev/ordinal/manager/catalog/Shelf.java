@@ -43,7 +43,9 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
   /** As {@link Catalog#on}, but throws if the row is unreadable. */
   @Internal
   public Optional<T> strictly(Catalog seen, String record) {
-    return seen.view().get(Keys.on(this, record)).map(row -> seen.documents().read(row, type));
+    return seen.view()
+        .get(Keys.on(this, record))
+        .map(row -> seen.documents().require(row, type).value());
   }
 
   /** Runs {@code read}, which interprets a record. If it fails, the row counts as unreadable. */
@@ -69,7 +71,7 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
         .forEach(row -> {
           String record = row.key().text().substring(start);
           try {
-            action.accept(Keys.checked(record), seen.versioned(row, type));
+            action.accept(Keys.checked(record), seen.documents().versioned(row, type));
           } catch (RuntimeException failure) {
             unreadable.accept(record, UnreadableRows.problem(failure));
           }

@@ -32,16 +32,31 @@ final class UnreadableRows {
     try {
       return read.get();
     } catch (RuntimeException failure) {
-      String problem = problem(failure);
-      Integer before = logged.asMap().put(key.get(), problem.hashCode());
-      if (before == null || before != problem.hashCode()) {
-        LOG.atWarn()
-            .addKeyValue("key", Printable.of(key.get()))
-            .addKeyValue("problem", Printable.line(problem))
-            .log("a row is unreadable, so it is left out; correct or delete it");
-      }
+      String _ = log(key.get(), failure);
       return Optional.empty();
     }
+  }
+
+  /** The same for a reader that must not take the row for absent. */
+  <T> T naming(Supplier<String> key, Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (RuntimeException failure) {
+      throw new UnreadableRowException(key.get(), log(key.get(), failure), failure);
+    }
+  }
+
+  /** Returns the problem. */
+  private String log(String key, RuntimeException failure) {
+    String problem = problem(failure);
+    Integer before = logged.asMap().put(key, problem.hashCode());
+    if (before == null || before != problem.hashCode()) {
+      LOG.atWarn()
+          .addKeyValue("key", Printable.of(key))
+          .addKeyValue("problem", Printable.line(problem))
+          .log("a row is unreadable, so it is left out; correct or delete it");
+    }
+    return problem;
   }
 
   /**
