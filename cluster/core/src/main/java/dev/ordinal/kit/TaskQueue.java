@@ -1,8 +1,12 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.catalog.Submissions;
+import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 
 /**
@@ -11,15 +15,32 @@ import java.util.List;
  * Policy#ofWaiting} gets them.
  */
 public record TaskQueue(String cluster, String scheduler) {
-  static final Shelf<SubmissionRow> SHELF = new Shelf<>("submitted", SubmissionRow.class);
+  static final Shelf<SubmissionRow> SHELF = new Shelf<>(Submissions.SHELF, SubmissionRow.class);
+
+  /** Each call of the policy gets them all. */
+  private static final int WAITING_MAX = 10_000;
 
   /**
    * Adds a task, or replaces the waiting one of this name.
    *
    * @param name at most 300 characters, without a slash. It becomes the name of a {@linkplain
    *     Wish#run wish}, so it runs once
+   * @throws EcsException if the queue is full
    */
-  public void submit(Draft draft, String name, Submission submission) {
+  public void submit(ClusterStore store, String name, Submission submission) {
+    // No transaction checks this, so that submissions do not conflict with each other.
+    Catalog seen = store.latest();
+    if (shelf().version(seen, name) == 0 && shelf().names(seen, "").count() >= WAITING_MAX) {
+      throw EcsException.client(
+          "The queue of %s is full: it holds at most %d tasks. Withdraw some, or submit later.",
+          scheduler, WAITING_MAX);
+    }
+    store.update(draft -> put(draft, name, submission));
+  }
+
+  /** Writes the row for a caller that has its own limit. */
+  @Internal
+  public void put(Draft draft, String name, Submission submission) {
     draft.put(shelf(), name, SubmissionRow.of(submission));
   }
 

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.EngineSettings;
 import dev.ordinal.manager.launch.ItemResult;
+import dev.ordinal.manager.launch.ItemTooLargeException;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
 import dev.ordinal.manager.launch.Round;
@@ -90,7 +91,12 @@ final class WishRound {
   boolean start(List<Wish.Run> wishes) {
     round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
-      start(wishes.get(index));
+      Wish.Run wish = wishes.get(index);
+      try {
+        start(wish);
+      } catch (ItemTooLargeException failure) {
+        waiting.put(wish.name(), new WaitReason.Invalid(String.valueOf(failure.getMessage())));
+      }
     }
     var _ = round.finish();
     return offered > 0;

@@ -307,7 +307,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Adds a task to the {@link TaskQueue} of a scheduler, which need not be running. */
   public void submit(String scheduler, String name, Submission submission) {
-    store.update(draft -> new TaskQueue(NAME, scheduler).submit(draft, name, submission));
+    new TaskQueue(NAME, scheduler).submit(store, name, submission);
   }
 
   /** Starts one more scheduler of services. The ports of all running tasks count as open. */

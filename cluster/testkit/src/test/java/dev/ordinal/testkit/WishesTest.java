@@ -3,6 +3,7 @@ package dev.ordinal.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -14,6 +15,7 @@ import dev.ordinal.kit.WaitingTask;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,30 @@ class WishesTest {
     assertThat(cluster.running()).hasSize(1);
     assertThat(scheduler.waiting())
         .containsOnlyKeys("size", "tag", "row", "long", "gang", "large", "picky");
+  }
+
+  @Test
+  void aWishThatExceedsATransactionHoldsNoOtherBack() {
+    Wish.Run huge = run("huge").times(3);
+    for (int row = 0; row < 80; row++) {
+      huge = huge.updating(WORK, "row-" + row, new Work("x".repeat(60_000), true));
+    }
+    List<Wish> wishes = List.of(run("before"), huge, run("after"));
+    SimulatedScheduler scheduler = cluster.schedule("mine", _ -> wishes);
+    cluster.advanceUntil(() -> cluster.running().size() == 2 && !scheduler.waiting().isEmpty());
+    assertThat(scheduler.waiting()).containsOnlyKeys("huge");
+    assertThat(cluster.catalog().all(WORK)).isEmpty();
+  }
+
+  @Test
+  void aFullQueueTakesOnlyReplacements() {
+    for (List<Integer> some : Lists.partition(IntStream.range(0, 10_000).boxed().toList(), 2_500)) {
+      cluster.store().update(draft -> some.forEach(name -> QUEUE.put(draft, "t" + name, HELLO)));
+    }
+    assertThatThrownBy(() -> submit("more", HELLO)).hasMessageContainingAll("10000", "mine");
+    submit("t0", HELLO.withPriority(1));
+    cluster.submit("other", "more", HELLO);
+    assertThat(Submissions.count(cluster.catalog())).isEqualTo(10_001);
   }
 
   @Test
@@ -227,7 +254,7 @@ class WishesTest {
   }
 
   private void submit(String name, Submission submission) {
-    cluster.store().update(draft -> QUEUE.submit(draft, name, submission));
+    QUEUE.submit(cluster.store(), name, submission);
   }
 
   private void put(String name, String json) {

@@ -5,6 +5,7 @@ import dev.ordinal.client.Group;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,6 +156,11 @@ public final class ItemWrites {
   private static void noteReads(Group group, RowSet reads) {
     group.readKeys().forEach(each -> reads.add(each.key()));
     group.readRanges().forEach(each -> reads.add(each.range()));
+  }
+
+  @Internal
+  public boolean fitsIntoTransaction() {
+    return size.isAllowed();
   }
 
   public List<Launch> launches() {

@@ -102,6 +102,10 @@ public final class LaunchPipeline {
     ItemPlanner.Planned planned =
         planner.plan(entry.item(), entry.attempts(), assumed.seen(), assumed.fleet());
     ItemWrites writes = planned.writes();
+    if (entry.attempts() == 0 && isTooLarge(planned)) {
+      waiting.remove();
+      throw new ItemTooLargeException(entry.item());
+    }
     int tasks = Math.max(1, writes.launches().size());
     if (planned.end() == null
         && (open.tasks + tasks > settings.batch() || !open.transaction.hasRoomFor(writes))) {
@@ -119,6 +123,10 @@ public final class LaunchPipeline {
     open.entries.add(new Entry(entry.number(), entry.item(), entry.attempts() + 1));
     open.tasks += tasks;
     return true;
+  }
+
+  private static boolean isTooLarge(ItemPlanner.Planned planned) {
+    return planned.end() == null && !planned.writes().fitsIntoTransaction();
   }
 
   private boolean mustWait(ItemWrites writes) {
@@ -147,6 +155,9 @@ public final class LaunchPipeline {
   /** See {@link Round#leaveToOthers}. */
   public Optional<ItemResult> leaveToOthers(WorkItem item) {
     ItemPlanner.Planned planned = planner.plan(item, 0, assumed.seen(), assumed.fleet());
+    if (isTooLarge(planned)) {
+      throw new ItemTooLargeException(item);
+    }
     planned.writes().launches().forEach(assumed::assume);
     return Optional.ofNullable(planned.end());
   }

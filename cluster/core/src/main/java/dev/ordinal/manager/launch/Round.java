@@ -64,14 +64,20 @@ public final class Round {
    * transactions are in flight, or if one of them writes a row that the item uses.
    *
    * @return the result of an item that is blocked or obsolete; empty: the item is on its way
+   * @throws IllegalArgumentException if it is too large for a transaction; the round can go on
    */
   public Optional<ItemResult> offer(WorkItem item) {
     long number = pipeline.submit(item);
     offered++;
-    step();
-    while (pipeline.hasQueue()) {
-      await();
+    try {
       step();
+      while (pipeline.hasQueue()) {
+        await();
+        step();
+      }
+    } catch (ItemTooLargeException dropped) {
+      offered--;
+      throw dropped;
     }
     return Optional.ofNullable(results.get(number));
   }

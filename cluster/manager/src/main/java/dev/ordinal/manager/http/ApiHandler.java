@@ -8,6 +8,7 @@ import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
 import dev.ordinal.manager.inspect.JobWaits;
@@ -57,8 +58,16 @@ final class ApiHandler {
     # HELP ordinal_manager_jobs Jobs in the store, including those that have ended.
     # TYPE ordinal_manager_jobs gauge
     ordinal_manager_jobs %d
+    # HELP ordinal_manager_submissions Rows in the queues of your own schedulers.
+    # TYPE ordinal_manager_submissions gauge
+    ordinal_manager_submissions %d
     """
-        .formatted(reports.stored(), reports.commits(), reports.waiting(), jobs);
+        .formatted(
+            reports.stored(),
+            reports.commits(),
+            reports.waiting(),
+            jobs,
+            Submissions.count(store.latest()));
   }
 
   /**

@@ -47,7 +47,7 @@ final class QueueWork implements Work {
   @Override
   public void step() {
     String name = "item" + submitted++;
-    cluster.store().update(draft -> queue.submit(draft, name, Submission.of("queued")));
+    queue.submit(cluster.store(), name, Submission.of("queued"));
     acknowledged.add(name);
   }
 

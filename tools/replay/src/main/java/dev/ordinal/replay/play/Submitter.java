@@ -89,7 +89,7 @@ final class Submitter {
     String name = played.nextName();
     byTaskId.put(
         new Scheduler.Identity(scheduler, cluster.realm(), cluster.name()).taskId(name, 0), played);
-    return draft -> new TaskQueue(cluster.name(), scheduler).submit(draft, name, submission);
+    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, name, submission);
   }
 
   /** A class is any text, and a tag is not. */

@@ -136,7 +136,7 @@ class SpanReaderIT {
               .store()
               .update(draft -> {
                 new TaskQueue(cluster.name(), "mine")
-                    .submit(
+                    .put(
                         draft,
                         "one",
                         Submission.of("work").with(TaskSpec.NONE.withTag("qos", "LS")));

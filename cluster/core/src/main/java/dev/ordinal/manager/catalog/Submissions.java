@@ -1,0 +1,16 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+
+/** The rows in the queues of users' schedulers. Only the kit interprets them. */
+@Internal
+public final class Submissions {
+  public static final String SHELF = "submitted";
+
+  private Submissions() {}
+
+  /** Counts those of all clusters and schedulers. */
+  public static long count(Catalog seen) {
+    return new Shelf<>(SHELF, Object.class).names(seen, "").count();
+  }
+}
