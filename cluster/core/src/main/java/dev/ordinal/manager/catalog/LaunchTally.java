@@ -38,9 +38,9 @@ final class LaunchTally {
   private final Moment since;
   private final SortedMap<Conflict, Long> conflicts = new TreeMap<>();
   private final Cache<String, Long> instances =
-      Caffeine.newBuilder().maximumSize(COUNTED_MAX).build();
+      Caffeine.newBuilder().maximumSize(COUNTED_MAX).executor(Runnable::run).build();
   private final Cache<String, Conflict> refused =
-      Caffeine.newBuilder().maximumSize(REFUSED_MAX).build();
+      Caffeine.newBuilder().maximumSize(REFUSED_MAX).executor(Runnable::run).build();
   private long attempts;
   private long placed;
   private long retries;
