@@ -35,10 +35,19 @@ add_aot_cache() {
     if mkdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
       flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.$2.conf")
     fi
-  elif [ -f "$dist/$1.aot" ] && [[ $class_path == "$dist"/* ]]; then
+  elif is_current "$dist/$1.aot" && [[ $class_path == "$dist"/* ]]; then
     # Not with a patched class path: the cached classes would win over the patch.
     flags+=("-XX:AOTCache=$dist/$1.aot" -Xlog:aot=off)
   fi
+}
+
+# is_current CACHE: whether an AOT cache exists, and Maven has built no jar since. The JVM would run the old classes.
+is_current() {
+  local jar
+  [ -f "$1" ] || return 1
+  for jar in "$dist"/lib/ordinal-*.jar; do
+    if [ "$jar" -nt "$1" ]; then return 1; fi
+  done
 }
 
 # run_java MAIN ARGUMENT...: replaces this shell with the JVM.
