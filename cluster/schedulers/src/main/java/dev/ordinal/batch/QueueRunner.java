@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
@@ -15,6 +16,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.ItemTooLargeException;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Moment;
@@ -164,11 +166,21 @@ final class QueueRunner {
       return;
     }
     Round round = engine.round(cluster);
-    for (WorkItem item : items.values()) {
-      var _ = round.offer(item);
-    }
+    items.forEach((slice, item) -> {
+      try {
+        var _ = round.offer(item);
+      } catch (ItemTooLargeException failure) {
+        var _ = round.offer(failing(slice, String.valueOf(failure.getMessage())));
+      }
+    });
     var _ = round.finish();
     refresh(items.keySet());
+  }
+
+  private WorkItem failing(Slice.Id id, String reason) {
+    Slice before = known(id.job()).state().slice(id.index());
+    End end = new End(End.Result.FAILED, reason, new Moment(engine.clock().millis()));
+    return JobItems.changing(before, before.ended(end), List.of());
   }
 
   private void refresh(Collection<Slice.Id> slices) {

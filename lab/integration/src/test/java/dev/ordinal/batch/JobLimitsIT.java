@@ -68,6 +68,28 @@ class JobLimitsIT {
   }
 
   @Test
+  void aJobWhoseStartExceedsATransactionFailsAndTheNextOneRuns() {
+    cluster.addInstances(60, 16, 16);
+    List<?> ports =
+        IntStream.range(9_000, 9_090)
+            .mapToObj(port -> Map.of("containerPort", port, "hostPort", port))
+            .toList();
+    Map<String, ?> container =
+        Map.of("name", "c", "image", "x", "memory", 8, "portMappings", ports);
+    cluster.call(
+        "RegisterTaskDefinition",
+        Map.of("family", "ports", "containerDefinitions", List.of(container)));
+    submitGang("first", "ports", 60);
+    submitGang("next", "half", 1);
+    cluster.settle();
+
+    assertThat(jobs.job("first").job().end())
+        .asString()
+        .contains("FAILED", "too large for one transaction");
+    assertThat(cluster.running()).hasSize(1);
+  }
+
+  @Test
   void oneJobIsNamedInTheSingular() {
     assertThat(Lines.summary(List.of(JobState.Status.RUNNING))).isEqualTo("1 job: 1 RUNNING");
   }
