@@ -8,6 +8,7 @@ import dev.ordinal.server.config.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,13 @@ class LauncherTest {
   void aReplicaWithPlantedClassesRunsWithoutTheCacheOfClasses(String verb) throws Exception {
     assertThat(arguments("", verb)).contains("-XX:AOTCache=");
     assertThat(arguments("planted", verb)).contains("-cp planted:").doesNotContain("-XX:AOTCache=");
+  }
+
+  @Test
+  void aCacheThatIsOlderThanAJarIsNotUsed() throws Exception {
+    Files.createFile(folder.resolve("lib/ordinal-journal.jar"));
+    Files.setLastModifiedTime(folder.resolve("server.aot"), FileTime.fromMillis(0));
+    assertThat(arguments("", "server")).doesNotContain("-XX:AOTCache=");
   }
 
   /** Tests start replicas with {@code java @FILE}, so both must read a file in the same way. */
