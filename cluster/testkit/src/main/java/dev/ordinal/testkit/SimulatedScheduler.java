@@ -102,6 +102,10 @@ public final class SimulatedScheduler extends Program {
     return started().waiting().get();
   }
 
+  boolean hasStarted() {
+    return started != null;
+  }
+
   private Started started() {
     if (started == null) {
       throw new IllegalStateException(

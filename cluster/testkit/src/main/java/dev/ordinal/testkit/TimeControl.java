@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The ways in which a test lets virtual time pass. */
@@ -21,10 +22,13 @@ final class TimeControl {
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final EventLoop loop;
+  private final Supplier<String> waiting;
   private CompletableFuture<Boolean> changed = new CompletableFuture<>();
   private @Nullable JournalRecord last;
 
-  TimeControl(EventLoop loop, SimulatedStore store, ClusterStore clusters) {
+  TimeControl(
+      EventLoop loop, SimulatedStore store, ClusterStore clusters, Supplier<String> waiting) {
+    this.waiting = waiting;
     this.loop = loop;
     store.onCommit(committed -> last = committed);
     clusters.listen(() -> changed.complete(true));
@@ -60,7 +64,7 @@ final class TimeControl {
     Instant end = loop.now().plus(limit);
     while (!condition.getAsBoolean()) {
       if (!loop.now().isBefore(end)) {
-        throw failure("the condition is still false after " + limit);
+        throw failure("the condition is still false after %s s".formatted(limit.toSeconds()));
       }
       changed = new CompletableFuture<>();
       loop.world().onTimeout(changed, LOOK, () -> changed.complete(false));
@@ -72,7 +76,7 @@ final class TimeControl {
     String latest =
         last == null
             ? ""
-            : "%nThe last transaction, %s %s, changed %s"
+            : "%nThe last transaction, order ID %s with the labels %s, changed %s"
                 .formatted(
                     last.order(),
                     last.labels(),
@@ -80,6 +84,7 @@ final class TimeControl {
                         .limit(5)
                         .map(change -> change.key().toString())
                         .toList());
-    return new AssertionError("seed %s: %s.%s".formatted(loop.seed(), what, latest));
+    return new AssertionError(
+        "seed %s: %s.%s".formatted(loop.seed(), what, latest + waiting.get()));
   }
 }

@@ -3,6 +3,8 @@ package dev.ordinal.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.kit.Submission;
+import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Shelf;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,6 +124,21 @@ class SimulatedSchedulerIT {
               }
             });
     assertThatThrownBy(cluster::settle).hasMessageContainingAll("still changes", "counts/calls");
+  }
+
+  @Test
+  void aWaitInVainNamesWhatHasNotStarted() {
+    cluster.submit("mien", "forgotten", Submission.of(cluster.define("work", 1, 8)));
+    cluster.schedule(
+        "mine", _ -> List.of(Wish.run("a", "wrok", fitting -> fitting.stream().findFirst())));
+    Duration limit = Duration.ofSeconds(10);
+    String[] causes = {"default/mien/forgotten", "a of scheduler mine", "no task definition wrok"};
+
+    assertThatThrownBy(() -> cluster.advanceUntil(_ -> false, limit))
+        .hasMessageContainingAll(causes);
+    assertThatThrownBy(() ->
+            cluster.eventually("runs", limit, _ -> assertThat(cluster.running()).isNotEmpty()))
+        .hasMessageContainingAll(causes);
   }
 
   @Test

@@ -93,7 +93,10 @@ final class Playback {
         conflicts,
         end,
         isIdle
-            ? List.of(name + " started no task. A policy gets its tasks through Policy.ofWaiting.")
+            ? List.of(
+                name
+                    + " started no task. A policy gets its tasks through Policy.ofWaiting,"
+                    + " under numbered names such as 000002-NAME.")
             : List.of());
   }
 

@@ -1,0 +1,42 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.manager.catalog.Submissions;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists what has not started, for the report of a test that waited in vain. */
+final class WaitingWork {
+
+  private static final int LINES_MAX = 10;
+
+  private WaitingWork() {}
+
+  /** Lines to append to a message; empty if nothing waits. */
+  static String describe(SimulatedCluster cluster) {
+    Stream<String> wishes =
+        cluster.schedulers().stream()
+            .filter(each -> each.isRunning() && each.hasStarted())
+            .flatMap(WaitingWork::wishes)
+            .distinct();
+    Stream<String> queued = Submissions.paths(cluster.store().latest());
+    return section("Wishes that wait", wishes.toList())
+        + section("Tasks in queues, as CLUSTER/SCHEDULER/NAME", queued.toList());
+  }
+
+  private static Stream<String> wishes(SimulatedScheduler scheduler) {
+    return scheduler.waiting().entrySet().stream()
+        .map(wish -> "%s of %s: %s".formatted(wish.getKey(), scheduler, wish.getValue()));
+  }
+
+  private static String section(String title, List<String> lines) {
+    if (lines.isEmpty()) {
+      return "";
+    }
+    String rest =
+        lines.size() > LINES_MAX ? "\n  and %s more".formatted(lines.size() - LINES_MAX) : "";
+    return lines.stream()
+        .limit(LINES_MAX)
+        .collect(Collectors.joining("\n  ", "\n" + title + ":\n  ", rest));
+  }
+}
