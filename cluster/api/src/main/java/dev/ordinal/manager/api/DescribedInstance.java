@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.InstanceCondition;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
@@ -23,8 +24,19 @@ record DescribedInstance(
     List<Attachment> attachments,
     List<Tag> tags,
     @Nullable Health healthStatus) {
-  /** An instance whose agent is connected counts as healthy; agents report nothing more. */
-  record Health(String overallStatus, List<String> details) {}
+  record Health(String overallStatus, List<Check> details) {
+    private static Health of(InstanceState state) {
+      String why = state.instance().impairment();
+      if (state.agentConnected()) {
+        return new Health("OK", List.of());
+      }
+      return why == null
+          ? new Health("INSUFFICIENT_DATA", List.of())
+          : new Health("IMPAIRED", List.of(new Check("CONTAINER_RUNTIME", "IMPAIRED", why)));
+    }
+  }
+
+  record Check(String type, String status, String statusReason) {}
 
   static DescribedInstance of(InstanceState state) {
     return of(state, List.of(), null);
@@ -37,15 +49,13 @@ record DescribedInstance(
         include.contains("TAGS")
             ? catalog.tags(ResourceName.ofInstance(state.cluster(), state.id()))
             : List.of(),
-        include.contains("CONTAINER_INSTANCE_HEALTH")
-            ? new Health(state.agentConnected() ? "OK" : "INSUFFICIENT_DATA", List.of())
-            : null);
+        include.contains("CONTAINER_INSTANCE_HEALTH") ? Health.of(state) : null);
   }
 
   private static DescribedInstance of(
       InstanceState state, List<Tag> tags, @Nullable Health health) {
     return new DescribedInstance(
-        state.instance(),
+        state.instance().withCondition(InstanceCondition.FINE),
         state.version(),
         state.agentConnected(),
         state.remainingResources(),

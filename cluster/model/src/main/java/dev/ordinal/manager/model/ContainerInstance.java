@@ -1,7 +1,9 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A machine whose agent runs tasks.
  *
  * @param deregisteredAt null also for instances that older versions deregistered
+ * @param ordinalCondition null: nothing is wrong
  */
 public record ContainerInstance(
     String containerInstanceArn,
@@ -19,13 +22,37 @@ public record ContainerInstance(
     List<Resource> registeredResources,
     List<Attribute> attributes,
     Moment registeredAt,
-    @Nullable Moment deregisteredAt) {
+    @Nullable Moment deregisteredAt,
+    @Nullable InstanceCondition ordinalCondition) {
   /** The limit of custom attributes for one instance. */
   public static final int CUSTOM_ATTRIBUTES_MAX = 10;
 
   public ContainerInstance {
     registeredResources = Lists.copyOrEmpty(registeredResources);
     attributes = Lists.copyOrEmpty(attributes);
+  }
+
+  /** With nothing wrong. */
+  @Released
+  public ContainerInstance(
+      String containerInstanceArn,
+      @Nullable String ec2InstanceId,
+      Status status,
+      @Nullable VersionInfo versionInfo,
+      List<Resource> registeredResources,
+      List<Attribute> attributes,
+      Moment registeredAt,
+      @Nullable Moment deregisteredAt) {
+    this(
+        containerInstanceArn,
+        ec2InstanceId,
+        status,
+        versionInfo,
+        registeredResources,
+        attributes,
+        registeredAt,
+        deregisteredAt,
+        null);
   }
 
   /** The status of an instance. */
@@ -40,6 +67,35 @@ public record ContainerInstance(
   /** The versions of the agent and of Docker. */
   public record VersionInfo(
       @Nullable String agentVersion, @Nullable String agentHash, @Nullable String dockerVersion) {}
+
+  @Internal
+  public InstanceCondition condition() {
+    return Objects.requireNonNullElse(ordinalCondition, InstanceCondition.FINE);
+  }
+
+  @Internal
+  public ContainerInstance withCondition(InstanceCondition other) {
+    return new ContainerInstance(
+        containerInstanceArn,
+        ec2InstanceId,
+        status,
+        versionInfo,
+        registeredResources,
+        attributes,
+        registeredAt,
+        deregisteredAt,
+        other.equals(InstanceCondition.FINE) ? null : other);
+  }
+
+  /** Why it cannot run tasks; null: it can. An impaired instance counts as disconnected. */
+  public @Nullable String impairment() {
+    return condition().impairment();
+  }
+
+  /** The ARNs of tasks that are on the machine, but not in the store. */
+  public List<String> unknownTasks() {
+    return condition().unknownTasks();
+  }
 
   /** Whether it is active or draining. */
   public boolean isRegistered() {
@@ -158,7 +214,8 @@ public record ContainerInstance(
         newResources,
         newAttributes,
         registeredAt,
-        deregisteredAt);
+        deregisteredAt,
+        ordinalCondition);
   }
 
   /** The IDs of its GPUs. */
