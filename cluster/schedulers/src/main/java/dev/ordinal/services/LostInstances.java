@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /**
  * Finds instances whose agent has been disconnected for so long that their tasks must be replaced.
  * If no agent of a cluster is connected, its managers are down: the tasks continue, and nobody
- * could replace them.
+ * could replace them. An impaired instance is lost even then.
  */
 final class LostInstances {
   /** Agents reconnect several times a day, within seconds. */
@@ -27,7 +27,11 @@ final class LostInstances {
   private final Map<String, Known> known = new HashMap<>();
 
   /** A result that holds while the same instances are unavailable, and no further one is lost. */
-  private record Known(InstanceRoster roster, SortedSet<String> givenUp, long throughMillis) {
+  private record Known(
+      InstanceRoster roster,
+      SortedSet<String> givenUp,
+      SortedSet<String> lost,
+      long throughMillis) {
     boolean holds(InstanceRoster other, long now) {
       return now <= throughMillis
           && roster.instances().size() == other.instances().size()
@@ -41,10 +45,11 @@ final class LostInstances {
     Known last = known.get(cluster);
     Known result =
         last != null && last.holds(roster, now)
-            ? new Known(roster, last.givenUp(), last.throughMillis())
+            ? new Known(roster, last.givenUp(), last.lost(), last.throughMillis())
             : look(cluster, roster, now);
     known.put(cluster, result);
-    return new Situation(roster.instances(), result.givenUp(), health);
+    return new Situation(
+        roster.instances(), result.givenUp(), result.lost(), health, new TreeSet<>(), _ -> false);
   }
 
   private Known look(String cluster, InstanceRoster roster, long now) {
@@ -52,11 +57,15 @@ final class LostInstances {
     boolean isManaged = roster.hasAgents();
     Map<String, Long> since = new HashMap<>();
     SortedSet<String> givenUp = new TreeSet<>();
+    SortedSet<String> lost = new TreeSet<>();
     for (InstanceState state : roster.unavailable().values()) {
-      if (isManaged && !state.agentConnected()) {
+      if (!state.agentConnected() && (isManaged || state.instance().impairment() != null)) {
         since.put(state.id(), before.getOrDefault(state.id(), now));
       }
       boolean isLost = now - since.getOrDefault(state.id(), now) > PATIENCE_MILLIS;
+      if (isLost) {
+        lost.add(state.id());
+      }
       if (isLost || state.instance().status() != ContainerInstance.Status.ACTIVE) {
         givenUp.add(state.id());
       }
@@ -68,6 +77,10 @@ final class LostInstances {
             .filter(millis -> millis >= now)
             .min()
             .orElse(Long.MAX_VALUE);
-    return new Known(roster, ImmutableSortedSet.copyOfSorted(givenUp), nextLoss);
+    return new Known(
+        roster,
+        ImmutableSortedSet.copyOfSorted(givenUp),
+        ImmutableSortedSet.copyOfSorted(lost),
+        nextLoss);
   }
 }

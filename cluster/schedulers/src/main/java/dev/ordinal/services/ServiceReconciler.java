@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -116,7 +117,9 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
             ? facts.busy(seen.instanceStates(cluster), seen.services(cluster).toList())
             : new TreeSet<>();
     Situation situation =
-        lost.situation(cluster, seen.roster(cluster), health).with(busy, facts::isProtected);
+        lost.situation(cluster, seen.roster(cluster), health)
+            .losing(ServiceRecords.lostInstances(seen, service.get()))
+            .with(busy, facts::isProtected);
     List<Task> own = seen.tasks(cluster, service.get().group());
     return new Pass(facts, service.get(), own, situation).run(shares);
   }
@@ -153,8 +156,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         boolean _ = steps.record(null);
         steps.settle(own, plan);
         return next;
-      } else if (!ServiceRecords.isStored(seen, managed)) {
-        events.decide(managed, List.of());
+      } else if (updateDetails()) {
         return Revisit.NEXT;
       }
       ServiceDemand demand = ServiceDemand.ofAll(service, seen::definition);
@@ -184,6 +186,27 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
           .complete(managed, plan)
           .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
       return next;
+    }
+
+    /** Stores missing details, and the lost instances. Returns whether they were outdated. */
+    private boolean updateDetails() {
+      List<String> ids =
+          own.stream().filter(situation::isLost).map(Task::instanceId).distinct().sorted().toList();
+      ManagedService next =
+          new ManagedService(managed.service(), managed.details().withLostInstances(ids));
+      if (ServiceRecords.isStored(seen, next)) {
+        return false;
+      }
+      Set<String> known = Set.copyOf(managed.details().lostInstances());
+      List<String> fresh =
+          own.stream()
+              .filter(task -> situation.isLost(task) && !known.contains(task.instanceId()))
+              .map(Task::id)
+              .toList();
+      String event =
+          "has lost contact with %d tasks: %s.".formatted(fresh.size(), ServiceEvents.named(fresh));
+      events.decide(next, fresh.isEmpty() ? List.of() : List.of(Notice.plain(event)));
+      return true;
     }
 
     private long desiredCount(ServiceDemand demand) {

@@ -21,11 +21,15 @@ import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Decision;
+import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -55,12 +59,12 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
     TaskTemplate tasks = template(seen, managed, starts.deployment());
     Stream<NewTask> wanted =
         switch (starts) {
-          case Starts.Anywhere(_, int count) ->
+          case Starts.Anywhere(_, int count, SortedSet<String> avoided) ->
               free(seen, service, "")
                   .skip(others)
                   .limit(count)
                   .filter(shares::has)
-                  .map(id -> new NewTask(tasks, id));
+                  .map(id -> new NewTask(tasks, id, avoiding(avoided)));
           case Starts.OneOnEach(_, List<String> instances) ->
               instances.stream()
                   .filter(instance -> shares.has(service.serviceArn() + instance))
@@ -72,7 +76,13 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         };
     Round round = engine.round(service.clusterName());
     long generation = ServiceRecords.generation(seen, service);
-    Predicate<Catalog> isWanted = now -> ServiceRecords.generation(now, service) == generation;
+    // The tasks of a lost instance count again when it returns.
+    List<String> lost = managed.details().lostInstances();
+    Predicate<Catalog> isWanted =
+        now ->
+            ServiceRecords.generation(now, service) == generation
+                && (lost.isEmpty()
+                    || ServiceRecords.joined(now, service).details().lostInstances().equals(lost));
     int placed = 0;
     for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
       boolean isBlocked =
@@ -87,6 +97,20 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         .map(each -> each.item().name())
         .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
+  }
+
+  private static Where avoiding(Set<String> avoided) {
+    Where.Search others =
+        (planner, need, rules, taken) -> {
+          Predicate<Instance> preferred =
+              each -> !avoided.contains(each.id()) && !taken.contains(each);
+          return planner.copy().placePreferring(need, rules, preferred)
+                      instanceof Decision.Placed(Instance chosen)
+                  && (taken.isEmpty() || preferred.test(chosen))
+              ? Optional.of(chosen)
+              : Optional.empty();
+        };
+    return avoided.isEmpty() ? Where.BEST : others;
   }
 
   /**

@@ -43,7 +43,7 @@ final class DescribedDefinition {
   private static void setHostPort(ObjectNode port, TaskDefinition definition) {
     if (port.has("containerPortRange")) {
       port.remove("hostPort");
-    } else if (definition.isAwsvpc()) {
+    } else if (definition.isAwsvpc() || "host".equals(definition.networkMode())) {
       port.set("hostPort", port.path("containerPort"));
     }
   }

@@ -1,15 +1,18 @@
 package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Counts the tasks of a service and of its deployments. Tasks that are stopping do not count.
+ * Counts the tasks of a service and of its deployments. Tasks that are stopping or lost do not
+ * count.
  *
  * @param service for a daemon, with the number of its instances as the desired count
  */
@@ -20,9 +23,12 @@ record ServiceCounts(Service service, List<Task> tasks) {
 
   static ServiceCounts of(Service service, Catalog catalog) {
     boolean isEverywhere = service.isDaemon() && service.isActive();
+    Set<String> lost = ServiceRecords.lostInstances(catalog, service);
     return new ServiceCounts(
         isEverywhere ? service.wanting(daemons(service, catalog)) : service,
-        catalog.liveTasks(service.clusterName(), service.group()));
+        catalog.liveTasks(service.clusterName(), service.group()).stream()
+            .filter(task -> !lost.contains(task.instanceId()))
+            .toList());
   }
 
   /** The number of instances that the daemon should run on. */

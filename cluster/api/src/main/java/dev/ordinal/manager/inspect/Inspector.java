@@ -1,6 +1,7 @@
 package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
@@ -58,6 +59,11 @@ public record Inspector(Catalog catalog, Moment now) {
     return new ClusterEvidence(
         now,
         instance -> catalog.isConnected(cluster, instance),
+        instance -> catalog.instance(cluster, instance),
+        catalog.roster(cluster).unavailable().values().stream()
+            .filter(each -> each.instance().isRegistered() && each.instance().impairment() != null)
+            .map(InstanceState::id)
+            .toList(),
         catalog::definition,
         catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Service.SCHEDULER)));
   }

@@ -80,9 +80,12 @@ public final class ClusterAudit {
             task.taskArn(),
             place);
       }
+      int existing =
+          ledger.toRun(start.cluster(), task)
+              + (promises.countsStoppingTasks() ? ledger.stopping(start.cluster(), task) : 0);
       ledger
           .service(start.cluster(), task)
-          .ifPresent(service -> checkLimit(service, ledger.toRun(start.cluster(), task), found));
+          .ifPresent(service -> checkLimit(service, existing, found));
     }
     starts.stream()
         .map(start -> Objects.requireNonNull(start.after()))
@@ -97,15 +100,15 @@ public final class ClusterAudit {
   }
 
   /** After scaling in, there may be too many tasks for a while, but none may be started. */
-  private static void checkLimit(Service service, int toRun, Findings found) {
+  private static void checkLimit(Service service, int existing, Findings found) {
     long percent = Objects.requireNonNull(service.deploymentConfiguration().maximumPercent());
     long most = service.desiredCount() * percent / PERCENT;
-    if (!service.isDaemon() && toRun > most) {
+    if (!service.isDaemon() && existing > most) {
       found.add(
           RuleViolation.Kind.LIMIT,
-          "%s has %s tasks that are to run, and may have %s",
+          "%s has %s tasks, and may have %s",
           service.serviceName(),
-          toRun,
+          existing,
           most);
     }
   }

@@ -1,5 +1,8 @@
 package dev.ordinal.manager.audit;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -7,6 +10,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
@@ -41,6 +45,14 @@ final class Ledger {
   /** How many tasks are to run, by {@code CLUSTER/GROUP}. */
   private final SortedMap<String, Integer> toRun = new TreeMap<>();
 
+  /** The instance of each stopping task, by {@code CLUSTER/GROUP}. */
+  private final ListMultimap<String, String> stopping =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+
+  /** The lost instances of each service, likewise. */
+  private final SetMultimap<String, String> lost =
+      MultimapBuilder.treeKeys().treeSetValues().build();
+
   /** By ARN. */
   private final SortedMap<String, TaskDefinition> definitions = new TreeMap<>();
 
@@ -71,6 +83,7 @@ final class Ledger {
         case "definitions" -> define(read(content, TaskDefinition.class));
         case "counts" -> put(counters, key.get(2) + "/" + key.get(3), number(content));
         case "services" -> serve(key, read(content, Service.class));
+        case "service-details" -> lose(key, read(content, ServiceDetails.class));
         case "tasks" -> touched.tasks().add(change(key, read(content, Task.class), touched));
         case "instances", "agents", "free", "ports", "gpus", "placed", "held" -> {
           String name = key.get(2) + "/" + key.get(3);
@@ -112,6 +125,12 @@ final class Ledger {
     boolean was = before != null && before.status() == Service.Status.ACTIVE;
     boolean is = now != null && now.status() == Service.Status.ACTIVE;
     count(key.get(2), "services", (is ? 1 : 0) - (was ? 1 : 0));
+  }
+
+  private void lose(List<String> key, @Nullable ServiceDetails details) {
+    lost.replaceValues(
+        key.get(2) + "/service:" + key.get(3),
+        details == null ? List.of() : details.lostInstances());
   }
 
   private void tell(List<String> key, @Nullable Content content, Machine machine) {
@@ -159,6 +178,13 @@ final class Ledger {
     }
     if (!task.progress().isToStop()) {
       toRun.merge(cluster + "/" + task.group(), more, Integer::sum);
+    } else if (!task.progress().isStopped()) {
+      List<String> instances = stopping.get(cluster + "/" + task.group());
+      if (more > 0) {
+        instances.add(task.instanceId());
+      } else {
+        instances.remove(task.instanceId());
+      }
     }
   }
 
@@ -180,6 +206,13 @@ final class Ledger {
   /** How many tasks of the group of {@code task} are to run. */
   int toRun(String cluster, Task task) {
     return toRun.getOrDefault(cluster + "/" + task.group(), 0);
+  }
+
+  /** How many tasks of that group are stopping, and are not lost. */
+  int stopping(String cluster, Task task) {
+    String group = cluster + "/" + task.group();
+    return Math.toIntExact(
+        stopping.get(group).stream().filter(id -> !lost.containsEntry(group, id)).count());
   }
 
   /** The stored counters that are not 0. */

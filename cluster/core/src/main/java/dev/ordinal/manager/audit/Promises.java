@@ -16,6 +16,14 @@ public interface Promises {
     return Optional.empty();
   }
 
+  /**
+   * Whether stopping tasks count towards the maximum of a service, unless they are lost. The
+   * schedulers of releases up to 0.3.0 do not promise that.
+   */
+  default boolean countsStoppingTasks() {
+    return false;
+  }
+
   /** How many tasks of this task's group must start in one transaction; 0: any number. */
   default int together(Task task) {
     return 0;

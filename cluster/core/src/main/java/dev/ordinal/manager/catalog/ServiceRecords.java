@@ -6,11 +6,15 @@ import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.Waiting;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Reads and writes the two records of a service together. */
 public final class ServiceRecords {
@@ -37,10 +41,26 @@ public final class ServiceRecords {
     return DETAILS.in(service.clusterName()).strictly(catalog, service.serviceName());
   }
 
-  /** How a service stands that has so many tasks, without those that are stopping. */
+  /** The IDs of the instances whose tasks no longer count for the service. */
+  @Internal
+  public static Set<String> lostInstances(Catalog catalog, Service service) {
+    return details(catalog, service).stream()
+        .flatMap(each -> each.lostInstances().stream())
+        .filter(id -> !catalog.isConnected(service.clusterName(), id))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** How a service stands that has so many tasks, with lost ones but without stopping ones. */
   public static ServiceStanding standing(
       Catalog catalog, Service service, int running, int pending) {
     String cluster = service.clusterName();
+    List<Task> lost =
+        lostInstances(catalog, service).stream()
+            .flatMap(id -> catalog.tasksOn(cluster, id).stream())
+            .map(Versioned::value)
+            .filter(task -> task.group().equals(service.group()) && !task.progress().isToStop())
+            .toList();
+    int lostRunning = Math.toIntExact(lost.stream().filter(Task::isRunning).count());
     int desired =
         service.isDaemon() && service.isActive()
             ? ServiceDemand.ofAll(service, catalog::definition)
@@ -51,7 +71,12 @@ public final class ServiceRecords {
         WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, service.serviceName())
             .map(Waiting::reason)
             .orElse(null);
-    return new ServiceStanding(joined(catalog, service), reason, desired, running, pending);
+    return new ServiceStanding(
+        joined(catalog, service),
+        reason,
+        desired,
+        running - lostRunning,
+        pending - (lost.size() - lostRunning));
   }
 
   /** Whether the store has these details. It does not after a change by release 0.2.0. */

@@ -26,6 +26,8 @@ public final class ServiceDiagnosis {
   /** Failures that a service has recovered from are mentioned for this long. */
   private static final long RECENT_MILLIS = 3_600_000;
 
+  private static final int NAMED_MAX = 3;
+
   private final ManagedService managed;
   private final Service service;
   private final List<Task> tasks;
@@ -33,7 +35,7 @@ public final class ServiceDiagnosis {
   private final ClusterEvidence cluster;
   private final List<Task> live;
 
-  /** The live tasks of the primary deployment. */
+  /** The live tasks of the primary deployment, without lost ones. */
   private final List<Task> current;
 
   private final int desired;
@@ -50,8 +52,13 @@ public final class ServiceDiagnosis {
     this.standing = standing;
     this.cluster = cluster;
     this.live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
-    this.current = live.stream().filter(service::isOfNewest).toList();
+    this.current = live.stream().filter(service::isOfNewest).filter(task -> !isLost(task)).toList();
     this.desired = standing.desired();
+  }
+
+  private boolean isLost(Task task) {
+    return !cluster.isConnected().test(task.instanceId())
+        && managed.details().lostInstances().contains(task.instanceId());
   }
 
   public ServiceStanding standing() {
@@ -73,7 +80,8 @@ public final class ServiceDiagnosis {
             unplaced(),
             failing(),
             unwell(),
-            blocked())
+            blocked(),
+            stuckDrain())
         .flatMap(Optional::stream)
         .reduce(Diagnosis::and)
         .orElseGet(this::well)
@@ -132,23 +140,55 @@ public final class ServiceDiagnosis {
         failures(latest.id()).findFirst().map(this::failure).map(rollback::and).orElse(rollback));
   }
 
+  /** A stopping task matters only while tasks are missing, as its replacement may wait for it. */
   private Optional<Diagnosis> lostAgents() {
-    List<Task> lost =
-        live.stream().filter(task -> !cluster.isConnected().test(task.instanceId())).toList();
-    return lost.stream()
+    List<Task> unknown =
+        Stream.concat(live.stream(), stopping().filter(_ -> current.size() < desired))
+            .filter(task -> !cluster.isConnected().test(task.instanceId()))
+            .toList();
+    String state = "The state of %s is unknown".formatted(count(unknown.size(), "task"));
+    return unknown.stream()
         .findFirst()
-        .map(first ->
-            Diagnosis.of(
-                Cause.LOST_AGENT,
-                "The state of %s is unknown: the agent of instance %s is not connected."
-                    .formatted(count(lost.size(), "task"), shortId(first.instanceId())),
-                "Check that machine, and start 'ordinal agent' there."));
+        .map(Task::instanceId)
+        .map(id ->
+            cluster
+                .impairment(id)
+                .map(found -> found.after(state + "."))
+                .orElse(
+                    Diagnosis.of(
+                        Cause.LOST_AGENT,
+                        "%s: the agent of instance %s is not connected."
+                            .formatted(state, shortId(id)),
+                        "Check that machine, and start 'ordinal agent' there.")));
   }
 
+  private Stream<Task> stopping() {
+    return tasks.stream()
+        .filter(task -> task.progress().isToStop() && !task.progress().isStopped());
+  }
+
+  /** Placement takes an impaired instance for a disconnected one, so this names some of them. */
   private Optional<Diagnosis> unplaced() {
     return Optional.ofNullable(standing.waitReason())
         .filter(WaitReason.NoPlace.class::isInstance)
-        .map(Diagnosis::of);
+        .map(reason ->
+            cluster.impaired().stream()
+                .filter(id -> live.stream().noneMatch(task -> task.instanceId().equals(id)))
+                .limit(NAMED_MAX)
+                .flatMap(id -> cluster.impairment(id).stream())
+                .reduce(Diagnosis.of(reason), Diagnosis::and));
+  }
+
+  private Optional<Diagnosis> stuckDrain() {
+    return live.stream()
+        .filter(_ -> standing.waitReason() != null && !service.isDaemon())
+        .filter(task -> cluster.isDraining(task.instanceId()))
+        .findFirst()
+        .map(task ->
+            Diagnosis.of(
+                Cause.BLOCKED,
+                "Instance %s cannot finish draining until task %s is replaced."
+                    .formatted(shortId(task.instanceId()), shortId(task.id()))));
   }
 
   /** The last failure of the primary deployment, unless a later task has proved stable. */
@@ -161,7 +201,19 @@ public final class ServiceDiagnosis {
         .filter(last -> isCrashing || !hasRecovered(last))
         .map(last ->
             failure(last)
-                .after("%s of this deployment failed.".formatted(count(failures.size(), "task"))));
+                .after("%s of this deployment failed.".formatted(count(failures.size(), "task")))
+                .and(placeOf(failures)));
+  }
+
+  /** Names the instance of the last failure, if most failures were there. */
+  private static Diagnosis placeOf(List<Task> failures) {
+    String instance = failures.getFirst().instanceId();
+    long there = failures.stream().filter(task -> task.instanceId().equals(instance)).count();
+    return there > 2 * (failures.size() - there)
+        ? Diagnosis.of(
+            Cause.CRASHED,
+            "%s failed on instance %s.".formatted(count(there, "task"), shortId(instance)))
+        : Diagnosis.of(Cause.CRASHED);
   }
 
   private boolean hasRecovered(Task failed) {
@@ -211,7 +263,15 @@ public final class ServiceDiagnosis {
   }
 
   private Diagnosis well() {
-    if (standing.state() == ServiceStanding.State.DEPLOYING) {
+    long stopping = stopping().filter(task -> !isLost(task)).count();
+    if (stopping > 0
+        && current.size() < desired
+        && live.size() + stopping >= service.deploymentConfiguration().most(desired)) {
+      return Diagnosis.of(
+          standing.state() == ServiceStanding.State.DEPLOYING ? Cause.DEPLOYING : Cause.SCALING,
+          "It waits for %s to stop, because maximumPercent allows no further one."
+              .formatted(count(stopping, "task")));
+    } else if (standing.state() == ServiceStanding.State.DEPLOYING) {
       return Diagnosis.of(
           Cause.DEPLOYING,
           "Its deployment began %s ago, and completes when the new tasks are healthy."

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * tasks can tell.
  *
  * @param waitReason as the scheduler has recorded it; null: the service does not wait
- * @param running without the tasks that are stopping
+ * @param running without the tasks that are stopping or lost
  */
 public record ServiceStanding(
     ManagedService managed,

@@ -52,7 +52,12 @@ public final class TaskDiagnosis {
 
   private Diagnosis live() {
     String instance = "instance " + shortId(task.instanceId());
-    if (!cluster.isConnected().test(task.instanceId())) {
+    Optional<Diagnosis> impaired = cluster.impairment(task.instanceId());
+    if (impaired.isPresent()) {
+      return impaired
+          .get()
+          .after("%s was last reported %s.".formatted(name, progress.lastStatus()));
+    } else if (!cluster.isConnected().test(task.instanceId())) {
       return Diagnosis.of(
           Cause.LOST_AGENT,
           "%s was last reported %s, but the agent of its %s is not connected."

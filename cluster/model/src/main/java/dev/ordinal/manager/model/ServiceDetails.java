@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param generation a hybrid clock. It grows by one with each new {@linkplain #goalOf goal}, and
  *     jumps to the time in milliseconds before the first start of each further hour. Release 0.3.0
  *     drops it
+ * @param lostInstances the sorted IDs of the instances with tasks of the service that a scheduler
+ *     has found lost. Release 0.3.0 drops them
  */
 public record ServiceDetails(
     String cluster,
@@ -24,7 +26,8 @@ public record ServiceDetails(
     Moment createdAt,
     ServiceSettings settings,
     List<ServiceDeployment> history,
-    long generation) {
+    long generation,
+    List<String> lostInstances) {
   /** Older entries stay only while they are in use, or are the last successful one. */
   public static final int HISTORY_MAX = 25;
 
@@ -32,6 +35,7 @@ public record ServiceDetails(
     Objects.requireNonNull(cluster, "cluster");
     Objects.requireNonNull(serviceName, "serviceName");
     history = Lists.copyOrEmpty(history);
+    lostInstances = Lists.copyOrEmpty(lostInstances);
   }
 
   /** Without a generation, as in release 0.3.0. */
@@ -41,12 +45,12 @@ public record ServiceDetails(
       Moment createdAt,
       ServiceSettings settings,
       List<ServiceDeployment> history) {
-    this(cluster, serviceName, createdAt, settings, history, 0);
+    this(cluster, serviceName, createdAt, settings, history, 0, List.of());
   }
 
   static ServiceDetails of(Service service, ServiceSettings settings) {
     return new ServiceDetails(
-        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of(), 0);
+        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of());
   }
 
   boolean belongsTo(Service service) {
@@ -88,7 +92,8 @@ public record ServiceDetails(
         all.add(each.isInProgress() ? replaced(each, revision) : each);
       }
     }
-    return new ServiceDetails(cluster, serviceName, createdAt, settings, all, generation);
+    return new ServiceDetails(
+        cluster, serviceName, createdAt, settings, all, generation, lostInstances);
   }
 
   private static ServiceDeployment replaced(ServiceDeployment old, ServiceRevision by) {
@@ -99,15 +104,22 @@ public record ServiceDetails(
   ServiceDetails withLatest(ServiceDeployment latest) {
     List<ServiceDeployment> all = new ArrayList<>(history);
     all.set(0, latest);
-    return new ServiceDetails(cluster, serviceName, createdAt, settings, all, generation);
+    return new ServiceDetails(
+        cluster, serviceName, createdAt, settings, all, generation, lostInstances);
   }
 
   ServiceDetails with(ServiceSettings others) {
-    return new ServiceDetails(cluster, serviceName, createdAt, others, history, generation);
+    return new ServiceDetails(
+        cluster, serviceName, createdAt, others, history, generation, lostInstances);
   }
 
   public ServiceDetails withGeneration(long other) {
-    return new ServiceDetails(cluster, serviceName, createdAt, settings, history, other);
+    return new ServiceDetails(
+        cluster, serviceName, createdAt, settings, history, other, lostInstances);
+  }
+
+  public ServiceDetails withLostInstances(List<String> ids) {
+    return new ServiceDetails(cluster, serviceName, createdAt, settings, history, generation, ids);
   }
 
   /** What decides which tasks a service starts, and how many. */

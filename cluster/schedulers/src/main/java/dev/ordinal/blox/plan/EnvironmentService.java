@@ -80,6 +80,6 @@ public final class EnvironmentService {
         busy.add(instance.id());
       }
     }
-    return new Situation(byId, new TreeSet<>(), health, busy, _ -> false);
+    return new Situation(byId, new TreeSet<>(), health).with(busy, _ -> false);
   }
 }

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
 
-import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Pruner;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps the desired number of tasks, within the limits for healthy and for existing tasks ("Amazon
@@ -29,7 +31,7 @@ import java.util.function.Predicate;
  */
 final class ReplicaPlanner {
   private final Service service;
-  private final Duration grace;
+  private final UnhealthyTasks unhealthy;
   private final ServiceDemand demand;
   private final Situation situation;
   private final Health health;
@@ -42,13 +44,20 @@ final class ReplicaPlanner {
   /** Tasks of the newest deployment that may stay where they are. */
   private final List<Task> current = new ArrayList<>();
 
-  /** All other tasks that are not stopping. */
+  /** Tasks on lost instances that have not been told to stop. */
+  private final List<Task> lost = new ArrayList<>();
+
+  /** All other tasks that are neither stopping nor unhealthy. */
   private final List<Task> others = new ArrayList<>();
 
   ReplicaPlanner(
-      ManagedService managed, ServiceDemand demand, Situation situation, Rollout rollout) {
-    this.service = managed.service();
-    this.grace = managed.settings().grace();
+      Service service,
+      ServiceDemand demand,
+      Situation situation,
+      Rollout rollout,
+      UnhealthyTasks unhealthy) {
+    this.service = service;
+    this.unhealthy = unhealthy;
     this.demand = demand;
     this.situation = situation;
     this.health = situation.health();
@@ -57,30 +66,39 @@ final class ReplicaPlanner {
     this.least = rollout.isSuspended() ? wanted : service.deploymentConfiguration().least(wanted);
   }
 
-  ServicePlan plan(List<Task> tasks) {
-    for (Task task : tasks) {
-      if (!task.progress().isToStop()) {
-        boolean isCurrent = service.isOfNewest(task) && situation.isHome(task);
-        (isCurrent ? current : others).add(task);
-      }
-    }
-    long room =
-        Math.max(
-            0, service.deploymentConfiguration().most(wanted) - current.size() - others.size());
+  /**
+   * The next step.
+   *
+   * @param taken returns what a task uses on its instance
+   */
+  ServicePlan plan(List<Task> tasks, Function<Task, Need> taken) {
+    tasks.stream().filter(task -> !task.progress().isToStop()).forEach(this::sort);
+    long stopping = count(tasks, this::isStopping);
+    long existing = count(tasks, task -> !task.progress().isToStop()) + stopping;
+    long spare = service.deploymentConfiguration().most(wanted) - existing;
+    long room = Math.max(0, spare);
     int restored = Math.toIntExact(Math.min(room, missing()));
     long lacking = rollout.isHalted() ? 0 : wanted - current.size();
     int fresh = Math.toIntExact(Math.clamp(lacking, 0, room - restored));
     boolean pauses = fresh > 0 && pauses();
     List<Starts> starts = new ArrayList<>();
     if (restored > 0) {
-      starts.add(new Starts.Anywhere(rollout.fallback().orElseThrow(), restored));
+      starts.add(anywhere(rollout.fallback().orElseThrow(), restored, tasks));
     }
     if (fresh > 0 && !pauses) {
-      starts.add(new Starts.Anywhere(service.deployments().getFirst().id(), fresh));
+      starts.add(anywhere(service.deployments().getFirst().id(), fresh, tasks));
     }
     List<Task> stops = stops();
+    stops.addAll(replaced(lacking, spare + stopping + stops.size()));
+    if (stops.isEmpty() && stopping == 0) {
+      unhealthyInTheWay(room, taken).ifPresent(stops::add);
+    }
     boolean isChanging =
-        !starts.isEmpty() || !stops.isEmpty() || tasks.stream().anyMatch(situation::isEnding);
+        !starts.isEmpty()
+            || !stops.isEmpty()
+            || stopping > 0
+            || !lost.isEmpty()
+            || !unhealthy.isEmpty();
     return new ServicePlan(
         starts,
         stops,
@@ -89,6 +107,59 @@ final class ReplicaPlanner {
             : pauses ? ServicePlan.State.PAUSING : state(isChanging),
         ServicePlanner.needed(
             service, tasks, situation, isDeployed() ? Optional.empty() : rollout.fallback()));
+  }
+
+  private void sort(Task task) {
+    if (situation.isLost(task)) {
+      lost.add(task);
+    } else if (!unhealthy.has(task)) {
+      (service.isOfNewest(task) && situation.isHome(task) ? current : others).add(task);
+    }
+  }
+
+  /** Whether the task was told to stop and may still run. It counts towards the maximum. */
+  private boolean isStopping(Task task) {
+    return task.progress().isToStop() && !task.progress().isStopped() && !situation.isLost(task);
+  }
+
+  private Starts anywhere(String deployment, int count, List<Task> tasks) {
+    return new Starts.Anywhere(
+        deployment, count, FailingInstances.of(deployment, tasks, places(), health));
+  }
+
+  /**
+   * Chooses the unhealthy and lost tasks that healthy ones have replaced. A lost task may return,
+   * so it stops earlier only if the maximum keeps a replacement from starting.
+   *
+   * @param spare how many tasks the maximum allows once the stopping ones have ended
+   */
+  private List<Task> replaced(long lacking, long spare) {
+    if (lost.isEmpty() && unhealthy.isEmpty()) {
+      return List.of();
+    }
+    long healthy = count(current, health::isHealthy) + count(others, health::isHealthy);
+    long placeable = Math.max(missing(), hasPlace() ? lacking : 0);
+    long count = Math.max(healthy + lost.size() - wanted, placeable > 0 ? placeable - spare : 0);
+    return Stream.concat(
+            unhealthy.surplus(healthy).stream(), lost.stream().limit(Math.max(0, count)))
+        .toList();
+  }
+
+  /** One unhealthy task, if no replacement is starting, and none can start while it runs. */
+  private Optional<Task> unhealthyInTheWay(long room, Function<Task, Need> taken) {
+    if (unhealthy.isEmpty()
+        || (room > 0 && hasPlace())
+        || Stream.concat(current.stream(), others.stream())
+            .anyMatch(task -> !health.isHealthy(task) && !health.isLate(task))) {
+      return Optional.empty();
+    }
+    return unhealthy.next(task ->
+        room == 0
+            || (!rollout.isHalted()
+                && fits(
+                    situation
+                        .instance(task)
+                        .without(taken.apply(task), task.group(), task.gpuIds()))));
   }
 
   /**
@@ -124,8 +195,15 @@ final class ReplicaPlanner {
   }
 
   private boolean hasPlace() {
-    return situation.instances().values().stream()
-        .anyMatch(each -> Planner.obstacle(each, demand.need(), demand.rules()) == null);
+    return places().findAny().isPresent();
+  }
+
+  private Stream<Instance> places() {
+    return situation.instances().values().stream().filter(this::fits);
+  }
+
+  private boolean fits(Instance instance) {
+    return Planner.obstacle(instance, demand.need(), demand.rules()) == null;
   }
 
   private static long count(List<Task> tasks, Predicate<Task> which) {
@@ -176,9 +254,8 @@ final class ReplicaPlanner {
   }
 
   /**
-   * Chooses the tasks of the newest deployment that exceed the desired count. An unhealthy task
-   * does not count, as it is stopped anyway. A protected one counts only if it is healthy, as a
-   * healthy task would stop in its place.
+   * Chooses the tasks of the newest deployment that exceed the desired count. A protected one
+   * counts only if it is healthy, as a healthy task would stop in its place.
    */
   private List<Task> scaledIn() {
     if (current.size() <= wanted) {
@@ -186,7 +263,6 @@ final class ReplicaPlanner {
     }
     List<Task> counted =
         current.stream()
-            .filter(task -> !health.isUnhealthy(task, grace))
             .filter(task -> !situation.isProtected(task) || health.isHealthy(task))
             .toList();
     return leaving(counted, counted.size() - wanted);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Plans the steps that bring a service to the requested state. */
 public final class ServicePlanner {
-  private static final long LATELY_MILLIS = 600_000;
+  static final long LATELY_MILLIS = 600_000;
 
   private ServicePlanner() {}
 
@@ -34,17 +34,15 @@ public final class ServicePlanner {
       Situation situation) {
     Service service = managed.service();
     Rollout rollout = new Rollout(managed, tasks, situation);
+    UnhealthyTasks unhealthy = new UnhealthyTasks(managed, tasks, situation);
     ServicePlan plan =
         service.isDaemon()
             ? new DaemonPlanner(service, demand, situation, rollout).plan(tasks, taken)
-            : new ReplicaPlanner(managed, demand, situation, rollout).plan(tasks);
-    Stream<Task> unhealthy =
-        tasks.stream()
-            .filter(task -> !task.progress().isToStop())
-            .filter(task -> situation.health().isUnhealthy(task, managed.settings().grace()));
+            : new ReplicaPlanner(service, demand, situation, rollout, unhealthy).plan(tasks, taken);
+    List<Task> daemons = service.isDaemon() ? unhealthy.ofDaemon() : List.of();
     return new ServicePlan(
         plan.starts(),
-        Stream.concat(unhealthy, plan.stops().stream()).toList(),
+        Stream.concat(daemons.stream(), plan.stops().stream()).toList(),
         managed.isHalted() ? ServicePlan.State.HALTED : plan.state(),
         plan.needed());
   }

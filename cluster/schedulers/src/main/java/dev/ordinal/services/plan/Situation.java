@@ -1,11 +1,13 @@
 package dev.ordinal.services.plan;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Sets;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,6 +18,7 @@ import java.util.function.Predicate;
  *
  * @param instances by ID; the map is not copied, and must not change
  * @param givenUp the IDs of drained, deregistered or lost instances, whose tasks must be replaced
+ * @param lost those of them whose agent has been away for too long
  * @param health judges the health of tasks
  * @param busy the IDs of draining instances that still run other tasks than daemons
  * @param hasProtection whether a task is protected from scale-in
@@ -23,6 +26,7 @@ import java.util.function.Predicate;
 public record Situation(
     SortedMap<String, Instance> instances,
     SortedSet<String> givenUp,
+    SortedSet<String> lost,
     Health health,
     SortedSet<String> busy,
     Predicate<Task> hasProtection) {
@@ -32,18 +36,36 @@ public record Situation(
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);
     givenUp = ImmutableSortedSet.copyOfSorted(givenUp);
+    lost = ImmutableSortedSet.copyOfSorted(lost);
     busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
   }
 
-  /** Without busy instances and protected tasks. */
+  /** Without lost or busy instances, and without protected tasks. */
   public Situation(
       SortedMap<String, Instance> instances, SortedSet<String> givenUp, Health health) {
-    this(instances, givenUp, health, new TreeSet<>(), _ -> false);
+    this(instances, givenUp, new TreeSet<>(), health, new TreeSet<>(), _ -> false);
   }
 
   /** The same with busy instances and protected tasks. */
   public Situation with(SortedSet<String> busyInstances, Predicate<Task> protection) {
-    return new Situation(instances, givenUp, health, busyInstances, protection);
+    return new Situation(instances, givenUp, lost, health, busyInstances, protection);
+  }
+
+  /** The same with further lost instances. */
+  public Situation losing(Set<String> ids) {
+    return lost.containsAll(ids)
+        ? this
+        : new Situation(
+            instances, union(givenUp, ids), union(lost, ids), health, busy, hasProtection);
+  }
+
+  private static SortedSet<String> union(SortedSet<String> some, Set<String> more) {
+    return ImmutableSortedSet.copyOf(Sets.union(some, more));
+  }
+
+  /** Whether nobody knows any more if {@code task} runs. It neither counts nor gets requests. */
+  public boolean isLost(Task task) {
+    return !task.progress().isStopped() && lost.contains(task.instanceId());
   }
 
   Moment now() {
@@ -61,9 +83,9 @@ public record Situation(
     return instance != null && instance.isAgentConnected();
   }
 
-  /** Whether the instance of {@code task} will be given up unless its agent returns. */
+  /** Whether the instance of {@code task} will be lost unless its agent returns. */
   public boolean mayBeLost(Task task) {
-    return !task.progress().isStopped() && !isReached(task) && isHome(task);
+    return !task.progress().isStopped() && !isReached(task) && !isLost(task);
   }
 
   /** Whether {@code task} may stay on its instance. */
@@ -81,7 +103,7 @@ public record Situation(
 
   /** Whether the task is protected from scale-in. Protection ends when its instance is lost. */
   boolean isProtected(Task task) {
-    return hasProtection.test(task) && (isHome(task) || isReached(task));
+    return hasProtection.test(task) && !isLost(task);
   }
 
   /** Whether an instance has joined after {@code moment}, in milliseconds since 1970. */

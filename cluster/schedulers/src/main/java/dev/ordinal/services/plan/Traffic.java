@@ -77,7 +77,10 @@ public final class Traffic {
   private Task served(Task task) {
     Target target = targets.get(task.id());
     if (target != null) {
-      return target.isRegistered() ? task : task.with(task.progress().toStop(""));
+      // A lost task has no requests to finish. The planner decides again whether it stops.
+      boolean stays =
+          target.isRegistered() || service.details().lostInstances().contains(task.instanceId());
+      return stays ? task : task.with(task.progress().toStop(""));
     }
     boolean waits = task.isRunning() && !revision(task).loadBalancers().isEmpty();
     return waits ? task.with(task.progress().withLastStatus(TaskStatus.PENDING)) : task;
@@ -102,7 +105,14 @@ public final class Traffic {
       }
       Target target = gone.remove(task.id());
       boolean leaves = leaving.contains(task.id());
-      if (target == null && !leaves) {
+      if (situation.isLost(task)) {
+        if (target != null) {
+          gone.put(task.id(), target);
+        }
+        if (leaves) {
+          stop(task, situation);
+        }
+      } else if (target == null && !leaves) {
         admit(task, situation);
       } else if (target != null && !target.isRegistered() && isKept(task, situation)) {
         // It was protected while it drained. The next pass registers it again.

@@ -153,7 +153,7 @@ class ServicePlannerTest {
     Situation away = situation(new Instance.Agent(false, "", "", 0), instance);
     SortedMap<String, Instance> instances = new TreeMap<>(situation(0).instances());
     instances.put(instance, Objects.requireNonNull(away.instances().get(instance)));
-    return new Situation(instances, away.givenUp(), away.health());
+    return new Situation(instances, away.givenUp(), away.health()).losing(away.givenUp());
   }
 
   private static String newest(Service service) {

@@ -274,8 +274,8 @@ final class SimulatedService {
 
   private void act(View view) {
     Situation situation =
-        new Situation(
-            instances, new TreeSet<>(), health(), busy, task -> protectedTasks.contains(task.id()));
+        new Situation(instances, new TreeSet<>(), health())
+            .with(busy, task -> protectedTasks.contains(task.id()));
     ServicePlan plan =
         ServicePlanner.plan(service, DEMAND, view.tasks(), _ -> DEMAND.need(), situation);
     plan.starts().forEach(this::start);

@@ -55,6 +55,9 @@ public final class SimulatedContainer implements RunningContainer {
     if (script.fate() instanceof Script.Exits(Duration after, int code)) {
       timers.add(engine.after(after, () -> exit(code)));
     }
+    if (script.healthyTime().filter(Duration::isZero).isPresent()) {
+      failChecks(); // The agent must not see a healthy moment.
+    }
     script.healthyTime().ifPresent(time -> timers.add(engine.after(time, this::failChecks)));
   }
 

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** No task of a job runs twice at a time, no daemon twice on an instance, and gangs start whole. */
+/**
+ * No task of a job runs twice at a time, no daemon twice on an instance, and gangs start whole. A
+ * service waits for its stopping tasks.
+ */
 record ShippedPromises() implements Promises {
 
   @Override
@@ -36,5 +39,10 @@ record ShippedPromises() implements Promises {
         .map(variable -> String.valueOf(variable.value()))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Override
+  public boolean countsStoppingTasks() {
+    return true;
   }
 }

@@ -35,7 +35,7 @@ public final class ServiceViews {
 
   private ServiceViews() {}
 
-  /** A service in a list. Tasks that are stopping do not count. */
+  /** A service in a list. Tasks that are stopping or lost do not count. */
   public record Line(
       String name,
       String definition,
