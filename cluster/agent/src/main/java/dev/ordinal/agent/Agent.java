@@ -12,26 +12,24 @@ import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
-import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskReport;
-import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,12 +38,13 @@ import tools.jackson.databind.JsonNode;
 /** Registers a container instance and runs the tasks that its manager sends. */
 public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-  private static final String REGISTER = "RegisterContainerInstance";
+
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
   private static final Duration MENDING_PAUSE = Duration.ofSeconds(5);
   private static final Duration REMEMBERED = Duration.ofMinutes(1);
-  private static final Duration TIDY_PAUSE = Duration.ofMinutes(10);
+  private static final Duration TIDY_PAUSE = Duration.ofMinutes(1);
+  private static final int ROUNDS_A_SWEEP = 10;
 
   private final Host host;
   private final ManagerClient manager;
@@ -54,6 +53,9 @@ public final class Agent implements AutoCloseable {
   private final Identity identity;
   private final MetadataEndpoint metadata;
   private final Workers threads;
+  private final InstanceRegistration registration;
+  private final Leftovers leftovers;
+  private final StatusReports status;
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
@@ -67,9 +69,6 @@ public final class Agent implements AutoCloseable {
 
   /** The current connection to the manager; null: none yet. */
   private volatile @Nullable ManagerSocket connection;
-
-  /** Whether its tasks use more than the machine has now, as it had more before. */
-  private volatile boolean isOverbooked;
 
   /** Whether a task has ended since the last registration was sent. */
   private volatile boolean hasFreedRoom;
@@ -91,6 +90,9 @@ public final class Agent implements AutoCloseable {
     this.machine = machine;
     this.runtime = runtime;
     this.identity = identity;
+    this.registration = new InstanceRegistration(manager, machine, runtime, identity);
+    this.leftovers = new Leftovers(runtime, tasks::containsKey);
+    this.status = new StatusReports(host, runtime, tasks, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
     this.metadata =
@@ -121,9 +123,13 @@ public final class Agent implements AutoCloseable {
 
   /** Starts the agent, which works on its own threads. */
   public void start() {
+    spawn(this::live);
+  }
+
+  private void spawn(Workers.Job job) {
     threads.execute(() -> {
       try {
-        live();
+        job.run();
       } catch (InterruptedException closed) {
         Thread.currentThread().interrupt();
       } catch (RuntimeException fault) {
@@ -161,16 +167,7 @@ public final class Agent implements AutoCloseable {
   /** The manager stores a connection only after it has accepted it. */
   private boolean isDescribedAsConnected(ManagerClient limited) throws InterruptedException {
     try {
-      return limited
-          .call(
-              "DescribeContainerInstances",
-              Map.of(
-                  "cluster",
-                  machine.cluster(),
-                  "containerInstances",
-                  identity.read().stream().toList()))
-          .at("/containerInstances/0/agentConnected")
-          .asBoolean(false);
+      return registration.isConnected(limited);
     } catch (EcsException unanswered) {
       // A key may have the rights of an agent alone.
       return unanswered.isOfTheCaller();
@@ -193,105 +190,132 @@ public final class Agent implements AutoCloseable {
   }
 
   private void live() throws InterruptedException {
-    String instance = known(manager.call(REGISTER, registration()));
-    threads.execute(this::tidy);
-    // Jitter spreads the agents of a lost manager. The calls below have a growing backoff.
-    Backoff backoff = new Backoff(RECONNECT_PAUSE, RECONNECT_PAUSE, host.random());
+    // Before the registration, by which a clone would change the address of its original.
+    if (identity.isOfAnotherMachine() || (registration.isTaken() && !registration.awaitTurn())) {
+      renounce();
+    }
+    String instance =
+        registration.known(manager.call(InstanceRegistration.OPERATION, registration.request()));
+    status.check();
+    spawn(status::run);
+    spawn(this::tidy);
+    String incarnation = host.randomUuid().toString();
+    // Jitter spreads the agents of a lost manager.
+    Backoff backoff = new Backoff(RECONNECT_PAUSE, MENDING_PAUSE, host.random());
     while (true) {
-      JsonNode endpoints =
-          insist(
-              "DiscoverPollEndpoint",
-              Map.of("cluster", machine.cluster(), "containerInstance", instance));
-      String endpoint = endpoints.path("endpoint").asString();
-      URI uri = ManagerSocket.uri(endpoint, machine.cluster(), instance);
-      try (ManagerSocket socket = new ManagerSocket(manager, uri, this::take, services)) {
-        connection = socket;
-        reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
-        socket.awaitEnd();
-      } catch (ExecutionException lost) {
-        LOG.atDebug().setCause(lost).log("connection to the manager lost");
+      Admission.Standing standing = connect(instance, incarnation, backoff::reset);
+      switch (standing) {
+        case ADMITTED -> {}
+        case TAKEN -> {
+          if (!registration.awaitTurn()) {
+            renounce();
+          }
+        }
+        case UNKNOWN -> LOG.atWarn().log("the store does not know this instance; registering anew");
+        case DEREGISTERED -> {
+          LOG.atWarn().log("this instance was deregistered; restart the agent to register it anew");
+          disownAll();
+          return;
+        }
       }
       host.sleep(backoff.next());
-      if (isOverbooked) {
+      if (standing != Admission.Standing.ADMITTED || registration.isOverbooked()) {
         hasFreedRoom = false;
-        instance = known(insist(REGISTER, registration()));
+        instance =
+            registration.known(insist(InstanceRegistration.OPERATION, registration.request()));
       }
+    }
+  }
+
+  /** Serves one connection until it ends, and turns to the next manager. */
+  private Admission.Standing connect(String instance, String incarnation, Runnable onOpen)
+      throws InterruptedException {
+    JsonNode endpoints =
+        insist(
+            "DiscoverPollEndpoint",
+            Map.of("cluster", machine.cluster(), "containerInstance", instance));
+    URI asked = manager.current();
+    URI uri =
+        ManagerSocket.uri(
+            endpoints.path("endpoint").asString(), machine.cluster(), instance, incarnation);
+    try (ManagerSocket socket =
+        new ManagerSocket(manager, uri, this::take, this::disown, services)) {
+      onOpen.run();
+      connection = socket;
+      status.sendTo(socket::send);
+      reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
+      leave(asked, socket.awaitEnd());
+      if (socket.wasAdmitted()) {
+        registration.endContest();
+      }
+      return socket.standing().orElse(Admission.Standing.ADMITTED);
+    } catch (ExecutionException refused) {
+      leave(asked, String.valueOf(refused.getCause()));
+      return registration.obstacle().orElse(Admission.Standing.ADMITTED);
+    }
+  }
+
+  private void leave(URI lost, String cause) {
+    LOG.atWarn()
+        .addKeyValue("manager", lost)
+        .addKeyValue("cause", cause)
+        .log("the connection to a manager is lost");
+    status.sendTo(_ -> {});
+    manager.leave(lost);
+  }
+
+  /** Leaves the instance and its tasks to the machine that this one is a clone of. */
+  private void renounce() throws InterruptedException {
+    LOG.atWarn()
+        .addKeyValue("instance", identity.read().orElse(""))
+        .log("the identity in --data belongs to another machine; registering as a new instance");
+    disownAll();
+    identity.forget();
+    registration.endContest();
+  }
+
+  private void disownAll() throws InterruptedException {
+    SortedMap<String, TaskRun> all = new TreeMap<>(tasks);
+    all.values().forEach(TaskRun::disown);
+    for (TaskRun task : all.values()) {
+      host.await(task.ended());
+    }
+  }
+
+  private void disown(String arn) {
+    TaskRun task = tasks.get(arn);
+    if (task == null) {
+      spawn(() -> clean(() -> leftovers.evict(arn)));
+    } else {
+      task.disown();
     }
   }
 
   /** The first sweep comes late, so that the tasks of an earlier agent are found before. */
-  private void tidy() {
-    Leftovers leftovers = new Leftovers(manager, machine.cluster(), runtime);
-    try {
-      for (boolean isFirst = true; ; isFirst = false) {
-        try {
-          leftovers.delete(tasks::containsKey);
-          if (!isFirst) {
-            runtime.sweep(host.clock().instant());
-            new OutputRetention(manager, machine.cluster(), runtime.output()).sweep();
-          }
-        } catch (RuntimeException fault) {
-          LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");
-        }
-        host.sleep(TIDY_PAUSE);
+  private void tidy() throws InterruptedException {
+    for (long round = 1; ; round++) {
+      clean(leftovers::look);
+      host.sleep(TIDY_PAUSE);
+      clean(runtime::reclaimDisk);
+      if (round % ROUNDS_A_SWEEP == 0) {
+        clean(() -> runtime.sweep(host.clock().instant()));
+        clean(new OutputRetention(manager, machine.cluster(), runtime.output())::sweep);
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
     }
   }
 
-  private record Registration(
-      String cluster,
-      @Nullable String containerInstanceArn,
-      List<Resource> totalResources,
-      List<Attribute> attributes,
-      @Nullable List<Device> platformDevices,
-      ContainerInstance.VersionInfo versionInfo) {}
-
-  private record Device(String id, String type) {}
-
-  private Registration registration() throws InterruptedException {
-    Map<String, Attribute> attributes = new LinkedHashMap<>();
-    Stream.concat(machine.attributes().stream(), runtime.capabilities().stream())
-        .forEach(attribute -> attributes.putIfAbsent(attribute.name(), attribute));
-    List<Device> devices = machine.gpus().stream().map(id -> new Device(id, "GPU")).toList();
-    return new Registration(
-        machine.cluster(),
-        identity.read().orElse(null),
-        List.of(
-            Resource.amount(Resource.CPU, machine.cpu()),
-            Resource.amount(Resource.MEMORY, machine.memory()),
-            Resource.taken(Resource.PORTS, List.of("22")),
-            Resource.taken(Resource.PORTS_UDP, List.of())),
-        List.copyOf(attributes.values()),
-        devices.isEmpty() ? null : devices,
-        new ContainerInstance.VersionInfo(ManagerSocket.AGENT_VERSION, null, null));
-  }
-
-  /** Notes what a registration was answered; returns the instance. */
-  private String known(JsonNode registered) {
-    JsonNode described = registered.path("containerInstance");
-    isOverbooked =
-        amount(described, Resource.CPU) > machine.cpu()
-            || amount(described, Resource.MEMORY) > machine.memory();
-    String instance = described.path("containerInstanceArn").asString();
-    identity.write(instance);
-    return instance;
-  }
-
-  private static int amount(JsonNode instance, String resource) {
-    return instance
-        .path("registeredResources")
-        .valueStream()
-        .filter(each -> each.path("name").asString("").equals(resource))
-        .mapToInt(each -> each.path("integerValue").asInt(0))
-        .sum();
+  private static void clean(Workers.Job job) throws InterruptedException {
+    try {
+      job.run();
+    } catch (RuntimeException fault) {
+      LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");
+    }
   }
 
   /** Reconnects after a task of an overbooked machine has ended, to register its real size. */
   private void reconnectIfShrinkable() {
     ManagerSocket present = connection;
-    if (isOverbooked && hasFreedRoom && present != null) {
+    if (registration.isOverbooked() && hasFreedRoom && present != null) {
       present.close();
     }
   }
@@ -309,8 +333,8 @@ public final class Agent implements AutoCloseable {
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
       if (known == null) {
         threads.execute(() -> run(task.arn(), fresh));
-      } else if (task.desiredStatus() == TaskStatus.STOPPED) {
-        known.stop();
+      } else {
+        known.sentAgain(task).ifPresent(last -> spawn(() -> report(task.arn(), last)));
       }
     }
   }

@@ -18,10 +18,14 @@ import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;
 import dev.ordinal.terminal.TlsOptions;
 import dev.ordinal.terminal.Within;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -168,14 +172,27 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     if (!docker && (network != null || imagePull != ImagePull.ALWAYS)) {
       throw new IllegalArgumentException("--docker-network and --image-pull need --docker");
     }
     if (gpuModel != null && gpus.isEmpty()) {
       throw new IllegalArgumentException("--gpu-model needs --gpus");
     }
-    Path folder = data.toAbsolutePath();
+    Path folder = Files.createDirectories(data.toAbsolutePath());
+    try (FileChannel lock =
+        FileChannel.open(
+            folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (lock.tryLock() == null) {
+        throw new IllegalArgumentException(
+            "another agent uses %s; stop it, or give this one its own --data".formatted(folder));
+      }
+      throw EcsException.client("%s", serve(folder));
+    }
+  }
+
+  /** Runs the agent until it is refused, and returns the reason. */
+  private String serve(Path folder) throws InterruptedException {
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     OutputStore output =
         new OutputStore(folder.resolve("logs"), OutputLimits.ofMib(logContainerMib, logTotalMib));
@@ -196,7 +213,7 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
       System.err.printf("not connected to %s yet; the agent keeps trying%n", managers);
     }
     System.out.printf("serves the cluster %s: %d CPU units, %d MiB%n", cluster, cpu, memory);
-    throw EcsException.client("%s", agent.refusal().join());
+    return agent.refusal().join();
   }
 
   private Optional<Signer> signer() {

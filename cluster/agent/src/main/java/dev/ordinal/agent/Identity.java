@@ -10,7 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Remembers which container instance an agent is: in a file, so that it survives a restart. */
 public final class Identity {
+  /** A hypervisor gives each clone another one. Only root can read it. */
+  private static final Path HARDWARE_ID = Path.of("/sys/class/dmi/id/product_uuid");
+
+  private static final String MACHINE = "machine";
+
   private final Optional<Path> file;
+  private final Path hardwareId;
 
   /** The ARN, if there is no file. */
   private volatile @Nullable String known;
@@ -19,7 +25,47 @@ public final class Identity {
    * @param file empty: it is kept in memory
    */
   public Identity(Optional<Path> file) {
+    this(file, HARDWARE_ID);
+  }
+
+  Identity(Optional<Path> file, Path hardwareId) {
     this.file = file.map(Path::toAbsolutePath);
+    this.hardwareId = hardwareId;
+  }
+
+  /** Returns a copy in memory, as a clone of the machine has it. */
+  public Identity copy() {
+    Identity copy = new Identity(Optional.empty());
+    read().ifPresent(copy::write);
+    return copy;
+  }
+
+  /** Whether the file is known to have been written on other hardware. */
+  boolean isOfAnotherMachine() {
+    return read().isPresent()
+        && sibling(MACHINE)
+            .flatMap(Identity::text)
+            .flatMap(noted -> text(hardwareId).filter(own -> !own.equalsIgnoreCase(noted)))
+            .isPresent();
+  }
+
+  private static Optional<String> text(Path path) {
+    try {
+      return Optional.of(Files.readString(path).strip()).filter(text -> !text.isEmpty());
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  void forget() {
+    known = null;
+    try {
+      if (file.isPresent()) {
+        Files.deleteIfExists(file.get());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete " + file.get(), e);
+    }
   }
 
   /** A further file that belongs to this instance; empty: it has no files. */
@@ -49,6 +95,7 @@ public final class Identity {
       Path draft = file.get().resolveSibling(file.get().getFileName() + ".draft");
       Files.writeString(draft, instance + "\n");
       Files.move(draft, file.get(), StandardCopyOption.ATOMIC_MOVE);
+      Files.writeString(sibling(MACHINE).orElseThrow(), text(hardwareId).orElse(""));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file.get(), e);
     }

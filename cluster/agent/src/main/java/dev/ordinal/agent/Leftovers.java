@@ -1,48 +1,49 @@
 package dev.ordinal.agent;
 
 import dev.ordinal.agent.runtime.ContainerRuntime;
-import dev.ordinal.manager.client.ManagerClient;
-import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.TaskStatus;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import tools.jackson.databind.JsonNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Deletes the tasks that an earlier agent left in the runtime, and that no manager will send. */
+/** The tasks in the runtime that this agent does not run. Its manager says which must go. */
 final class Leftovers {
-  private final ManagerClient manager;
-  private final String cluster;
-  private final ContainerRuntime runtime;
+  private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
 
-  Leftovers(ManagerClient manager, String cluster, ContainerRuntime runtime) {
-    this.manager = manager;
-    this.cluster = cluster;
-    this.runtime = runtime;
-  }
+  private final ContainerRuntime runtime;
+  private final Predicate<String> isRun;
+  private final Set<String> found = ConcurrentHashMap.newKeySet();
 
   /**
-   * Deletes the tasks that the manager describes as stopped. A task that it does not know stays,
-   * because it may belong to another installation on the same engine.
-   *
    * @param isRun whether this agent takes care of the task with an ARN
    */
-  void delete(Predicate<String> isRun) throws InterruptedException {
-    for (String task : runtime.keptTasks()) {
-      if (!isRun.test(task) && status(task).equals(TaskStatus.STOPPED.name())) {
-        runtime.evict(task);
-      }
-    }
+  Leftovers(ContainerRuntime runtime, Predicate<String> isRun) {
+    this.runtime = runtime;
+    this.isRun = isRun;
   }
 
-  /** The task's last status; empty if the manager does not know it. */
-  private String status(String task) throws InterruptedException {
-    try {
-      JsonNode found =
-          manager.call("DescribeTasks", Map.of("cluster", cluster, "tasks", List.of(task)));
-      return found.at("/tasks/0/lastStatus").asString("");
-    } catch (EcsException ofAnotherCluster) {
-      return "";
+  /** Asks the runtime, and waits for its answer. */
+  void look() throws InterruptedException {
+    Set<String> kept = new HashSet<>(runtime.keptTasks());
+    kept.removeIf(isRun);
+    found.retainAll(kept);
+    found.addAll(kept);
+  }
+
+  /** Their ARNs, as of the last look. */
+  List<String> list() {
+    found.removeIf(isRun);
+    return found.stream().sorted().toList();
+  }
+
+  /** Kills and deletes the task, if it is a leftover. */
+  void evict(String task) throws InterruptedException {
+    if (found.remove(task) && !isRun.test(task)) {
+      LOG.atInfo().addKeyValue("task", task).log("removing a task that an earlier agent left");
+      runtime.evict(task);
     }
   }
 }

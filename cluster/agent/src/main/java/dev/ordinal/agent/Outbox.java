@@ -5,7 +5,9 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reports of one task that wait to be sent. A report holds the task's whole state, so it
@@ -19,6 +21,9 @@ final class Outbox {
 
   /** Completes when a report waits. */
   private CompletableFuture<Boolean> filled = new CompletableFuture<>();
+
+  private @Nullable TaskReport newest;
+  private volatile boolean isMuted;
 
   Outbox(Host host, Reporter reporter) {
     this.host = host;
@@ -35,7 +40,36 @@ final class Outbox {
       waiting.removeLast();
     }
     waiting.addLast(report);
+    newest = report;
     filled.complete(true);
+  }
+
+  /** Drops all reports from now on; false: it did so before. */
+  synchronized boolean mute() {
+    boolean wasMuted = isMuted;
+    isMuted = true;
+    return !wasMuted;
+  }
+
+  /**
+   * Reports again what the store may have lost.
+   *
+   * @param stored the status in the store
+   * @param hasHealth whether the task's state changes within one status
+   * @return the report of the task's end, which the caller must send; nothing is delivered after it
+   */
+  synchronized Optional<TaskReport> repeat(@Nullable TaskStatus stored, boolean hasHealth) {
+    isMuted = false;
+    if (newest == null || !waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    if (newest.status() == TaskStatus.STOPPED) {
+      return Optional.of(newest);
+    }
+    if (hasHealth || newest.status() != stored) {
+      add(newest);
+    }
+    return Optional.empty();
   }
 
   /** Sends the reports in order, through the one that says the task has stopped. */
@@ -44,7 +78,9 @@ final class Outbox {
     do {
       host.await(whenFilled());
       report = take();
-      reporter.report(report);
+      if (!isMuted) {
+        reporter.report(report);
+      }
     } while (report.status() != TaskStatus.STOPPED);
     delivered.complete(true);
   }

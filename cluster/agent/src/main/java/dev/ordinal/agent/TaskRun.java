@@ -10,8 +10,10 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.RunningCommand;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.TaskSandbox;
+import dev.ordinal.agent.runtime.TimeLimit;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
+import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -22,8 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +40,9 @@ import org.slf4j.LoggerFactory;
 final class TaskRun {
   private static final Logger LOG = LoggerFactory.getLogger(TaskRun.class);
 
+  /** For the engine to create and start one container, whose image it has. */
+  private static final Duration START_MAX = Duration.ofMinutes(3);
+
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
@@ -43,6 +51,7 @@ final class TaskRun {
   private final TaskLife life;
   private final Mailbox<LifeEvent> events;
   private final Workers threads;
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
@@ -61,6 +70,34 @@ final class TaskRun {
     this.outbox = outbox;
     this.metadata = endpoint.of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
+  }
+
+  /** Completes when all containers have ended. */
+  CompletableFuture<Boolean> ended() {
+    return ended;
+  }
+
+  /** Takes a further payload, and returns the report of the task's end if the store lacks it. */
+  Optional<TaskReport> sentAgain(PayloadMessage.OfTask stored) {
+    // After a restore, a scheduler may give this ID to a task of another definition.
+    if (stored.desiredStatus() == TaskStatus.STOPPED
+        || !stored.family().equals(task.family())
+        || !stored.version().equals(task.version())) {
+      stop();
+    }
+    return outbox.repeat(
+        stored.lastStatus(),
+        task.containers().stream().anyMatch(each -> each.healthCheckType() != null));
+  }
+
+  /** Stops the task without a report, which could be taken for that of another machine. */
+  void disown() {
+    if (!ended.isDone() && outbox.mute()) {
+      LOG.atWarn()
+          .addKeyValue("task", task.arn())
+          .log("stopping a task that the store does not have on this machine");
+      stop();
+    }
   }
 
   void stop() {
@@ -101,6 +138,7 @@ final class TaskRun {
         List<LifeAction> actions = life.decide(host.clock().millis());
         if (life.isOver()) {
           sandbox.release(); // Before the last report, which frees the task's ports for others.
+          ended.complete(true);
           actions.forEach(this::perform);
           outbox.awaitLast();
           return;
@@ -111,6 +149,7 @@ final class TaskRun {
     } catch (RejectedExecutionException abandoned) {
       throw new InterruptedException("the agent ends");
     } finally {
+      ended.complete(true);
       abandon();
     }
   }
@@ -173,12 +212,23 @@ final class TaskRun {
   private void start(String name) throws InterruptedException {
     RunningContainer running;
     try {
-      running = sandbox.start(metadata.serve(container(name)));
-    } catch (StartFailed failure) {
-      events.offer(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
+      running =
+          TimeLimit.call(host, START_MAX, () -> sandbox.start(metadata.serve(container(name))));
+    } catch (ExecutionException failed) {
+      events.offer(
+          new LifeEvent.Failed(
+              name,
+              failed.getCause() instanceof StartFailed known
+                  ? String.valueOf(known.getMessage())
+                  : "CannotStartContainerError: " + failed.getCause()));
       return;
-    } catch (RuntimeException unforeseen) {
-      events.offer(new LifeEvent.Failed(name, "CannotStartContainerError: " + unforeseen));
+    } catch (TimeoutException hung) {
+      sandbox.cancelStart(container(name));
+      events.offer(
+          new LifeEvent.Failed(
+              name,
+              "CannotStartContainerError: the engine did not start it within %d minutes"
+                  .formatted(START_MAX.toMinutes())));
       return;
     }
     begin(name, running, events::offer);
@@ -205,11 +255,7 @@ final class TaskRun {
         .orElseThrow();
   }
 
-  private interface Work {
-    void run() throws InterruptedException;
-  }
-
-  private void spawn(Work work) {
+  private void spawn(Workers.Job work) {
     threads.execute(() -> {
       try {
         work.run();

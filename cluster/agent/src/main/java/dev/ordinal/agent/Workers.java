@@ -22,6 +22,11 @@ final class Workers implements Executor {
     this.name = name;
   }
 
+  /** Work that ends when it is interrupted. */
+  interface Job {
+    void run() throws InterruptedException;
+  }
+
   @Override
   public synchronized void execute(Runnable job) {
     if (isShutDown) {

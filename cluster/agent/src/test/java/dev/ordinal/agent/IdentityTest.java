@@ -2,6 +2,7 @@ package dev.ordinal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -12,6 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class IdentityTest {
+  @Test
+  void aCopyOnOtherHardwareIsRecognized(@TempDir Path folder) throws Exception {
+    Path hardware = Files.writeString(folder.resolve("uuid"), "a\n");
+    Identity identity = new Identity(Optional.of(folder.resolve("instance")), hardware);
+    identity.write("one");
+    assertThat(identity.isOfAnotherMachine()).isFalse();
+    Files.writeString(hardware, "b\n");
+    assertThat(identity.isOfAnotherMachine()).isTrue();
+    Files.delete(hardware);
+    assertThat(identity.isOfAnotherMachine()).isFalse();
+  }
+
   @Test
   void aReaderNeverFindsTheFileEmpty(@TempDir Path folder) throws Exception {
     Identity identity = new Identity(Optional.of(folder.resolve("instance")));

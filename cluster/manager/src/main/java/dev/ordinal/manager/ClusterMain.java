@@ -32,6 +32,7 @@ import picocli.CommandLine.Mixin;
       LogsVerb.class,
       ExecVerb.class,
       ExplainVerb.class,
+      StopUnknownVerb.class,
       SecretVerbs.class
     })
 public final class ClusterMain {

@@ -3,7 +3,10 @@ package dev.ordinal.manager;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.terminal.Table;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,7 +46,7 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
       table.row(
           fullIds ? row.id() : Phrases.shortId(row.id()),
           row.status(),
-          row.agentConnected() ? "connected" : "lost",
+          agent(row),
           row.tasks(),
           row.cpu().free() + "/" + row.cpu().total(),
           row.memory().free() + "/" + row.memory().total(),
@@ -51,5 +54,27 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
           Objects.requireNonNullElse(row.zone(), "-"));
     }
     return table;
+  }
+
+  private static String agent(InstanceSummary row) {
+    if (row.agentConnected()) {
+      return "connected";
+    }
+    return row.impairment() == null ? "lost" : "impaired";
+  }
+
+  @Override
+  List<String> warnings(InstanceSummary row) {
+    String id = Phrases.shortId(row.id());
+    List<String> lines = new ArrayList<>();
+    if (row.impairment() != null) {
+      lines.add("%s is impaired: %s".formatted(id, row.impairment()));
+    }
+    for (String task : Objects.requireNonNullElse(row.unknownTasks(), List.<String>of())) {
+      lines.add(
+          "%s has the unknown task %s; see 'ordinal cluster stop-unknown'"
+              .formatted(id, Realm.name(Realm.Kind.TASK, task)));
+    }
+    return lines;
   }
 }

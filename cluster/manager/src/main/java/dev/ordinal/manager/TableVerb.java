@@ -8,6 +8,7 @@ import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +39,11 @@ abstract class TableVerb<T> extends Verb {
 
   abstract Table table(Summaries<T> found);
 
+  /** The warnings about a row, which follow the table on standard error. */
+  List<String> warnings(T shown) {
+    return List.of();
+  }
+
   private Summaries<T> read(JsonNode answer) {
     JsonMapper mapper = Times.SECONDS.mapper();
     return mapper.treeToValue(
@@ -50,6 +56,9 @@ abstract class TableVerb<T> extends Verb {
       Summaries<T> found =
           read(cluster.call(operation, query(cluster.name(), limit), JsonNode.class));
       out().println(table(found).text());
+      found
+          .rows()
+          .forEach(shown -> warnings(shown).forEach(line -> err().println(Printable.of(line))));
       if (found.total() == 0) {
         err().printf("no such %s in the cluster %s%n", noun, Printable.of(cluster.name()));
       } else if (found.total() > found.rows().size()) {

@@ -71,6 +71,7 @@ record Expectations(SimulatedCluster cluster, Judge judge) {
     if (cluster.managers().stream().anyMatch(Program::isRunning)) {
       awaitEndOf("CONNECTED", Agreement::ofAgent);
       awaitEndOf("AGREED", Agreement::ofTasks);
+      awaitEndOf("NOTICED", Agreement::ofContainers);
     }
   }
 

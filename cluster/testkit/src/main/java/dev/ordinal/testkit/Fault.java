@@ -33,5 +33,11 @@ public enum Fault {
   /** No container starts on an instance. */
   FAILED_START,
   /** The containers of an instance run until their stop timeout. */
-  SLOW_STOP
+  SLOW_STOP,
+  /** The engine of an instance ends with its containers, and the agent stays. */
+  STOPPED_ENGINE,
+  /** The disk of an instance is full: its containers run on, and none starts. */
+  FULL_DISK,
+  /** The engine of an instance answers, but its starts hang. */
+  HUNG_START
 }

@@ -1,5 +1,7 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.agent.Agent;
+import dev.ordinal.agent.Identity;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
@@ -16,6 +18,9 @@ import java.util.function.Function;
 final class Machines {
 
   private static final Duration JOINING_MAX = Duration.ofMinutes(30);
+
+  /** Keeps time from being skipped while a clone waits for its original. */
+  private static final Duration CLONING = Duration.ofSeconds(90);
 
   private final SimulatedCluster cluster;
   private final Managers managers;
@@ -35,15 +40,11 @@ final class Machines {
 
   /** Starts machines, and waits until each has connected. */
   List<SimulatedInstance> add(List<InstanceSpec> specs) {
-    EventLoop loop = cluster.loop();
+
     List<SimulatedInstance> added = new ArrayList<>();
     for (InstanceSpec spec : specs) {
       String name = spec.name().orElse("instance-" + (all.size() + 1));
-      SimulatedEngine engine =
-          new SimulatedEngine(
-              loop.world(), name, spec.machine(cluster.name()), this::script, judge::observe);
-      added.add(new SimulatedInstance(loop, managers, engine));
-      all.add(added.getLast());
+      added.add(start(name, spec.machine(cluster.name()), new Identity(Optional.empty())));
     }
     for (SimulatedInstance each : added) {
       cluster.advanceUntil(
@@ -55,6 +56,26 @@ final class Machines {
           JOINING_MAX);
     }
     return List.copyOf(added);
+  }
+
+  SimulatedInstance addClone(SimulatedInstance original) {
+    cluster.loop().announce(original + " is cloned");
+    cluster.loop().fault(CLONING, () -> {});
+    return start(
+        "instance-" + (all.size() + 1),
+        original.engine().machine(),
+        original.engine().identity().copy());
+  }
+
+  private SimulatedInstance start(String name, Agent.Machine machine, Identity identity) {
+    EventLoop loop = cluster.loop();
+    all.add(
+        new SimulatedInstance(
+            loop,
+            managers,
+            new SimulatedEngine(
+                loop.world(), name, machine, identity, this::script, judge::observe)));
+    return all.getLast();
   }
 
   SimulatedInstance find(String id) {

@@ -116,6 +116,9 @@ final class RandomFaults {
           instance().flatMap(one -> any(one.engine().running().stream())).ifPresent(this::fail);
       case FAILED_START -> instance().ifPresent(one -> one.failStarts(time));
       case SLOW_STOP -> instance().ifPresent(one -> one.slowStops(time));
+      case STOPPED_ENGINE -> instance().ifPresent(one -> one.stopEngine(time));
+      case FULL_DISK -> instance().ifPresent(one -> one.fillDisk(time));
+      case HUNG_START -> instance().ifPresent(one -> one.hangStarts(time));
     }
   }
 

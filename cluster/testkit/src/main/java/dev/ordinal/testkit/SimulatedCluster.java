@@ -231,6 +231,13 @@ public final class SimulatedCluster implements AutoCloseable {
     return machines.add(specs);
   }
 
+  /**
+   * Starts a machine with the identity of {@code original}. It is a new instance two minutes later.
+   */
+  public SimulatedInstance addClone(SimulatedInstance original) {
+    return machines.addClone(original);
+  }
+
   /** All instances, in the order in which they were added. */
   public List<SimulatedInstance> instances() {
     return machines.all();

@@ -111,13 +111,13 @@ public final class SimulatedInstance {
     agent = startAgent();
   }
 
-  /** Pauses the agent. Its manager notices that within 90 s, and its containers keep running. */
+  /** Pauses the agent. Its manager notices that within 45 s, and its containers keep running. */
   public void freezeAgent(Duration duration) {
     fault("has a frozen agent", duration, agent::thaw);
     agent.freeze();
   }
 
-  /** Lets no message pass between it and the managers. Both sides notice that within 90 s. */
+  /** Lets no message pass between it and the managers. Both sides notice that within 45 s. */
   public void disconnect(Duration duration) {
     fault("is disconnected", duration, uplink::restore);
     uplink.cut();
@@ -134,13 +134,31 @@ public final class SimulatedInstance {
     fault("starts no container", duration, engine.impair(SimulatedEngine.Defect.FAILS_STARTS));
   }
 
+  /**
+   * Ends all containers, and lets the engine answer no call. The agent notices that within 10 s.
+   */
+  public void stopEngine(Duration duration) {
+    fault("has no engine", duration, engine.impair(SimulatedEngine.Defect.IS_DOWN));
+    engine.running().forEach(container -> container.exit(POWER_LOST));
+  }
+
+  /** Makes every start fail for lack of space. The agent notices that within 10 s. */
+  public void fillDisk(Duration duration) {
+    fault("has a full disk", duration, engine.impair(SimulatedEngine.Defect.LACKS_SPACE));
+  }
+
+  /** Makes every start of a container hang. The agent gives one up after three minutes. */
+  public void hangStarts(Duration duration) {
+    fault("hangs in starts", duration, engine.impair(SimulatedEngine.Defect.HANGS_IN_STARTS));
+  }
+
   /** Makes containers ignore the signal to stop, so that they run until their stop timeout. */
   public void slowStops(Duration duration) {
     fault(
         "stops containers slowly", duration, engine.impair(SimulatedEngine.Defect.IGNORES_SIGNALS));
   }
 
-  /** Ends the agent and all containers. Its manager notices that within 90 s. */
+  /** Ends the agent and all containers. Its manager notices that within 45 s. */
   public void powerOff() {
     if (isOn) {
       isOn = false;

@@ -3,7 +3,6 @@ package dev.ordinal.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.manager.client.ManagerClient;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,13 +215,12 @@ class DockerTaskIT {
     leave("other", "foreign");
     leave("default", "running");
     TestEngine.docker("start", engine.name() + "-running");
-    URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
-    try (DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder)) {
-      Leftovers leftovers =
-          new Leftovers(new ManagerClient(http, List.of(endpoint)), "default", runtime);
-      Predicate<String> ofOtherTests = task -> !task.contains(engine.name());
-      leftovers.delete(ofOtherTests);
-    }
+    startAgent();
+    await()
+        .untilAsserted(() ->
+            assertThat(ecs.call("ListInstanceSummaries", "{}").toString())
+                .contains(engine.name() + "-exited", engine.name() + "-running")
+                .doesNotContain(engine.name() + "-foreign"));
     assertThat(engine.containers()).hasSize(3);
   }
 

@@ -8,7 +8,9 @@ import dev.ordinal.manager.channel.FrameAssembler;
 import dev.ordinal.manager.channel.SocketSender;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.protocol.Ack;
+import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentPaths;
+import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
@@ -17,7 +19,10 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +37,11 @@ public final class ManagerSocket implements AutoCloseable {
   /** The agent names it when it registers too, so that connecting changes no record. */
   public static final String AGENT_VERSION = "ordinal";
 
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
+  /** Three heartbeats. Schedulers replace the tasks of a disconnected agent after a minute. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
+  /** Three heartbeats of a manager that sends no {@link Admission}. */
+  private static final Duration OLD_SILENCE_MAX = Duration.ofSeconds(90);
 
   private final Host host;
   private final Receiver receiver;
@@ -41,6 +50,7 @@ public final class ManagerSocket implements AutoCloseable {
    * Connects an instance to the manager at {@code uri}, and calls {@code tasks} for each payload.
    *
    * @param uri see {@link #uri}
+   * @param disowned gets the ARN of each task that must stop without a report
    * @param services serve the channels that the manager opens, by their kind
    * @throws ExecutionException if the connection fails
    */
@@ -48,10 +58,11 @@ public final class ManagerSocket implements AutoCloseable {
       ManagerClient manager,
       URI uri,
       Consumer<PayloadMessage> tasks,
+      Consumer<String> disowned,
       Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
     this.host = manager.host();
-    this.receiver = new Receiver(host, tasks, services);
+    this.receiver = new Receiver(host, tasks, disowned, services);
     try {
       CompletableFuture<WebSocket> opened = manager.webSocket(uri).buildAsync(uri, receiver);
       host.await(opened);
@@ -63,34 +74,52 @@ public final class ManagerSocket implements AutoCloseable {
   }
 
   /** The URL from which an instance receives its tasks. */
-  public static URI uri(String endpoint, String cluster, String instance) {
+  public static URI uri(String endpoint, String cluster, String instance, String incarnation) {
     return URI.create(
-        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=%s&seqNum=1&%s=1"
+        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=%s&seqNum=1&%s=1&%s=%s"
             .formatted(
                 endpoint.replaceFirst("^http", "ws"),
                 AgentPaths.SOCKET,
                 URLEncoder.encode(cluster, StandardCharsets.UTF_8),
                 URLEncoder.encode(instance, StandardCharsets.UTF_8),
                 AGENT_VERSION,
-                AgentPaths.CHANNELS));
+                AgentPaths.CHANNELS,
+                AgentPaths.INCARNATION,
+                incarnation));
+  }
+
+  public void send(AgentStatus status) {
+    receiver.sender.text(
+        JsonMapper.shared().writeValueAsString(new Frame<>(AgentStatus.TYPE, status)));
+  }
+
+  /** Whether the agent has had its instance to itself at some time of this connection. */
+  public boolean wasAdmitted() {
+    return receiver.wasAdmitted;
+  }
+
+  /** What the manager has last said about this agent; empty: nothing. */
+  public Optional<Admission.Standing> standing() {
+    return Optional.ofNullable(receiver.standing);
   }
 
   /**
-   * Waits until the connection ends, or nothing arrives for three heartbeats.
-   *
-   * @throws ExecutionException if it ended with an error
+   * Waits until the connection ends, or nothing arrives for three heartbeats. Returns the cause.
    */
-  public void awaitEnd() throws InterruptedException, ExecutionException {
+  public String awaitEnd() throws InterruptedException {
     for (Duration left = patience(); left.isPositive(); left = patience()) {
-      if (host.await(receiver.end, left)) {
-        receiver.end.get();
-        return;
+      if (host.await(receiver.end, Collections.min(List.of(left, SILENCE_MAX)))) {
+        return receiver.end.isCompletedExceptionally()
+            ? receiver.end.exceptionNow().toString()
+            : "it was closed";
       }
     }
+    return "the manager is silent";
   }
 
   private Duration patience() {
-    return SILENCE_MAX.minusNanos(host.nanoTime() - receiver.heardNanos);
+    return (receiver.standing == null ? OLD_SILENCE_MAX : SILENCE_MAX)
+        .minusNanos(host.nanoTime() - receiver.heardNanos);
   }
 
   /** Closes the connection; {@link #awaitEnd} returns. */
@@ -104,17 +133,25 @@ public final class ManagerSocket implements AutoCloseable {
   private static final class Receiver implements WebSocket.Listener {
     private final Host host;
     private final Consumer<PayloadMessage> tasks;
+    private final Consumer<String> disowned;
     private final StringBuilder text = new StringBuilder();
     private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
     private volatile long heardNanos;
+    private volatile boolean wasAdmitted;
+    private volatile Admission.@Nullable Standing standing;
     private final SocketSender sender = new SocketSender();
     private final ChannelMultiplexer channels;
     private final FrameAssembler frames;
 
-    Receiver(Host host, Consumer<PayloadMessage> tasks, Map<String, ChannelService> services) {
+    Receiver(
+        Host host,
+        Consumer<PayloadMessage> tasks,
+        Consumer<String> disowned,
+        Map<String, ChannelService> services) {
       this.host = host;
       this.heardNanos = host.nanoTime();
       this.tasks = tasks;
+      this.disowned = disowned;
       this.channels =
           new ChannelMultiplexer(
               sender::binary,
@@ -153,6 +190,12 @@ public final class ManagerSocket implements AutoCloseable {
               JsonMapper.shared().treeToValue(frame.path("message"), PayloadMessage.class);
           tasks.accept(payload);
           acknowledge(payload);
+        } else if (frame.path("type").asString("").equals(Admission.TYPE)) {
+          Admission admission =
+              JsonMapper.shared().treeToValue(frame.path("message"), Admission.class);
+          standing = admission.standing();
+          wasAdmitted = wasAdmitted || standing == Admission.Standing.ADMITTED;
+          admission.disowned().forEach(disowned);
         }
       }
       socket.request(1);

@@ -5,12 +5,21 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs containers. */
 public interface ContainerRuntime extends AutoCloseable {
   /** The attributes that tell managers what this runtime can do. Waits until that is known. */
   List<Attribute> capabilities() throws InterruptedException;
+
+  /**
+   * Checks the engine and the disk within seconds, and says why no task can run; empty: all is
+   * well.
+   */
+  default Optional<String> impairment() throws InterruptedException {
+    return Optional.empty();
+  }
 
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
@@ -33,6 +42,9 @@ public interface ContainerRuntime extends AutoCloseable {
 
   /** Deletes the files and images that have been unused for long enough. Call it regularly. */
   default void sweep(Instant now) throws InterruptedException {}
+
+  /** Deletes unused images if the disk runs short. Call it often. */
+  default void reclaimDisk() throws InterruptedException {}
 
   /** Stops all running containers, unless they can outlive the agent. */
   @Override

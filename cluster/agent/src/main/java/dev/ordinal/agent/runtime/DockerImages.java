@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,6 +94,13 @@ final class DockerImages {
   void sweep(Instant now) throws InterruptedException {
     if (when != ImagePull.NEVER) {
       pulled.sweep(now);
+    }
+  }
+
+  /** Removes unused images at once while the disk is short, on the same condition. */
+  void reclaim(BooleanSupplier isShort) throws InterruptedException {
+    if (when != ImagePull.NEVER && isShort.getAsBoolean()) {
+      pulled.reclaim(isShort);
     }
   }
 

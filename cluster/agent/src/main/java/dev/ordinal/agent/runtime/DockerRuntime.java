@@ -1,10 +1,12 @@
 package dev.ordinal.agent.runtime;
 
+import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +33,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Duration patience;
   private final DockerImages images;
   private final OutputStore output;
+  private final Path folder;
 
   /** The engine's description of itself; null: not asked for yet. */
   private volatile @Nullable JsonNode info;
@@ -53,6 +56,7 @@ public final class DockerRuntime implements ContainerRuntime {
       Path folder,
       OutputStore output) {
     this.output = output;
+    this.folder = folder;
     this.networks = new DockerNetworks(engine, network);
     this.patience = patience;
     this.images =
@@ -73,6 +77,34 @@ public final class DockerRuntime implements ContainerRuntime {
       capabilities.add(Attribute.of(Capabilities.volumeDriver(driver(plugin.asString())), null));
     }
     return Platform.of(info().path("OSType").asString("linux"), architecture(), capabilities);
+  }
+
+  /** Lists a container, because an engine that is deadlocked still answers a ping. */
+  @Override
+  public Optional<String> impairment() throws InterruptedException {
+    Optional<String> failure =
+        engine
+            .attempt(Method.GET, "/containers/json?limit=1")
+            .or(() -> DiskSpace.obstacleToWriting(folder));
+    return failure.isPresent()
+        ? failure
+        : engineFolder().map(DiskSpace::of).flatMap(DiskSpace::impairment);
+  }
+
+  @Override
+  public void reclaimDisk() throws InterruptedException {
+    Optional<Path> root = engineFolder();
+    if (root.isPresent()) {
+      images.reclaim(() -> DiskSpace.of(root.get()).isShort());
+    }
+  }
+
+  /** Where the engine has its data; empty: the agent cannot see that. */
+  private Optional<Path> engineFolder() throws InterruptedException {
+    Path root = Path.of(info().path("DockerRootDir").asString(""));
+    return isHere() && root.isAbsolute() && Files.exists(root)
+        ? Optional.of(root)
+        : Optional.empty();
   }
 
   /** Definitions name a plugin without its tag. */

@@ -77,6 +77,13 @@ final class DockerSandbox implements TaskSandbox {
         .orElseThrow(() -> StartFailed.because("it was removed as it started"));
   }
 
+  /** If this fails too, the container is removed with its task. */
+  @Override
+  public void cancelStart(PayloadMessage.OfContainer container) throws InterruptedException {
+    Optional<String> _ =
+        engine.attempt(Method.DELETE, path(task, container.name()) + "?force=true&v=true");
+  }
+
   /** Makes what the containers share, unless it is there. */
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
     String id = ContainerSettings.id(task.arn());

@@ -7,16 +7,21 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import com.google.common.base.Throwables;
+import dev.ordinal.common.Host;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +41,7 @@ final class Engine implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
   private static final int ERROR_MIN = 400;
+  private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);
 
   private final DefaultDockerClientConfig config;
   private final DockerHttpClient http;
@@ -181,15 +187,36 @@ final class Engine implements AutoCloseable {
 
   <T> T send(Request request, Answer<T> answer) throws Refused, InterruptedException {
     while (true) {
-      // Only the response is closed: closing its body would read an endless stream to the end.
-      try (DockerHttpClient.Response response = http.execute(request)) {
-        if (response.getStatusCode() >= ERROR_MIN) {
-          throw new Refused(response.getStatusCode(), json(response).path("message").asString(""));
-        }
-        return answer.read(response);
+      try {
+        return sendOnce(request, answer);
       } catch (IOException | RuntimeException unanswered) {
         pause(unanswered);
       }
+    }
+  }
+
+  /** Calls once and with a time limit, and returns why that failed; empty: it did not. */
+  Optional<String> attempt(Method method, String path) throws InterruptedException {
+    Request request = Request.builder().method(method).path(path).build();
+    try {
+      JsonNode _ =
+          TimeLimit.call(Host.system(), ATTEMPT_MAX, () -> sendOnce(request, Engine::json));
+      return Optional.empty();
+    } catch (ExecutionException | TimeoutException failed) {
+      return Optional.of(
+          "Docker at %s fails: %s"
+              .formatted(config.getDockerHost(), Throwables.getRootCause(failed).getMessage()));
+    }
+  }
+
+  private <T> T sendOnce(Request request, Answer<T> answer)
+      throws IOException, Refused, InterruptedException {
+    // Only the response is closed: closing its body would read an endless stream to the end.
+    try (DockerHttpClient.Response response = http.execute(request)) {
+      if (response.getStatusCode() >= ERROR_MIN) {
+        throw new Refused(response.getStatusCode(), json(response).path("message").asString(""));
+      }
+      return answer.read(response);
     }
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
@@ -60,6 +61,11 @@ public final class ProcessRuntime implements ContainerRuntime {
   @Override
   public List<Attribute> capabilities() {
     return Platform.ofThisMachine(Capabilities.ofProcesses());
+  }
+
+  @Override
+  public Optional<String> impairment() {
+    return DiskSpace.obstacleToWriting(folder);
   }
 
   @Override

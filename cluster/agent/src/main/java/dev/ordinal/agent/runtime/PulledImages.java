@@ -9,24 +9,31 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The images that pulls of this instance have brought into the engine. It removes those that stay
- * unused, and no others. A file keeps the list for the next agent, one ID and name a line.
+ * unused, and no others. A file keeps the list for the next agent, one ID and name a line. A line
+ * {@code ID@SECONDS} says since when an image is unused.
  */
 final class PulledImages {
   static final Duration UNUSED_MAX = Duration.ofHours(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(PulledImages.class);
+  private static final Pattern UNUSED = Pattern.compile("(\\S+)@(\\d{1,12})");
 
   private final Engine engine;
   private final Path file;
@@ -50,6 +57,11 @@ final class PulledImages {
           .map(line -> line.split(" ", 2))
           .filter(words -> words.length == 2)
           .forEach(words -> names.put(words[0], words[1]));
+      lines.stream()
+          .map(UNUSED::matcher)
+          .filter(Matcher::matches)
+          .forEach(line ->
+              unusedSince.put(line.group(1), Instant.ofEpochSecond(Long.parseLong(line.group(2)))));
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the list of pulled images cannot be read; they will stay");
     }
@@ -58,7 +70,9 @@ final class PulledImages {
   /** Keeps the image of this name until the task is released. */
   synchronized void hold(String task, String name) throws InterruptedException {
     held.put(task, name);
-    engine.imageId(name).ifPresent(unusedSince::remove);
+    if (engine.imageId(name).map(unusedSince::remove).isPresent()) {
+      save();
+    }
   }
 
   void release(String task) {
@@ -85,17 +99,39 @@ final class PulledImages {
 
   /** Removes the images that no container and no task has used for {@link #UNUSED_MAX}. */
   synchronized void sweep(Instant now) throws InterruptedException {
+    Map<String, Instant> before = new HashMap<>(unusedSince);
+    for (String id : unused()) {
+      if (!unusedSince.computeIfAbsent(id, _ -> now).plus(UNUSED_MAX).isAfter(now)) {
+        remove(id);
+      }
+    }
+    if (!before.equals(unusedSince)) {
+      save();
+    }
+  }
+
+  /** Removes unused images while the disk is short, the longest unused first. */
+  synchronized void reclaim(BooleanSupplier isShort) throws InterruptedException {
+    for (String id : unused()) {
+      if (isShort.getAsBoolean()) {
+        LOG.atInfo()
+            .addKeyValue("image", List.copyOf(names.get(id)))
+            .log("the disk runs short; removing an unused image");
+        remove(id);
+      }
+    }
+  }
+
+  private List<String> unused() throws InterruptedException {
     Set<String> used = ids("/containers/json?all=true", "ImageID");
     for (String name : held.values().toArray(String[]::new)) {
       engine.imageId(name).ifPresent(used::add);
     }
     unusedSince.keySet().removeAll(used);
-    for (String id : List.copyOf(names.keySet())) {
-      if (!used.contains(id)
-          && !unusedSince.computeIfAbsent(id, _ -> now).plus(UNUSED_MAX).isAfter(now)) {
-        remove(id);
-      }
-    }
+    return names.keySet().stream()
+        .filter(id -> !used.contains(id))
+        .sorted(Comparator.comparing(id -> unusedSince.getOrDefault(id, Instant.MAX)))
+        .toList();
   }
 
   /** Uses no force. An image that somebody has given another tag stays, and is theirs from now. */
@@ -126,8 +162,10 @@ final class PulledImages {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.write(
-          draft, names.entries().stream().map(it -> it.getKey() + " " + it.getValue()).toList());
+      List<String> lines = new ArrayList<>();
+      names.forEach((id, name) -> lines.add(id + " " + name));
+      unusedSince.forEach((id, since) -> lines.add(id + "@" + since.getEpochSecond()));
+      Files.write(draft, lines);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the list of pulled images cannot be written");

@@ -22,6 +22,9 @@ public interface TaskSandbox {
   RunningContainer start(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException;
 
+  /** Tries to undo a start that was interrupted, as the engine may still carry it out. */
+  default void cancelStart(PayloadMessage.OfContainer container) throws InterruptedException {}
+
   /** The address of this machine at which the containers reach it; empty: they cannot. */
   default Optional<InetAddress> hostAddress() throws StartFailed, InterruptedException {
     return Optional.empty();

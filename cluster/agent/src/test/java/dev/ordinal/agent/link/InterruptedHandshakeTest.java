@@ -61,7 +61,8 @@ class InterruptedHandshakeTest {
         acceptTooLate(() ->
             new ManagerSocket(
                 calls,
-                ManagerSocket.uri(address.toString(), "default", "one"),
+                ManagerSocket.uri(address.toString(), "default", "one", "first"),
+                _ -> {},
                 _ -> {},
                 Map.of()))) {
       assertThat(socket.getInputStream().read()).isEqualTo(-1);

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
@@ -70,6 +71,7 @@ record ReportCalls(ApiContext site) {
 
   /** Returns this manager's own address, as every manager can serve every agent. */
   Endpoints discoverPollEndpoint(Discover asked, ApiRequest request) {
+    Catalog _ = site.store().current(); // Without a store, the error sends the agent onwards.
     String manager = request.manager();
     return new Endpoints(manager + AgentPaths.COMMUNICATION, manager + AgentPaths.TELEMETRY);
   }

@@ -14,10 +14,13 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -31,6 +34,7 @@ public final class ManagerClient {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration PAUSE_MIN = Duration.ofMillis(100);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+  private static final Duration WARNING_PAUSE = Duration.ofMinutes(1);
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
 
@@ -42,6 +46,9 @@ public final class ManagerClient {
 
   /** The manager to call next: the last one that answered, or the next one after a failure. */
   private final AtomicInteger asked = new AtomicInteger();
+
+  /** When the last warning about each manager was logged. */
+  private final Map<URI, Long> warnedNanos = new HashMap<>();
 
   /** Without signatures. */
   public ManagerClient(HttpClient http, List<URI> managers) {
@@ -80,6 +87,18 @@ public final class ManagerClient {
     return new ManagerClient(other, http, managers, signer, limit);
   }
 
+  /** The manager that gets the next call. */
+  public URI current() {
+    return managers.get(asked.get());
+  }
+
+  /** Turns to the next manager, unless another call has left {@code manager} already. */
+  public void leave(URI manager) {
+    int _ =
+        asked.updateAndGet(
+            index -> managers.get(index).equals(manager) ? (index + 1) % managers.size() : index);
+  }
+
   /** The host of this client, and of the agent that uses it. */
   public Host host() {
     return host;
@@ -109,10 +128,13 @@ public final class ManagerClient {
         } else if (response.statusCode() < SERVER_ERROR) {
           throw Refusals.verbatim(MAPPER.readTree(response.body()));
         }
+        logFailure(manager, "status " + response.statusCode() + "; is its store running?");
       } catch (IOException | JacksonException e) {
         // An answer without JSON is not from the API: the request was too slow, or it is from a
         // proxy.
-        LOG.atDebug().addKeyValue("manager", manager).setCause(e).log("no answer");
+        logFailure(
+            manager,
+            e instanceof SSLException ? e.getMessage() + "; check --tls-ca" : e.toString());
       }
       if (limit.isPresent() && host.nanoTime() - begun > limit.get().toNanos()) {
         throw new EcsException(
@@ -123,6 +145,20 @@ public final class ManagerClient {
         host.sleep(backoff.next());
       }
     }
+  }
+
+  /** A call without a time limit never fails, so only the log can say why it waits. */
+  private synchronized void logFailure(URI manager, String cause) {
+    Long last = warnedNanos.get(manager);
+    boolean isDue =
+        limit.isEmpty() && (last == null || host.nanoTime() - last > WARNING_PAUSE.toNanos());
+    if (isDue) {
+      warnedNanos.put(manager, host.nanoTime());
+    }
+    (isDue ? LOG.atWarn() : LOG.atDebug())
+        .addKeyValue("manager", manager)
+        .addKeyValue("cause", cause)
+        .log("a manager does not answer; trying again");
   }
 
   /**

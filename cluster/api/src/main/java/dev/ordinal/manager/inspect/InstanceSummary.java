@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param tasks those that have not stopped
  * @param cpu in units, 1,024 a core
  * @param memory in MiB
+ * @param impairment why it cannot run tasks
+ * @param unknownTasks the ARNs of tasks that are there, but not in the store; null: none
  */
 public record InstanceSummary(
     String id,
@@ -27,7 +29,9 @@ public record InstanceSummary(
     Capacity cpu,
     Capacity memory,
     @Nullable String type,
-    @Nullable String zone) {
+    @Nullable String zone,
+    @Nullable String impairment,
+    @Nullable List<String> unknownTasks) {
   public static final String OPERATION = "ListInstanceSummaries";
 
   /** How much of a resource is free, and how much there is. */
@@ -45,7 +49,7 @@ public record InstanceSummary(
       @Nullable String filter,
       @Nullable Integer limit) {}
 
-  /** Those that have lost their agent first, then by ID. */
+  /** Those that have lost their agent first, then those with unknown tasks, then by ID. */
   public static Summaries<InstanceSummary> list(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     Optional<InstanceQuery> filter = Optional.ofNullable(query.filter()).map(PlacementRules::query);
@@ -55,13 +59,15 @@ public record InstanceSummary(
             .filter(state -> filter.isEmpty() || filter.get().matches(state.forPlacement()))
             .sorted(
                 Comparator.comparing((InstanceState state) -> !state.instance().isRegistered())
-                    .thenComparing(InstanceState::agentConnected))
+                    .thenComparing(InstanceState::agentConnected)
+                    .thenComparing(state -> state.instance().unknownTasks().isEmpty()))
             .toList();
     return Summaries.of(matching, query.limit(), inspector.now(), InstanceSummary::of);
   }
 
   private static InstanceSummary of(InstanceState state) {
     Instance instance = state.forPlacement();
+    List<String> unknown = state.instance().unknownTasks();
     return new InstanceSummary(
         state.id(),
         state.instance().status(),
@@ -70,6 +76,8 @@ public record InstanceSummary(
         new Capacity(state.free().cpu(), state.instance().registered(Resource.CPU)),
         new Capacity(state.free().memory(), state.instance().registered(Resource.MEMORY)),
         instance.attribute("ecs.instance-type"),
-        instance.attribute("ecs.availability-zone"));
+        instance.attribute("ecs.availability-zone"),
+        state.instance().impairment(),
+        unknown.isEmpty() ? null : unknown);
   }
 }

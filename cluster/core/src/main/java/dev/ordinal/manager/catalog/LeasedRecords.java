@@ -14,9 +14,11 @@ import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mutex;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,12 +42,15 @@ final class LeasedRecords implements AutoCloseable {
   /** The keys whose rows may differ from {@link #records}, with the value that each may have. */
   private final NavigableMap<Key, Value> unsettled = new TreeMap<>();
 
+  /** The deletions that have failed. One key can have several, as its row may have any of them. */
+  private final SequencedSet<Map.Entry<Key, Value>> undeleted = new LinkedHashSet<>();
+
   private Host.@Nullable Worker repairer;
 
   /** Guards {@link #lease}, also while the store is asked for one. */
   private final Mutex granting;
 
-  private @Nullable Lease lease;
+  private volatile @Nullable Lease lease;
 
   private volatile boolean closed;
 
@@ -68,9 +73,13 @@ final class LeasedRecords implements AutoCloseable {
     synchronized (this) {
       records.remove(key, value);
     }
-    if (!withdraw(key, value)) {
-      repairLater(Map.of(key, value));
-    }
+    boolean _ = withdraw(key, value);
+  }
+
+  /** Whether the lease is certain to be alive. */
+  boolean isHeld() {
+    Lease present = lease;
+    return present != null && present.isHeld();
   }
 
   private synchronized @Nullable Value value(Key key) {
@@ -113,7 +122,9 @@ final class LeasedRecords implements AutoCloseable {
     return outcome.isCommitted();
   }
 
-  /** Returns whether the row is known not to have this value any more. */
+  /**
+   * Returns whether the row is known not to have this value any more; else the repairer sees to it.
+   */
   private boolean withdraw(Key key, Value value) {
     Outcome outcome =
         client.commit(
@@ -121,7 +132,14 @@ final class LeasedRecords implements AutoCloseable {
                 .require(Guard.valueEquals(key, value))
                 .operation(Operation.delete(key).asBlind())
                 .build());
-    return outcome.isCommitted() || outcome instanceof Outcome.Refused;
+    boolean isDone = outcome.isCommitted() || outcome instanceof Outcome.Refused;
+    if (!isDone) {
+      synchronized (this) {
+        undeleted.add(Map.entry(key, value));
+        repairLater(Map.of());
+      }
+    }
+    return isDone;
   }
 
   /** The lease, or a new one; null if the store grants none now, or this is closed. */
@@ -167,7 +185,9 @@ final class LeasedRecords implements AutoCloseable {
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX, host.random());
     try {
       for (var row = nextUnsettled(); row != null; row = nextUnsettled()) {
-        if (!settle(row.getKey(), row.getValue())) {
+        if (settle(row.getKey(), row.getValue())) {
+          settled(row);
+        } else {
           host.sleep(backoff.next());
         }
       }
@@ -176,13 +196,17 @@ final class LeasedRecords implements AutoCloseable {
     }
   }
 
+  private synchronized void settled(Map.Entry<Key, Value> row) {
+    undeleted.remove(row);
+  }
+
   /** Null ends the repairer. */
   private synchronized Map.@Nullable Entry<Key, Value> nextUnsettled() {
-    if (closed || unsettled.isEmpty()) {
+    if (closed || (unsettled.isEmpty() && undeleted.isEmpty())) {
       repairer = null;
       return null;
     }
-    return unsettled.pollFirstEntry();
+    return unsettled.isEmpty() ? undeleted.getFirst() : unsettled.pollFirstEntry();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,6 +31,12 @@ public final class Presence implements AutoCloseable {
   public void gone(String cluster, String instance, String connection) {
     Key agent = Keys.AGENTS.key(cluster, instance);
     lease(agent).leave(agent, Value.of(connection));
+  }
+
+  /** Whether the lease for this agent's record is certain to be alive. */
+  @Internal
+  public boolean isHeld(String cluster, String instance) {
+    return lease(Keys.AGENTS.key(cluster, instance)).isHeld();
   }
 
   /** Tells other managers how to reach this one. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** A connection to one agent. */
 public interface AgentLink {
   /** Several heartbeats. A link closes if its agent answers none of their pings. */
-  Duration SILENCE_MAX = Duration.ofSeconds(90);
+  Duration SILENCE_MAX = Duration.ofSeconds(45);
 
   void send(String text);
 

@@ -5,12 +5,13 @@ import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.Ack;
+import dev.ordinal.manager.protocol.Admission;
+import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.manager.protocol.Heartbeat;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -31,18 +34,17 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serves one connection of an agent on its own thread: sends all tasks of the instance first, then
- * every change. It does not matter what earlier connections sent, as agents ignore tasks that they
- * already have.
+ * every change. It does not matter what earlier connections sent, as agents start no task twice.
  */
 public final class AgentSession {
   private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
 
-  /** Half the time after which an agent gives up a silent connection. */
-  static final Duration HEARTBEAT = Duration.ofSeconds(30);
+  /** A third of the time after which Ordinal's agent leaves a silent manager. */
+  static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
   private final Host host;
   private final ClusterStore store;
-  private final Presence presence;
+  private final AgentRecords records;
   private final Supplier<SecretReader> secrets;
   private final Name name;
   private final AgentLink link;
@@ -51,6 +53,9 @@ public final class AgentSession {
 
   /** The last status sent for each task, by ID. */
   private final Map<String, TaskStatus> told = new TreeMap<>();
+
+  /** The agent's newest status, until it is stored. */
+  private final AtomicReference<@Nullable AgentStatus> status = new AtomicReference<>();
 
   private long heartbeatNanos;
 
@@ -64,9 +69,8 @@ public final class AgentSession {
    */
   AgentSession(
       ClusterStore store,
-      Presence presence,
+      AgentRecords records,
       Supplier<SecretReader> secrets,
-      Name name,
       AgentLink link,
       Duration heartbeat) {
     this.host = store.host();
@@ -74,8 +78,8 @@ public final class AgentSession {
     this.heartbeatNanos = host.nanoTime();
     this.secrets = secrets;
     this.store = store;
-    this.presence = presence;
-    this.name = name;
+    this.records = records;
+    this.name = records.name();
     this.link = link;
     this.heartbeat = heartbeat;
   }
@@ -89,6 +93,8 @@ public final class AgentSession {
 
   private enum General implements Signal {
     ANY_TASK_CHANGED,
+    RETRY,
+    LOOK,
     ENDED
   }
 
@@ -101,6 +107,11 @@ public final class AgentSession {
     signals.offer(General.ANY_TASK_CHANGED);
   }
 
+  /** The record or the connection of the instance has changed. */
+  void instanceChanged() {
+    signals.offer(General.LOOK);
+  }
+
   /** Tells the session that the connection is closed. */
   public void end() {
     signals.offer(General.ENDED);
@@ -108,12 +119,15 @@ public final class AgentSession {
 
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
   public void received(String text) {
-    if (!text.contains(Ack.REFUSAL)) {
+    if (!text.contains(Ack.REFUSAL) && !text.contains(AgentStatus.TYPE)) {
       return; // Nearly all are acknowledgements, which are not worth parsing.
     }
     JsonNode frame;
     try {
       frame = JsonMapper.shared().readTree(text);
+      if (frame.path("type").asString("").equals(AgentStatus.TYPE)) {
+        take(JsonMapper.shared().treeToValue(frame.path("message"), AgentStatus.class));
+      }
     } catch (JacksonException malformed) {
       return;
     }
@@ -125,62 +139,113 @@ public final class AgentSession {
     }
   }
 
+  private void take(@Nullable AgentStatus newest) {
+    if (newest != null && status.getAndSet(newest) == null) {
+      signals.offer(General.LOOK);
+    }
+  }
+
+  boolean isRivalOf(AgentSession other) {
+    return records.isRivalOf(other.records);
+  }
+
+  /** Sends the agent away. */
+  void refuse(Admission.Standing why) {
+    LOG.atWarn()
+        .addKeyValue("instance", name.instance())
+        .addKeyValue("why", why)
+        .log("an agent may not serve its instance");
+    link.send(Payloads.frame(Admission.TYPE, new Admission(why, List.of())));
+    link.close();
+  }
+
   AgentLink link() {
     return link;
   }
 
-  /**
-   * Serves the agent until the connection ends.
-   *
-   * @param connection a unique name, which is published in the store
-   */
-  void run(String connection) {
-    presence.connected(name.cluster(), name.instance(), connection);
+  /** Serves the agent until the connection ends, or this manager loses its store. */
+  void run() {
     try {
-      List<Signal> due = List.of(General.ANY_TASK_CHANGED);
-      while (!due.contains(General.ENDED)) {
-        tell(due);
-        due = new ArrayList<>(List.of(next(connection)));
-        due.addAll(signals.drain());
+      if (isAdmitted()) {
+        serve();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (EcsException unavailable) {
+      logHandOver(String.valueOf(unavailable.getMessage()));
     } finally {
       link.close();
-      presence.gone(name.cluster(), name.instance(), connection);
+      records.withdraw();
     }
+  }
+
+  private void serve() throws InterruptedException {
+    if (records.hasIncarnation()) {
+      admit(List.of());
+    } else {
+      status.set(AgentStatus.PLAIN);
+    }
+    List<Signal> due = List.of(General.ANY_TASK_CHANGED);
+    while (!due.contains(General.ENDED) && isAdmitted()) {
+      AgentStatus newest = status.getAndSet(null);
+      List<String> disowned = newest == null ? List.of() : records.store(newest);
+      if (!disowned.isEmpty()) {
+        admit(disowned);
+      }
+      tell(due);
+      due = new ArrayList<>(List.of(next()));
+      due.addAll(signals.drain());
+    }
+  }
+
+  private boolean isAdmitted() {
+    Admission.Standing standing = records.standing();
+    if (standing != Admission.Standing.ADMITTED) {
+      refuse(standing);
+    }
+    return standing == Admission.Standing.ADMITTED;
+  }
+
+  private void admit(List<String> disowned) {
+    link.send(Payloads.frame(Admission.TYPE, new Admission(Admission.Standing.ADMITTED, disowned)));
+  }
+
+  private void logHandOver(String cause) {
+    LOG.atWarn()
+        .addKeyValue("instance", name.instance())
+        .addKeyValue("cause", cause)
+        .log("this manager cannot use the store; an agent is sent to the next one");
   }
 
   /**
    * Waits for the next signal and sends heartbeats meanwhile. They are needed even while tasks
    * change, as most changes are not sent to the agent.
    */
-  private Signal next(String connection) throws InterruptedException {
+  private Signal next() throws InterruptedException {
     while (true) {
       long patience = heartbeatNanos + heartbeat.toNanos() - host.nanoTime();
       Signal next = patience > 0 ? signals.poll(Duration.ofNanos(patience)) : null;
       if (next != null) {
         return next;
       }
-      giveSignOfLife(connection);
-      if (isDelayed) {
-        return General.ANY_TASK_CHANGED;
+      if (!records.renew()) {
+        logHandOver("it has no lease");
+        return General.ENDED;
       }
-    }
-  }
-
-  private void giveSignOfLife(String connection) {
-    heartbeatNanos = host.nanoTime();
-    link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true)));
-    if (!store.latest().isConnected(name.cluster(), name.instance())) {
-      // The announcement failed, or the end of an older connection has removed it.
-      presence.connected(name.cluster(), name.instance(), connection);
+      heartbeatNanos = host.nanoTime();
+      link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true)));
+      if (isDelayed) {
+        return General.RETRY;
+      }
     }
   }
 
   private void tell(List<Signal> due) {
     Catalog catalog = store.latest();
     if (due.contains(General.ANY_TASK_CHANGED)) {
+      told.clear(); // A restored store may have lost the agent's reports.
+    }
+    if (due.contains(General.ANY_TASK_CHANGED) || due.contains(General.RETRY)) {
       isDelayed = false;
       List<Task> all =
           catalog.tasksOn(name.cluster(), name.instance()).stream().map(Versioned::value).toList();

@@ -8,6 +8,7 @@ import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.secrets.SecretReader;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,26 +53,44 @@ public final class AgentSessions {
         Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance));
   }
 
-  /** Starts to serve an agent that {@link #isKnown}, and ends its earlier connection. */
-  public AgentSession open(String cluster, String instance, AgentLink link) {
+  /**
+   * Starts to serve an agent that {@link #isKnown}, and ends its earlier connection. The connection
+   * of another agent of that instance stays, and the new one is refused.
+   *
+   * @param incarnation see {@code AgentPaths.INCARNATION}
+   */
+  public AgentSession open(
+      String cluster, String instance, Optional<String> incarnation, AgentLink link) {
     AgentSession.Name name = name(cluster, instance);
-    AgentSession session =
-        new AgentSession(store, presence, secrets, name, link, AgentSession.HEARTBEAT);
-    Optional.ofNullable(sessions.put(name, session)).ifPresent(AgentSession::end);
+    AgentRecords records =
+        new AgentRecords(store, presence, name, peers.nameConnection(), incarnation);
+    AgentSession session = new AgentSession(store, records, secrets, link, AgentSession.HEARTBEAT);
+    boolean isAccepted = accept(name, session);
     var _ =
         store
             .host()
             .start(
                 "agent " + name.instance(),
                 Thread.ofVirtual().factory(),
-                () -> serve(name, session));
+                isAccepted
+                    ? () -> serve(name, session)
+                    : () -> session.refuse(Admission.Standing.TAKEN));
     return session;
+  }
+
+  private synchronized boolean accept(AgentSession.Name name, AgentSession session) {
+    AgentSession earlier = sessions.get(name);
+    if (earlier != null && earlier.isRivalOf(session)) {
+      return false;
+    }
+    Optional.ofNullable(sessions.put(name, session)).ifPresent(AgentSession::end);
+    return true;
   }
 
   private void serve(AgentSession.Name name, AgentSession session) {
     try {
       var _ = peers.publish();
-      session.run(peers.nameConnection());
+      session.run();
     } finally {
       session.link().close();
       sessions.remove(name, session);
@@ -117,6 +136,10 @@ public final class AgentSessions {
   private void tell(Touched touched) {
     if (touched.everything()) {
       sessions.values().forEach(AgentSession::anyTaskChanged);
+    }
+    for (Touched.Name changed : touched.instances()) {
+      Optional.ofNullable(sessions.get(new AgentSession.Name(changed.cluster(), changed.name())))
+          .ifPresent(AgentSession::instanceChanged);
     }
     for (Touched.Assignment changed : touched.assignments()) {
       AgentSession session =

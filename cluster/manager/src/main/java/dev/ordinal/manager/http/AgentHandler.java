@@ -73,7 +73,8 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
                     version,
                     request.parameter("agentHash").orElse(null),
                     request.parameter("dockerVersion").orElse(null))));
-    return link -> sessions.open(cluster, instance, link);
+    return link ->
+        sessions.open(cluster, instance, request.parameter(AgentPaths.INCARNATION), link);
   }
 
   private static String parameter(SignedRequest request, String name) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The websocket of an agent. */
 final class AgentSocket extends TextSocket {
 
-  /** The least time between two pings: a third of that between heartbeats. */
+  /** The least time between two pings. */
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Function<AgentLink, ? extends @Nullable AgentSession> opening;

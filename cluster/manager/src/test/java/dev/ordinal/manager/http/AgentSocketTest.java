@@ -23,7 +23,7 @@ class AgentSocketTest {
     TextWebSocketFrame text = Objects.requireNonNull(agent.readOutbound());
     PingWebSocketFrame ping = Objects.requireNonNull(agent.readOutbound());
     assertThat(text.release() && ping.release()).isTrue();
-    agent.advanceTimeBy(30, TimeUnit.SECONDS);
+    agent.advanceTimeBy(15, TimeUnit.SECONDS);
     agent.runScheduledPendingTasks();
   }
 

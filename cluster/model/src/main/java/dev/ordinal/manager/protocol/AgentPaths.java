@@ -13,6 +13,11 @@ public final class AgentPaths {
   /** The parameter by which an agent says that it serves channels, in binary messages. */
   public static final String CHANNELS = "ordinalChannels";
 
+  /**
+   * The parameter with an ID that is new at each start of an agent that sends {@link AgentStatus}.
+   */
+  public static final String INCARNATION = "ordinalIncarnation";
+
   /** The limit of channels to one agent. */
   public static final int CHANNELS_MAX = 256;
 

@@ -3,6 +3,7 @@ package dev.ordinal.testkit.judge;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +37,27 @@ public final class Agreement {
             difference(task, engine)
                 .map(what -> "task %s on %s %s".formatted(task.id(), engine.name(), what))
                 .stream());
+  }
+
+  /** Names the containers that run, although the store has no live task for them there. */
+  public Stream<String> ofContainers(SimulatedEngine engine) {
+    return engine.running().stream()
+        .filter(container -> !isAccountedFor(container))
+        .map(container -> container + " runs unnoticed");
+  }
+
+  private boolean isAccountedFor(SimulatedContainer container) {
+    String cluster = container.engine().machine().cluster();
+    String instance = container.engine().instanceId().orElse("");
+    return catalog
+        .task(cluster, container.taskId())
+        .map(Versioned::value)
+        .map(task -> !task.progress().isStopped() && task.instanceId().equals(instance))
+        .orElseGet(() ->
+            catalog
+                .instance(cluster, instance)
+                .filter(each -> each.unknownTasks().contains(container.task().arn()))
+                .isPresent());
   }
 
   private Optional<String> difference(Task task, SimulatedEngine engine) {

@@ -51,7 +51,7 @@ final class Evidence {
     return runs(task).stream().filter(each -> each.definition().name().equals(container)).toList();
   }
 
-  /** Whether its instance was deregistered by force. As in ECS, that leaves containers running. */
+  /** Whether its instance was deregistered by force. Its agent learns that only later. */
   boolean isOrphan(SimulatedContainer container) {
     return task(container)
         .map(Task::instanceId)

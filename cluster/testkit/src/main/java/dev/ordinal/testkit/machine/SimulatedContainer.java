@@ -108,6 +108,7 @@ public final class SimulatedContainer implements RunningContainer {
       health.ifPresent(checks);
       engine.host().await(changed);
     }
+    engine.awaitEndOf(SimulatedEngine.Defect.IS_DOWN);
     return exit;
   }
 

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The container engine of one machine. As with Docker, containers outlive their agent, and stay
@@ -42,11 +43,14 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final Agent.Machine machine;
   private final Function<String, Script> scripts;
   private final Consumer<ContainerEvent> observer;
-  private final Identity identity = new Identity(Optional.empty());
+  private final Identity identity;
   private final SimulatedStarts starts = new SimulatedStarts();
   private final TaskOutput output = new SimulatedOutput();
   private final List<String> pulls = new ArrayList<>();
   private final List<Defect> defects = new ArrayList<>();
+
+  /** Completes when a defect ends. */
+  private CompletableFuture<Boolean> mended = new CompletableFuture<>();
 
   /** The latest run of each container, by the ARN of its task and by its name. */
   private final SortedMap<String, Map<String, SimulatedContainer>> containers = new TreeMap<>();
@@ -60,11 +64,13 @@ public final class SimulatedEngine implements ContainerRuntime {
       SimulatedProcess world,
       String name,
       Agent.Machine machine,
+      Identity identity,
       Function<String, Script> scripts,
       Consumer<ContainerEvent> observer) {
     this.world = world;
     this.name = name;
     this.machine = machine;
+    this.identity = identity;
     this.scripts = scripts;
     this.observer = observer;
   }
@@ -72,13 +78,34 @@ public final class SimulatedEngine implements ContainerRuntime {
   /** A fault of all containers of a machine. */
   public enum Defect {
     FAILS_STARTS,
-    IGNORES_SIGNALS
+    HANGS_IN_STARTS,
+    IGNORES_SIGNALS,
+    IS_DOWN,
+    LACKS_SPACE
   }
 
   /** Gives it a defect, and returns what takes that back. */
   public Runnable impair(Defect defect) {
     defects.add(defect);
-    return () -> defects.remove(defect);
+    return () -> {
+      defects.remove(defect);
+      mended.complete(true);
+      mended = new CompletableFuture<>();
+    };
+  }
+
+  /** Waits until it has none of these defects. */
+  void awaitEndOf(Defect... blocking) throws InterruptedException {
+    while (Stream.of(blocking).anyMatch(this::has)) {
+      world.await(mended);
+    }
+  }
+
+  @Override
+  public Optional<String> impairment() {
+    return has(Defect.IS_DOWN)
+        ? Optional.of("the engine does not answer")
+        : Optional.of("the disk is full").filter(_ -> has(Defect.LACKS_SPACE));
   }
 
   boolean has(Defect defect) {
@@ -169,7 +196,9 @@ public final class SimulatedEngine implements ContainerRuntime {
     }
 
     @Override
-    public Optional<RunningContainer> find(PayloadMessage.OfContainer container) {
+    public Optional<RunningContainer> find(PayloadMessage.OfContainer container)
+        throws InterruptedException {
+      awaitEndOf(Defect.IS_DOWN);
       return Optional.ofNullable(
           containers.getOrDefault(task.arn(), Map.of()).get(container.name()));
     }
@@ -190,13 +219,17 @@ public final class SimulatedEngine implements ContainerRuntime {
     }
 
     @Override
-    public RunningContainer start(PayloadMessage.OfContainer container) throws StartFailed {
+    public RunningContainer start(PayloadMessage.OfContainer container)
+        throws StartFailed, InterruptedException {
+      awaitEndOf(Defect.IS_DOWN, Defect.HANGS_IN_STARTS);
       Script own =
           container.essential() ? script.get() : script.get().with(fateOfHelper(container));
       if (own.fate() instanceof Script.FailsToStart(String reason)) {
         throw new StartFailed("CannotStartContainerError: " + reason);
       } else if (has(Defect.FAILS_STARTS)) {
         throw new StartFailed("CannotStartContainerError: the engine has a simulated fault");
+      } else if (has(Defect.LACKS_SPACE)) {
+        throw new StartFailed("CannotCreateContainerError: no space left on device");
       }
       ContainerStart start = starts.start(task, container, world.clock().millis());
       SimulatedContainer run =

@@ -40,6 +40,20 @@ class PresenceUnderFaultsTest {
     assertThat(connected()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 9, 25, 60, 120})
+  void noneOfSeveralConnectionsStaysAfterSoManySeconds(int seconds) {
+    presence.connected("default", "leaves", "1");
+    store.loseLeader(Duration.ofSeconds(seconds));
+    manager.execute(() -> presence.gone("default", "leaves", "1"));
+    manager.execute(() -> {
+      presence.connected("default", "leaves", "2");
+      presence.gone("default", "leaves", "2");
+    });
+    loop.runUntil(loop.now().plusSeconds(seconds + 6L), IdleSkipping.NEVER);
+    assertThat(connected()).isEmpty();
+  }
+
   private List<String> connected() {
     return List.of("stays", "leaves", "comes").stream()
         .filter(agent -> clusters.current().isConnected("default", agent))

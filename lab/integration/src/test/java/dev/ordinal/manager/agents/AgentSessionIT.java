@@ -63,12 +63,16 @@ class AgentSessionIT {
     AgentSession session =
         new AgentSession(
             store,
-            presence,
+            new AgentRecords(
+                store,
+                presence,
+                new AgentSession.Name("default", "busy"),
+                "connection",
+                Optional.empty()),
             () -> new SecretReader(client, Optional.empty()),
-            new AgentSession.Name("default", "busy"),
             link,
             Duration.ofMillis(100));
-    Thread serving = Thread.ofVirtual().start(() -> session.run("connection"));
+    Thread serving = Thread.ofVirtual().start(session::run);
     await()
         .pollInterval(Duration.ofMillis(1))
         .until(() -> {

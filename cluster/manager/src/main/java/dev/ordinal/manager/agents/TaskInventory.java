@@ -1,0 +1,66 @@
+package dev.ordinal.manager.agents;
+
+import com.google.common.collect.Iterables;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.protocol.AgentStatus;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The tasks that are on a machine, although the store does not have them there.
+ *
+ * @param disowned the ARNs of those that must stop
+ * @param unknown the ARNs of those that the store lacks; they run until an operator stops them
+ */
+record TaskInventory(List<String> disowned, List<String> unknown) {
+  static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog seen) {
+    List<String> toStop =
+        seen.instance(name.cluster(), name.instance())
+            .map(each -> each.condition().toStop())
+            .orElse(List.of());
+    Set<String> running = new HashSet<>(status.running());
+    List<String> disowned = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    for (String arn : Iterables.concat(status.running(), status.leftovers())) {
+      if (!isIn(name.cluster(), arn)) {
+        continue;
+      }
+      Optional<Task> task =
+          seen.task(name.cluster(), Realm.name(Realm.Kind.TASK, arn)).map(Versioned::value);
+      if (task.isEmpty()) {
+        unknown.add(arn);
+      }
+      if (task.isEmpty()
+          ? toStop.contains(arn)
+          : mustStop(task.get(), running.contains(arn), name, seen)) {
+        disowned.add(arn);
+      }
+    }
+    return new TaskInventory(disowned, unknown);
+  }
+
+  /** The ARN of a leftover is a label in the engine, so it can be any text. */
+  private static boolean isIn(String cluster, String arn) {
+    return Realm.kind(arn).equals(Optional.of(Realm.Kind.TASK))
+        && Realm.mayBeIn(cluster, Realm.Kind.TASK, arn);
+  }
+
+  private static boolean mustStop(Task task, boolean isRun, AgentSession.Name name, Catalog seen) {
+    if (task.instanceId().equals(name.instance())) {
+      return task.progress().isStopped();
+    }
+    // Another agent on the same engine removes its own tasks.
+    return isRun
+        || (task.progress().isStopped() && !seen.isConnected(name.cluster(), task.instanceId()));
+  }
+
+  boolean isEmpty() {
+    return disowned.isEmpty() && unknown.isEmpty();
+  }
+}

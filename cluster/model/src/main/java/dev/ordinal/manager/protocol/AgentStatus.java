@@ -1,0 +1,25 @@
+package dev.ordinal.manager.protocol;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Ordinal's agent says about its machine: when it connects, after a change, and twice a
+ * minute.
+ *
+ * @param impairment why the machine cannot run tasks; null: it can
+ * @param running the ARNs of the tasks that this agent runs
+ * @param leftovers the ARNs of other tasks in the engine, which several agents may share
+ */
+public record AgentStatus(
+    @Nullable String impairment, List<String> running, List<String> leftovers) {
+  public static final String TYPE = "OrdinalAgentStatus";
+
+  /** Is assumed of agents that send none. */
+  public static final AgentStatus PLAIN = new AgentStatus(null, List.of(), List.of());
+
+  public AgentStatus {
+    running = List.copyOf(running);
+    leftovers = List.copyOf(leftovers);
+  }
+}
