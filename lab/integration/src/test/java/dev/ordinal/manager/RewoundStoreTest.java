@@ -3,7 +3,7 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.client.Key;
+import dev.ordinal.client.Counter;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Row;
@@ -17,7 +17,7 @@ import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,14 +53,21 @@ class RewoundStoreTest {
 
   private void restore(List<Row> backup) {
     cluster.managers().getFirst().crash();
-    Map<Key, Operation> writes = new TreeMap<>();
-    backUp().forEach(row -> writes.put(row.key(), Operation.delete(row.key()).asBlind()));
-    backup.forEach(row -> writes.put(row.key(), Operation.put(row.key(), row.value()).asBlind()));
-    Transaction.Builder all = Transaction.blind();
-    writes.values().forEach(all::operation);
-    assertThat(cluster.client().commit(all.build()).isCommitted()).isTrue();
+    commit(backUp().stream().map(row -> Operation.delete(row.key())));
+    commit(
+        backup.stream()
+            .map(row ->
+                row.content() instanceof Counter counter
+                    ? Operation.createCounter(row.key(), counter)
+                    : Operation.put(row.key(), row.value())));
     cluster.managers().getFirst().restart();
     cluster.advance(Duration.ofSeconds(15));
+  }
+
+  private void commit(Stream<Operation> writes) {
+    Transaction.Builder all = Transaction.blind();
+    writes.forEach(write -> all.operation(write.asBlind()));
+    assertThat(cluster.client().commit(all.build()).isCommitted()).isTrue();
   }
 
   private List<String> unknown() {

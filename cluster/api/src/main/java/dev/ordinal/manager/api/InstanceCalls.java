@@ -32,8 +32,6 @@ record InstanceCalls(ApiContext site) {
   private static final List<String> TRANSIENT =
       List.of("REGISTERING", "DEREGISTERING", "REGISTRATION_FAILED");
 
-  private static final String FORCED = "Container instance deregistration forced by user";
-
   /** The ID in {@code text}, an ARN or the ID itself, for a request about {@code cluster}. */
   static String id(@Nullable String cluster, String text) {
     return Realm.nameIn(Cluster.nameIn(cluster), Realm.Kind.CONTAINER_INSTANCE, text);
@@ -91,7 +89,7 @@ record InstanceCalls(ApiContext site) {
     tasks.stream()
         .map(Versioned::value)
         .limit(GIVEN_UP_MAX)
-        .forEach(task -> draft.update(task, task.progress().ended(FORCED, site.now())));
+        .forEach(task -> draft.update(task, task.progress().ended(Task.DEREGISTERED, site.now())));
     return tasks.size() > GIVEN_UP_MAX;
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.manager.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,10 @@ public record Task(
 
   /** How the reason begins if the manager cannot give a task what it needs to start. */
   public static final String FAILED_TO_INITIALIZE = "ResourceInitializationError: ";
+
+  /** The reason of a task that was given up with its instance. It may still run. */
+  @Internal
+  public static final String DEREGISTERED = "Container instance deregistration forced by user";
 
   static final String STOPPED_BY_USER = "Task stopped by user";
   static final String CONTAINER_EXITED = "Essential container in task exited";

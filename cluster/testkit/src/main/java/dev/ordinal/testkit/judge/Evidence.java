@@ -53,10 +53,14 @@ final class Evidence {
 
   /** Whether its instance was deregistered by force. Its agent learns that only later. */
   boolean isOrphan(SimulatedContainer container) {
+    // The manager gives the tasks up first, and the instance in a later transaction.
     return task(container)
-        .map(Task::instanceId)
-        .or(container.engine()::instanceId)
-        .filter(registered::contains)
-        .isEmpty();
+            .filter(task -> Task.DEREGISTERED.equals(task.progress().stoppedReason()))
+            .isPresent()
+        || task(container)
+            .map(Task::instanceId)
+            .or(container.engine()::instanceId)
+            .filter(registered::contains)
+            .isEmpty();
   }
 }
