@@ -58,3 +58,28 @@ tests:
         eval_time: 11m
         exp_samples:
           - {labels: '{job="stopped"}', value: 2}
+
+  - name: a cluster with every problem, beside a healthy one
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ordinal-managers",cluster="bad"}', values: 0+0x40}
+      - {series: 'ordinal_service_desired_tasks{cluster="bad",service="web"}', values: 3+0x40}
+      - {series: 'ordinal_service_running_tasks{cluster="bad",service="web"}', values: 3+0x40}
+      - {series: 'ordinal_service_unhealthy_tasks{cluster="bad",service="web"}', values: 1+0x40}
+      - {series: 'ordinal_service_restarts_total{cluster="bad",service="web"}', values: 0+1x40}
+      - {series: 'ordinal_service_deployment_seconds{cluster="bad",service="web"}', values: 0+60x40}
+      - {series: 'ordinal_service_desired_tasks{cluster="good",service="web"}', values: 3+0x40}
+      - {series: 'ordinal_service_running_tasks{cluster="good",service="web"}', values: 4+0x40}
+      - {series: 'ordinal_service_unhealthy_tasks{cluster="good",service="web"}', values: 1+0x40}
+      - {series: 'ordinal_service_restarts_total{cluster="good",service="web"}', values: 9+0x40}
+      - {series: 'ordinal_service_deployment_seconds{cluster="good",service="web"}', values: 0+0x40}
+      - {series: 'ordinal_instance_draining_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_impaired{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_disconnected{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_unknown_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_draining_tasks{cluster="good",container_instance="b"}', values: 0+0x40}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{cluster="bad"}', value: 8}

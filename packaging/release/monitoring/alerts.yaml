@@ -109,3 +109,62 @@ groups:
         annotations:
           summary: "The last backup is {{ $value | humanizeDuration }} old."
           manual: backup.md
+  # For cluster managers, scraped by a job called "ordinal-managers".
+  - name: ordinal-clusters
+    rules:
+      - alert: OrdinalManagerDown
+        expr: up{job="ordinal-managers"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster manager {{ $labels.instance }} is down."
+          manual: ../containers/cluster-manager.md
+      - alert: OrdinalServiceBelowCount
+        expr: max by (cluster, service) (ordinal_service_desired_tasks - ordinal_service_running_tasks + ordinal_service_unhealthy_tasks) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Service {{ $labels.service }} of {{ $labels.cluster }} lacks {{ $value }} healthy tasks."
+          manual: ../containers/diagnosis.md
+      - alert: OrdinalServiceKeepsRestarting
+        expr: max by (cluster, service) (increase(ordinal_service_restarts_total[15m])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Service {{ $labels.service }} of {{ $labels.cluster }} keeps losing tasks."
+          manual: ../containers/diagnosis.md
+      - alert: OrdinalDeploymentStuck
+        expr: max by (cluster, service) (ordinal_service_deployment_seconds) > 1800
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Service {{ $labels.service }} of {{ $labels.cluster }} has not completed its deployment in {{ $value | humanizeDuration }}."
+          manual: ../containers/diagnosis.md
+      - alert: OrdinalDrainStuck
+        expr: max by (cluster, container_instance) (ordinal_instance_draining_tasks) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} is draining, and still has {{ $value }} tasks."
+          manual: ../containers/diagnosis.md
+      - alert: OrdinalInstanceImpaired
+        expr: max by (cluster, container_instance) (ordinal_instance_impaired) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} cannot run tasks."
+          manual: ../containers/agents.md
+      - alert: OrdinalInstanceDisconnected
+        expr: max by (cluster, container_instance) (ordinal_instance_disconnected) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} has lost its agent."
+          manual: ../containers/agents.md
+      - alert: OrdinalUnknownTasks
+        expr: max by (cluster, container_instance) (ordinal_instance_unknown_tasks) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} runs tasks that the store does not know."
+          manual: ../containers/agents.md

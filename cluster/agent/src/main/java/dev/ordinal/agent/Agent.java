@@ -9,6 +9,7 @@ import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelService;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
@@ -95,6 +96,7 @@ public final class Agent implements AutoCloseable {
     this.status = new StatusReports(host, runtime, tasks, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
+    services.put(TaskUsage.KIND, new UsageReports(tasks));
     this.metadata =
         new MetadataEndpoint(
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));

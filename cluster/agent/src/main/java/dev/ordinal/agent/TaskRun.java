@@ -46,6 +46,7 @@ final class TaskRun {
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
+  private final UsageMeter meter;
   private final Outbox outbox;
   private final TaskMetadata metadata;
   private final TaskLife life;
@@ -67,6 +68,7 @@ final class TaskRun {
     this.threads = new Workers(host, "task");
     this.task = task;
     this.sandbox = sandbox;
+    this.meter = new UsageMeter(host, task, sandbox);
     this.outbox = outbox;
     this.metadata = endpoint.of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
@@ -98,6 +100,10 @@ final class TaskRun {
           .log("stopping a task that the store does not have on this machine");
       stop();
     }
+  }
+
+  UsageMeter meter() {
+    return meter;
   }
 
   void stop() {

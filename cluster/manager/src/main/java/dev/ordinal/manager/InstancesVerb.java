@@ -4,6 +4,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   }
 
   @Override
-  Table table(Summaries<InstanceSummary> found) {
+  Table table(Summaries<InstanceSummary> found, RemoteCluster cluster) {
     Table table =
         new Table("instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone");
     for (InstanceSummary row : found.rows()) {

@@ -9,10 +9,12 @@ import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.RequestHandlers;
 import dev.ordinal.manager.logs.LogQuery;
+import dev.ordinal.manager.metrics.UsageService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
@@ -62,6 +64,7 @@ public final class ManagerCore implements AutoCloseable {
             store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     Map<String, CallerService> channels = new HashMap<>();
+    channels.put(TaskUsage.KIND, new UsageService(store, agents));
     channels.put(LogQuery.KIND, new LogsService(store, agents));
     channels.put(ExecRequest.KIND, new ExecService(store, agents, settings.secrets()));
     ApiContext site =

@@ -37,7 +37,7 @@ abstract class TableVerb<T> extends Verb {
 
   abstract Object query(String cluster, int limit);
 
-  abstract Table table(Summaries<T> found);
+  abstract Table table(Summaries<T> found, RemoteCluster cluster) throws InterruptedException;
 
   /** The warnings about a row, which follow the table on standard error. */
   List<String> warnings(T shown) {
@@ -55,7 +55,7 @@ abstract class TableVerb<T> extends Verb {
     try (RemoteCluster cluster = manager.connect()) {
       Summaries<T> found =
           read(cluster.call(operation, query(cluster.name(), limit), JsonNode.class));
-      out().println(table(found).text());
+      out().println(table(found, cluster).text());
       found
           .rows()
           .forEach(shown -> warnings(shown).forEach(line -> err().println(Printable.of(line))));

@@ -1,11 +1,18 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.inspect.TaskSummary;
+import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,9 +73,12 @@ final class TasksVerb extends TableVerb<TaskSummary> {
   }
 
   @Override
-  Table table(Summaries<TaskSummary> found) {
-    Table table = new Table("task", "group", "definition", "status", "instance", "age", "note");
+  Table table(Summaries<TaskSummary> found, RemoteCluster cluster) throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(found.rows(), cluster);
+    Table table =
+        new Table("task", "group", "definition", "status", "instance", "age", "CPU", "MiB", "note");
     for (TaskSummary row : found.rows()) {
+      Optional<TaskUsage> used = Optional.ofNullable(usage.get(row.id()));
       table.row(
           fullIds ? row.id() : row.shortId(),
           row.group(),
@@ -76,8 +86,35 @@ final class TasksVerb extends TableVerb<TaskSummary> {
           row.status(),
           fullIds ? row.instance() : Phrases.shortId(row.instance()),
           Phrases.between(row.createdAt(), found.now()),
+          share(used.map(TaskUsage::cpu), row.cpu()),
+          share(used.map(TaskUsage::memoryMebibytes), row.memory()),
           row.note());
     }
     return table;
+  }
+
+  private Map<String, TaskUsage> measure(List<TaskSummary> rows, RemoteCluster cluster)
+      throws InterruptedException {
+    List<String> ids =
+        rows.stream()
+            .filter(row -> row.status() == TaskSummary.Status.RUNNING)
+            .map(TaskSummary::id)
+            .limit(TaskUsage.TASKS_MAX)
+            .toList();
+    try {
+      return ids.isEmpty()
+          ? Map.of()
+          : TaskUsage.ask(cluster.channels(), new TaskUsage.Query(cluster.name(), ids));
+    } catch (ChannelException failure) {
+      err()
+          .println(
+              "the use of CPU and memory is unknown: "
+                  + Printable.line(String.valueOf(failure.getMessage())));
+      return Map.of();
+    }
+  }
+
+  private static String share(Optional<Long> used, @Nullable String reserved) {
+    return used.map(String::valueOf).orElse("-") + "/" + Objects.requireNonNullElse(reserved, "-");
   }
 }

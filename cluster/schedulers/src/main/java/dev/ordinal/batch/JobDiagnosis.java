@@ -13,7 +13,9 @@ import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Gives {@code cluster why} the reason that {@code batch explain} prints. */
 public final class JobDiagnosis implements JobWaits {
@@ -28,6 +30,19 @@ public final class JobDiagnosis implements JobWaits {
         .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
         .filter(state -> state.count(JobTask.State.WAITING) > 0)
         .map(state -> findings(catalog, state.job(), now).after(summary(state)));
+  }
+
+  @Override
+  public Map<String, QueueLength> queues(Catalog catalog) {
+    return JobRows.all(catalog, "")
+        .filter(state -> !state.job().isOver() && state.count(JobTask.State.WAITING) > 0)
+        .collect(
+            Collectors.toMap(
+                state -> state.job().wish().cluster(),
+                state ->
+                    new QueueLength(
+                        1, state.count(JobTask.State.WAITING), state.job().submittedAt()),
+                QueueLength::plus));
   }
 
   private static String summary(JobState state) {

@@ -178,7 +178,10 @@ class ImportDirectionTest {
   void micrometerIsKnownOnlyWhereMetricsAreMade() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("dev.ordinal.server.metrics..", "dev.ordinal.backup.metrics..")
+        .resideOutsideOfPackages(
+            "dev.ordinal.server.metrics..",
+            "dev.ordinal.backup.metrics..",
+            "dev.ordinal.manager.metrics..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.micrometer..", "io.prometheus..")

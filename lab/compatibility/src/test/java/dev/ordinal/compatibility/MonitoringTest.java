@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The alert rules and the dashboard work with the metrics of a replica. */
+/** The alert rules and the dashboard work with the metrics of replicas and managers. */
 class MonitoringTest {
   private static final Path FOLDER = Page.PROJECT.resolve("packaging/release/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(?:ordinal|jvm|process|system)_\\w+");
@@ -28,11 +28,16 @@ class MonitoringTest {
         find(Pattern.compile("(?m)^\\| `(\\w+)` \\| (\\w+) \\|"), METRICS)
             .flatMap(row -> series(row.group(1), row.group(2)))
             .toList();
+    List<String> all =
+        Stream.concat(
+                served.stream(),
+                find(METRIC, METRICS.resolveSibling("manager-metrics.md")).map(MatchResult::group))
+            .toList();
     for (String file : List.of("alerts.yaml", "dashboard.json")) {
       assertThat(find(METRIC, FOLDER.resolve(file)).map(MatchResult::group))
           .as(file)
           .isNotEmpty()
-          .isSubsetOf(served);
+          .isSubsetOf(all);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelSocket;
 import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
@@ -78,6 +79,27 @@ class LogsIT {
     String task = run("bytes", "printf '\\033[2J\\377\\000\\r\\nend'; echo oops >&2; exit 3");
     assertThat(cluster.read(of(cluster.awaitStopped(task))))
         .containsExactlyInAnyOrder("STDOUT \033[2J\377\000\r\n", "STDOUT end", "STDERR oops\n");
+  }
+
+  @Test
+  void theUseOfATaskReachesCallersAndMetrics() throws Exception {
+    String task = run("busy", "while :; do :; done");
+    ManagerChannels managers =
+        new ManagerChannels(cluster.http(), List.of(cluster.endpoint()), Optional.empty());
+    TaskUsage.Query query = new TaskUsage.Query("default", List.of(task, "unknown"));
+    try {
+      await()
+          .untilAsserted(() ->
+              assertThat(TaskUsage.ask(managers, query).values())
+                  .singleElement()
+                  .matches(used -> used.cpu() > 0 && used.memoryBytes() > 0));
+      await()
+          .untilAsserted(() ->
+              assertThat(metrics(LoggingCluster.uri(cluster.manager().port())))
+                  .contains("ordinal_tasks_memory_used_bytes{cluster=\"default\""));
+    } finally {
+      cluster.ecs().call("StopTask", "{'task': '%s'}".formatted(task));
+    }
   }
 
   @Test

@@ -140,7 +140,7 @@ class LoginIT {
     try (Sources sources = new Sources(store.addresses(), false)) {
       return Stream.concat(
               new PageTable(sources, new ClusterActions(sources)).names().stream(),
-              Stream.of("logs"))
+              Stream.of("logs", "usage"))
           .toList();
     }
   }

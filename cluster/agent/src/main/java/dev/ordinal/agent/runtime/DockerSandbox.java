@@ -155,8 +155,19 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public Optional<JsonNode> stats(PayloadMessage.OfContainer container)
       throws InterruptedException {
+    return readStats(container, "");
+  }
+
+  @Override
+  public Optional<JsonNode> instantStats(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    return readStats(container, "&one-shot=true");
+  }
+
+  private Optional<JsonNode> readStats(PayloadMessage.OfContainer container, String options)
+      throws InterruptedException {
     return engine
-        .inspect(path(task, container.name()) + "/stats?stream=false")
+        .inspect(path(task, container.name()) + "/stats?stream=false" + options)
         .filter(stats -> !stats.path("memory_stats").isEmpty());
   }
 

@@ -42,6 +42,12 @@ public interface TaskSandbox {
     return Optional.empty();
   }
 
+  /** The same without waiting, so it may lack the sample before. */
+  default Optional<JsonNode> instantStats(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    return stats(container);
+  }
+
   /** Frees the task's ports, namespaces and limits, once all containers have ended. */
   default void release() throws InterruptedException {}
 }

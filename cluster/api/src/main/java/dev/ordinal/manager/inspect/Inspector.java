@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.ServiceDiagnosis;
+import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
@@ -49,10 +50,14 @@ public record Inspector(Catalog catalog, Moment now) {
   }
 
   ServiceDiagnosis examine(Service service, List<Task> tasks, ClusterEvidence evidence) {
+    return new ServiceDiagnosis(standing(service, tasks), tasks, evidence);
+  }
+
+  /** How a service with these tasks stands. */
+  public ServiceStanding standing(Service service, List<Task> tasks) {
     List<Task> live = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
     int running = Math.toIntExact(live.stream().filter(Task::isRunning).count());
-    return new ServiceDiagnosis(
-        ServiceRecords.standing(catalog, service, running, live.size() - running), tasks, evidence);
+    return ServiceRecords.standing(catalog, service, running, live.size() - running);
   }
 
   public ClusterEvidence evidence(String cluster) {

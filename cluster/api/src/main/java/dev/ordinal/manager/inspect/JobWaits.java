@@ -3,6 +3,7 @@ package dev.ordinal.manager.inspect;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.model.Moment;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -16,4 +17,17 @@ public interface JobWaits {
 
   /** Describes a job that has tasks to start; empty for any other name. */
   Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String job, Moment now);
+
+  /** Jobs with tasks left to start, those tasks, and when the first such job was submitted. */
+  record QueueLength(long jobs, long tasks, Moment oldest) {
+    public QueueLength plus(QueueLength other) {
+      return new QueueLength(
+          jobs + other.jobs,
+          tasks + other.tasks,
+          new Moment(Math.min(oldest.millis(), other.oldest.millis())));
+    }
+  }
+
+  /** By cluster, for those where a job waits. It reads every job. */
+  Map<String, QueueLength> queues(Catalog catalog);
 }

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shortId names only this task; it is the whole ID where two begin alike
  * @param status {@code PENDING}, {@code RUNNING}, {@code STOPPING} or {@code STOPPED}
+ * @param cpu the units that it reserves; null from older versions
+ * @param memory MiB, likewise
  * @param note the ports of a live task, or why a task has stopped
  */
 public record TaskSummary(
@@ -33,6 +35,8 @@ public record TaskSummary(
     Status status,
     String instance,
     Moment createdAt,
+    @Nullable String cpu,
+    @Nullable String memory,
     String note) {
   public static final String OPERATION = "ListTaskSummaries";
 
@@ -120,6 +124,8 @@ public record TaskSummary(
         Status.of(task),
         task.instanceId(),
         task.createdAt(),
+        task.cpu(),
+        task.memory(),
         Phrases.cut(note(task, TaskDiagnosis.of(task, evidence)), NOTE_LENGTH_MAX));
   }
 

@@ -1,15 +1,19 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.secrets.SecretReader;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -118,6 +122,15 @@ public final class AgentSessions {
     return new ChannelException(
         "The agent of instance %s is not connected. Try again when it is back."
             .formatted(name.instance()));
+  }
+
+  /** The tasks on the instances of these agents. */
+  public List<Task> tasks() {
+    Catalog seen = store.latest();
+    return sessions.keySet().stream()
+        .flatMap(name -> seen.tasksOn(name.cluster(), name.instance()).stream())
+        .map(Versioned::value)
+        .toList();
   }
 
   /** The number of agents. */

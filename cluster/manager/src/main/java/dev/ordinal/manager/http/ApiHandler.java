@@ -8,10 +8,7 @@ import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.Submissions;
-import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
-import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -39,35 +36,6 @@ final class ApiHandler {
     this.webhooks = new WebhookHandler(new WebhookCalls(site.store()));
     this.authorizer = authorizer;
     this.store = site.store();
-  }
-
-  /** In the text format of Prometheus. */
-  String metrics() {
-    TaskUpdates reports = store.taskUpdates();
-    long jobs = JobWaits.PROVIDER.map(each -> each.count(store.latest())).orElse(0L);
-    return """
-    # HELP ordinal_manager_reports_total Reports of agents that changed a task.
-    # TYPE ordinal_manager_reports_total counter
-    ordinal_manager_reports_total %d
-    # HELP ordinal_manager_report_commits_total Transactions that stored these reports.
-    # TYPE ordinal_manager_report_commits_total counter
-    ordinal_manager_report_commits_total %d
-    # HELP ordinal_manager_reports_waiting Reports that are not stored yet.
-    # TYPE ordinal_manager_reports_waiting gauge
-    ordinal_manager_reports_waiting %d
-    # HELP ordinal_manager_jobs Jobs in the store, including those that have ended.
-    # TYPE ordinal_manager_jobs gauge
-    ordinal_manager_jobs %d
-    # HELP ordinal_manager_submissions Rows in the queues of your own schedulers.
-    # TYPE ordinal_manager_submissions gauge
-    ordinal_manager_submissions %d
-    """
-        .formatted(
-            reports.stored(),
-            reports.commits(),
-            reports.waiting(),
-            jobs,
-            Submissions.count(store.latest()));
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelSocket;
+import dev.ordinal.manager.metrics.MetricPage;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -145,35 +146,15 @@ final class ChannelGate {
     HttpListener.send(context, response, false);
   }
 
-  /** The counts of agents and channels, in the text format of Prometheus. */
-  String metrics() {
-    return """
-    # HELP ordinal_manager_agents Agents that are connected to this manager.
-    # TYPE ordinal_manager_agents gauge
-    ordinal_manager_agents %d
-    # HELP ordinal_manager_agent_channels Open channels to these agents.
-    # TYPE ordinal_manager_agent_channels gauge
-    ordinal_manager_agent_channels %d
-    # HELP ordinal_manager_outgoing_channels Open channels to any agent for the callers here.
-    # TYPE ordinal_manager_outgoing_channels gauge
-    ordinal_manager_outgoing_channels %d
-    # HELP ordinal_manager_channels Open channels of callers and other managers, up to %d.
-    # TYPE ordinal_manager_channels gauge
-    ordinal_manager_channels %d
-    # HELP ordinal_manager_channels_admitted_total Such channels that were admitted.
-    # TYPE ordinal_manager_channels_admitted_total counter
-    ordinal_manager_channels_admitted_total %d
-    # HELP ordinal_manager_channels_refused_total Those refused for a signature, right or limit.
-    # TYPE ordinal_manager_channels_refused_total counter
-    ordinal_manager_channels_refused_total %d
-    """
-        .formatted(
-            agents.sessions().size(),
-            agents.sessions().channels(),
-            agents.size(),
-            CHANNELS_MAX,
-            CHANNELS_MAX - free.availablePermits(),
-            admitted.sum(),
-            refused.sum());
+  void writeMetrics(MetricPage page) {
+    page.gauge(
+        "manager_channels",
+        CHANNELS_MAX - free.availablePermits(),
+        "Open channels of callers and other managers, up to %d.".formatted(CHANNELS_MAX));
+    page.counter("manager_channels_admitted", admitted.sum(), "Such channels that were admitted.");
+    page.counter(
+        "manager_channels_refused",
+        refused.sum(),
+        "Those refused for a signature, right or limit.");
   }
 }

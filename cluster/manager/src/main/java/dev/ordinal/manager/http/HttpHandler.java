@@ -5,6 +5,7 @@ import static dev.ordinal.http.HttpListener.text;
 
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
+import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -37,6 +38,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final AgentHandler agents;
   private final EventHandler events;
   private final ChannelGate channels;
+  private final ManagerMetrics metrics;
   private final Executor workers;
 
   HttpHandler(
@@ -44,7 +46,9 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       AgentHandler agents,
       EventHandler events,
       ChannelGate channels,
+      ManagerMetrics metrics,
       Executor workers) {
+    this.metrics = metrics;
     this.channels = channels;
     this.api = api;
     this.agents = agents;
@@ -75,8 +79,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
       workers.execute(() -> channels.open(context, kept, request));
     } else if (request.uri().equals("/metrics")) {
-      workers.execute(
-          () -> send(context, HttpListener.metrics(channels.metrics() + api.metrics()), keepAlive));
+      workers.execute(() -> send(context, HttpListener.metrics(metrics.scrape()), keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);
     }

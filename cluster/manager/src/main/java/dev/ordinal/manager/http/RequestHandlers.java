@@ -6,6 +6,7 @@ import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -40,8 +41,10 @@ public final class RequestHandlers {
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");
     EventHandler events = new EventHandler(site, lines, authorizer);
     ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
+    ManagerMetrics metrics =
+        new ManagerMetrics(site.store(), services.agents(), channels::writeMetrics);
     return HttpListener.start(
-        address, workers -> () -> new HttpHandler(api, agents, events, channels, workers));
+        address, workers -> () -> new HttpHandler(api, agents, events, channels, metrics, workers));
   }
 
   /** The HTTP status and the JSON of an answer. */

@@ -45,7 +45,7 @@ public final class TaskDiagnosis {
   }
 
   /** Whether the task has stopped although nobody wanted it gone. */
-  static boolean hasEndedUnasked(Task task) {
+  public static boolean hasEndedUnasked(Task task) {
     return task.progress().hasEndedByItself()
         || (task.progress().isStopped() && task.progress().hasFailedChecks());
   }

@@ -5,6 +5,7 @@ import dev.ordinal.console.access.Logins;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.page.ClusterActions;
 import dev.ordinal.console.page.LiveLogs;
+import dev.ordinal.console.page.LiveUsage;
 import dev.ordinal.console.page.PageRequest;
 import dev.ordinal.console.page.PageTable;
 import dev.ordinal.console.source.Sources;
@@ -65,7 +66,7 @@ public final class ConsoleRoutes {
     this.sources = sources;
     this.actions = new ClusterActions(sources);
     this.pages = new PageTable(sources, actions);
-    this.feeds = new LiveFeeds(pages, logs);
+    this.feeds = new LiveFeeds(pages, logs, new LiveUsage(logs.managers()));
   }
 
   /** The handler of one connection. It answers on {@code workers}. */
@@ -152,6 +153,7 @@ public final class ConsoleRoutes {
         PageRequest _ = request.get();
         streams.open(call.connection(), feeds.pulse(request));
       }
+      case "usage" -> streams.open(call.connection(), feeds.usage(request.get()));
       case "logs" -> streams.open(call.connection(), feeds.logs(request));
       default -> {
         return Optional.of(view(name, request.get()));

@@ -1,8 +1,10 @@
 package dev.ordinal.console.http;
 
 import dev.ordinal.console.page.LiveLogs;
+import dev.ordinal.console.page.LiveUsage;
 import dev.ordinal.console.page.PageRequest;
 import dev.ordinal.console.page.PageTable;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
@@ -14,10 +16,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What the streams carry. Both ask for the viewer again before each event, so nothing is sent after
+ * What the streams carry. They ask for the viewer again before each event, so nothing is sent after
  * a session or a right has ended.
  */
-record LiveFeeds(PageTable pages, LiveLogs logs) {
+record LiveFeeds(PageTable pages, LiveLogs logs, LiveUsage usage) {
   private static final Duration BEAT = Duration.ofSeconds(1);
 
   /** A browser gets at most this many lines in a batch, and five batches a second. */
@@ -33,6 +35,12 @@ record LiveFeeds(PageTable pages, LiveLogs logs) {
         Thread.sleep(BEAT);
       }
     };
+  }
+
+  /** One measurement of a task. It ends then, as a browser has few connections. */
+  EventStreams.Producer usage(PageRequest request) {
+    TaskUsage.Query query = usage.query(request);
+    return events -> events.accept(usage.measure(query));
   }
 
   /** Batches of lines. */

@@ -17,6 +17,8 @@ public record TaskDetail(
     TaskLine task,
     String arn,
     @Nullable String startedBy,
+    @Nullable String cpu,
+    @Nullable String memory,
     @Nullable String gpus,
     List<ContainerLine> containers) {
   /** One container of the task. */
@@ -38,6 +40,8 @@ public record TaskDetail(
                 TaskLine.of(task, catalog),
                 task.taskArn(),
                 task.startedBy(),
+                task.cpu(),
+                task.memory(),
                 gpus(catalog, task),
                 task.progress().containers().stream().map(TaskDetail::line).toList()));
   }

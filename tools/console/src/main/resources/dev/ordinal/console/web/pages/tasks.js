@@ -1,6 +1,9 @@
+import { useEffect, useState } from 'preact/hooks';
+import { follow } from '../core/api.js';
 import { NONE, shortId, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { link } from '../core/route.js';
+import { useSession } from '../core/session.js';
 import { useView } from '../core/view.js';
 import { Action } from '../ui/action.js';
 import { Diagnosis } from '../ui/diagnosis.js';
@@ -22,6 +25,35 @@ const CONTAINERS = [
   ['Exit code', (container) => container.exitCode ?? NONE, 'number'],
 ];
 
+const USAGE_PAUSE_MILLIS = 5000;
+
+// What a task uses now; undefined while that is unknown.
+function useUsage(cluster, id, isRunning) {
+  const [usage, setUsage] = useState();
+  const { isHidden } = useSession();
+  useEffect(() => {
+    setUsage(undefined);
+    if (isHidden || !isRunning) return undefined;
+    let timer;
+    let close;
+    const ask = () => {
+      close = follow('usage', { cluster, id }, ([found]) => setUsage(found), (problem) => {
+        if (problem) setUsage(undefined);
+        timer = setTimeout(ask, USAGE_PAUSE_MILLIS);
+      });
+    };
+    ask();
+    return () => {
+      close();
+      clearTimeout(timer);
+    };
+  }, [cluster, id, isRunning, isHidden]);
+  return usage;
+}
+
+const amounts = (used, reserved, unit) =>
+  [used !== undefined && `${used} ${unit} used`, reserved && `${reserved} ${unit} reserved`].filter(Boolean).join(', ') || null;
+
 export const TasksPage = ({ cluster, params, pulse }) => [
   h(Heading, { title: 'Tasks', about: `All tasks of the cluster “${cluster}”, the newest first.` }),
   h(TimeBar, { params, pulse }),
@@ -33,17 +65,20 @@ export function TaskPage(page) {
   const { at, id = '' } = params;
   const view = useView('task', { cluster, at, id });
   const state = view.data?.task.state;
+  const usage = useUsage(cluster, id, state === 'RUNNING' && !at);
   return [
     h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ task, startedBy, gpus, containers }) => [
+    loaded(view, ({ task, startedBy, cpu, memory, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([
         ['Definition', task.definition],
         ['Group', groupLink(task.group)],
         ['Instance', instanceLink(task)],
+        ['CPU', amounts(usage?.cpu, cpu, 'units')],
+        ['Memory', amounts(usage && Math.ceil(usage.memoryBytes / 2 ** 20), memory, 'MiB')],
         ['GPUs', gpus],
         ['Health', health(task.health)],
         ['Started by', startedBy],

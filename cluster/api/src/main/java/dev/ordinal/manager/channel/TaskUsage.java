@@ -1,0 +1,73 @@
+package dev.ordinal.manager.channel;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What the containers of a task really use. A channel carries one message for each task. It is
+ * never stored.
+ *
+ * @param task its ID
+ * @param cpu units, 1,024 a core; the mean since the measurement before
+ */
+public record TaskUsage(String task, long cpu, long memoryBytes) {
+  /** The kind of channel, at managers and agents. An agent answers for all its tasks. */
+  public static final String KIND = "usage";
+
+  /** So many IDs fit into one request. */
+  public static final int TASKS_MAX = 1_000;
+
+  /** How long a manager waits for its agents. */
+  public static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** Asks a manager about the tasks with these IDs. */
+  public record Query(String cluster, List<String> tasks) {
+    public Query {
+      Objects.requireNonNull(cluster, "cluster");
+      tasks = List.copyOf(tasks);
+    }
+  }
+
+  /** Returns the answers by task ID. A task that nobody could measure has none. */
+  public static Map<String, TaskUsage> ask(ManagerChannels managers, Query query)
+      throws ChannelException, InterruptedException {
+    try (MessageChannel channel = managers.open(KIND, query)) {
+      return read(channel, Set.copyOf(query.tasks()));
+    }
+  }
+
+  /** Reads until the channel ends or stays silent, and keeps only the {@code wanted} tasks. */
+  public static Map<String, TaskUsage> read(MessageChannel channel, Set<String> wanted)
+      throws ChannelException, InterruptedException {
+    Map<String, TaskUsage> found = new HashMap<>();
+    while (channel.await(PATIENCE.multipliedBy(2))) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      Optional<byte[]> message = channel.receive();
+      if (message.isEmpty()) {
+        break;
+      }
+      TaskUsage usage = JsonMapper.shared().readValue(message.get(), TaskUsage.class);
+      if (wanted.contains(usage.task)) {
+        found.put(usage.task, usage);
+      }
+    }
+    return found;
+  }
+
+  public void sendTo(MessageChannel channel) throws ChannelException, InterruptedException {
+    channel.send(JsonMapper.shared().writeValueAsBytes(this));
+  }
+
+  /** Rounded up. */
+  public long memoryMebibytes() {
+    return Math.ceilDiv(memoryBytes, 1L << 20);
+  }
+}

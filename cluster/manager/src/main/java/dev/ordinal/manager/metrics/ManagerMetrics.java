@@ -1,0 +1,142 @@
+package dev.ordinal.manager.metrics;
+
+import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Submissions;
+import dev.ordinal.manager.catalog.TaskUpdates;
+import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.inspect.JobWaits;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Answers {@code GET /metrics}. Thread-safe. */
+public final class ManagerMetrics {
+  private static final String SERVICE_GROUP = "service:";
+  private static final double UNITS_A_CORE = 1_024;
+
+  /** Anybody may scrape. So a costly part is reused for this many times the time that it took. */
+  private static final int REST_FACTOR = 10;
+
+  private final ClusterStore store;
+  private final AgentChannels agents;
+  private final Consumer<MetricPage> more;
+  private final Reused clusters;
+  private final Reused usage = new Reused(this::writeUsage);
+
+  /** {@code more} adds the values of the caller. */
+  public ManagerMetrics(ClusterStore store, AgentChannels agents, Consumer<MetricPage> more) {
+    this.store = store;
+    this.agents = agents;
+    this.more = more;
+    ClusterMetrics stored = new ClusterMetrics();
+    this.clusters =
+        new Reused(page ->
+            stored.write(
+                new Inspector(store.latest(), new Moment(store.host().clock().millis())), page));
+  }
+
+  private static final class Reused {
+    private final Consumer<MetricPage> writer;
+    private String text = "";
+    private long dueNanos = System.nanoTime();
+
+    Reused(Consumer<MetricPage> writer) {
+      this.writer = writer;
+    }
+
+    synchronized String text() {
+      long start = System.nanoTime();
+      if (start - dueNanos >= 0) {
+        text = MetricPage.text(writer);
+        dueNanos = start + REST_FACTOR * (System.nanoTime() - start);
+      }
+      return text;
+    }
+  }
+
+  /** In the text format of Prometheus. It waits for agents. */
+  public String scrape() {
+    return MetricPage.text(more.andThen(this::writeOwn)) + clusters.text() + usage.text();
+  }
+
+  private void writeOwn(MetricPage page) {
+    TaskUpdates reports = store.taskUpdates();
+    page.gauge(
+        "manager_agents", agents.sessions().size(), "Agents that are connected to this manager.");
+    page.gauge(
+        "manager_agent_channels", agents.sessions().channels(), "Open channels to these agents.");
+    page.gauge(
+        "manager_outgoing_channels",
+        agents.size(),
+        "Open channels to any agent for the callers here.");
+    page.counter("manager_reports", reports.stored(), "Reports of agents that changed a task.");
+    page.counter(
+        "manager_report_commits", reports.commits(), "Transactions that stored these reports.");
+    page.gauge("manager_reports_waiting", reports.waiting(), "Reports that are not stored yet.");
+    page.gauge(
+        "manager_jobs",
+        JobWaits.PROVIDER.map(each -> each.count(store.latest())).orElse(0L),
+        "Jobs in the store, including those that have ended.");
+    page.gauge(
+        "manager_submissions",
+        Submissions.count(store.latest()),
+        "Rows in the queues of your own schedulers.");
+  }
+
+  private record Owner(String cluster, String service) {
+    static Owner of(Task task) {
+      String group = task.group();
+      return new Owner(
+          task.clusterName(),
+          group.startsWith(SERVICE_GROUP) ? group.substring(SERVICE_GROUP.length()) : "");
+    }
+  }
+
+  private void writeUsage(MetricPage page) {
+    List<Task> tasks = agents.sessions().tasks();
+    try {
+      Map<String, TaskUsage> used = new UsageService(store, agents).measure(tasks);
+      tasks.stream()
+          .filter(task -> used.containsKey(task.taskArn()))
+          .collect(Collectors.groupingBy(Owner::of))
+          .forEach((owner, own) ->
+              writeSums(
+                  own,
+                  own.stream().map(Task::taskArn).map(used::get).toList(),
+                  page.with("cluster", owner.cluster()).with("service", owner.service())));
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void writeSums(List<Task> tasks, List<TaskUsage> used, MetricPage page) {
+    page.gauge(
+        "tasks_measured", tasks.size(), "Tasks that the agents of this manager have measured.");
+    page.gauge(
+        "tasks_cpu_used_cores",
+        used.stream().mapToLong(TaskUsage::cpu).sum() / UNITS_A_CORE,
+        "The CPU that the measured tasks use.");
+    page.gauge(
+        "tasks_cpu_reserved_cores",
+        tasks.stream().mapToLong(task -> amount(task.cpu())).sum() / UNITS_A_CORE,
+        "The CPU that they reserve.");
+    page.gauge(
+        "tasks_memory_used_bytes",
+        used.stream().mapToLong(TaskUsage::memoryBytes).sum(),
+        "The memory that the measured tasks use.");
+    page.gauge(
+        "tasks_memory_reserved_bytes",
+        tasks.stream().mapToLong(task -> amount(task.memory())).sum() << 20,
+        "The memory that they reserve.");
+  }
+
+  private static long amount(@Nullable String text) {
+    return text == null ? 0 : Long.parseLong(text);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.ordinal.manager.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.testing.SimulatedEcs;
+import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
+import dev.ordinal.testkit.junit.OrdinalTest;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+@OrdinalTest
+class ClusterMetricsIT {
+  private static final String WEB = "{cluster=\"default\",service=\"web\"} ";
+  private final ClusterMetrics metrics = new ClusterMetrics();
+
+  private String scrapeLater(SimulatedCluster cluster) {
+    cluster.advance(Duration.ofSeconds(45));
+    Inspector inspector =
+        new Inspector(cluster.catalog(), new Moment(cluster.now().toEpochMilli()));
+    return MetricPage.text(page -> metrics.write(inspector, page));
+  }
+
+  @Test
+  void metricsFollowAServiceAndEndWithIt(SimulatedCluster cluster) {
+    SimulatedEcs ecs = new SimulatedEcs(cluster);
+    SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(200, 200));
+    cluster.define("web", 100, 100);
+    ecs.call("CreateService", "{'serviceName': 'web', 'taskDefinition': 'web', 'desiredCount': 3}");
+    assertThat(scrapeLater(cluster))
+        .contains(
+            "ordinal_service_desired_tasks" + WEB + "3.0",
+            "ordinal_service_running_tasks" + WEB + "2.0",
+            "ordinal_service_unhealthy_tasks" + WEB + "0.0",
+            "ordinal_service_deployment_seconds" + WEB + "45.0")
+        .doesNotContain("ordinal_instance_");
+
+    cluster.exit(instance.runningTasks().getFirst(), 1);
+    String once = "ordinal_service_restarts_total" + WEB + "1.0";
+    assertThat(scrapeLater(cluster)).contains(once);
+    instance.drain();
+    instance.crashAgent();
+    assertThat(scrapeLater(cluster))
+        .contains(once, "ordinal_instance_draining_tasks{", "ordinal_instance_disconnected{");
+
+    ecs.call("DeleteService", "{'service': 'web', 'force': true}");
+    assertThat(scrapeLater(cluster)).doesNotContain(WEB);
+  }
+}

@@ -1,0 +1,26 @@
+package dev.ordinal.console.page;
+
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.channel.TaskUsage;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks what a task uses now.
+ *
+ * @param managers empty if the console knows no cluster manager
+ */
+public record LiveUsage(Optional<ManagerChannels> managers) {
+  /** Throws unless the viewer may read the task. */
+  public TaskUsage.Query query(PageRequest request) {
+    return new TaskUsage.Query(request.readableCluster(), List.of(request.required("id")));
+  }
+
+  /** Empty if it cannot be measured. */
+  public Collection<TaskUsage> measure(TaskUsage.Query query)
+      throws ChannelException, InterruptedException {
+    return managers.isEmpty() ? List.of() : TaskUsage.ask(managers.get(), query).values();
+  }
+}
