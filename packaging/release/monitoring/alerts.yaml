@@ -153,18 +153,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} cannot run tasks."
-          manual: ../containers/agents.md
+          manual: ../containers/instance-health.md
       - alert: OrdinalInstanceDisconnected
         expr: max by (cluster, container_instance) (ordinal_instance_disconnected) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} has lost its agent."
-          manual: ../containers/agents.md
+          manual: ../containers/instance-health.md
       - alert: OrdinalUnknownTasks
         expr: max by (cluster, container_instance) (ordinal_instance_unknown_tasks) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} runs tasks that the store does not know."
-          manual: ../containers/agents.md
+          manual: ../containers/instance-health.md
