@@ -59,12 +59,14 @@ public final class Manager implements AutoCloseable {
    *
    * @param store replicas, host:port
    * @param address to listen on; port 0: any free one
-   * @param secrets by access key ID; empty: everybody may use the manager
+   * @param secrets by access key ID; without these and {@code accessKeys}, everybody may use the
+   *     manager
    * @param instancesMax the limit of container instances in a new cluster
    * @param stoppedKept how long stopped tasks, deregistered instances and deleted services can be
    *     described
    * @param secretKey the key file for the secrets of tasks; empty: tasks with secrets cannot start
    * @param advertised where other managers reach this one; empty: derived from {@code address}
+   * @param accessKeys a file with more keys, which may change while the manager runs
    */
   public record Settings(
       List<String> store,
@@ -74,7 +76,8 @@ public final class Manager implements AutoCloseable {
       long instancesMax,
       Duration stoppedKept,
       Optional<Path> secretKey,
-      Optional<URI> advertised) {
+      Optional<URI> advertised,
+      Optional<Path> accessKeys) {
     /** What Amazon ECS allowed in 2018. */
     public static final long INSTANCES_MAX = 1_000;
 
@@ -83,6 +86,29 @@ public final class Manager implements AutoCloseable {
     public Settings {
       store = List.copyOf(store);
       secrets = Map.copyOf(secrets);
+    }
+
+    /** Without a file of access keys. */
+    @Released
+    public Settings(
+        List<String> store,
+        InetSocketAddress address,
+        Realm realm,
+        Map<String, String> secrets,
+        long instancesMax,
+        Duration stoppedKept,
+        Optional<Path> secretKey,
+        Optional<URI> advertised) {
+      this(
+          store,
+          address,
+          realm,
+          secrets,
+          instancesMax,
+          stoppedKept,
+          secretKey,
+          advertised,
+          Optional.empty());
     }
 
     /** Other managers reach it where it listens. */

@@ -6,6 +6,7 @@ import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.agents.PeerManagers;
+import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
@@ -13,6 +14,7 @@ import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.RequestHandlers;
+import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.metrics.UsageService;
 import dev.ordinal.manager.model.Moment;
@@ -54,6 +56,7 @@ public final class ManagerCore implements AutoCloseable {
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
     this.host = client.host();
+    AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
     this.stoppedKept = settings.stoppedKept();
     this.store = new ClusterStore(client);
     store.preferLeader();
@@ -66,12 +69,11 @@ public final class ManagerCore implements AutoCloseable {
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(TaskUsage.KIND, new UsageService(store, agents));
     channels.put(LogQuery.KIND, new LogsService(store, agents));
-    channels.put(ExecRequest.KIND, new ExecService(store, agents, settings.secrets()));
+    channels.put(ExecRequest.KIND, new ExecService(store, agents, keys));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
     this.handlers =
-        new RequestHandlers(
-            site, new AgentServices(agents, channels), client.access(), settings.secrets());
+        new RequestHandlers(site, new AgentServices(agents, channels), client.access(), keys);
   }
 
   public ClusterStore store() {
@@ -117,6 +119,7 @@ public final class ManagerCore implements AutoCloseable {
   private void forget() {
     try {
       int _ = store.forget(new Moment(host.clock().millis() - stoppedKept.toMillis()));
+      AgentKeys.forget(store);
     } catch (RuntimeException failure) {
       LOG.atWarn()
           .setCause(failure)

@@ -15,6 +15,7 @@ import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +75,14 @@ public final class ManagerMain extends Verb {
       paramLabel = "ID=SECRET",
       description =
           "A key that may use the manager; can be repeated. @FILE reads it from a file."
-              + " Without this option everybody may, and signatures are ignored.")
+              + " Without any key everybody may, and signatures are ignored.")
   private Map<String, String> secrets = Map.of();
+
+  @Option(
+      names = "--access-keys",
+      paramLabel = "FILE",
+      description = "More keys, one ID=SECRET a line. A change of the file needs no restart.")
+  private @Nullable Path accessKeys;
 
   @Mixin private SecretKeyOption secretKey = new SecretKeyOption();
 
@@ -112,8 +119,9 @@ public final class ManagerMain extends Verb {
                 instancesMax,
                 Duration.ofHours(keepStoppedHours),
                 secretKey.file(),
-                Optional.ofNullable(advertised)));
-    if (secrets.isEmpty()) {
+                Optional.ofNullable(advertised),
+                Optional.ofNullable(accessKeys)));
+    if (secrets.isEmpty() && accessKeys == null) {
       System.err.println("everybody who reaches this port may use it: no --access-key was given");
     }
     return serve(ListenAddress.ready(listen, manager.port()), manager::close);

@@ -34,6 +34,7 @@ final class House {
     "dev.ordinal.journal.state..",
     "dev.ordinal.journal.transaction..",
     "dev.ordinal.journal.validation..",
+    "dev.ordinal.manager.access..",
     "dev.ordinal.manager.audit..",
     "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
@@ -42,12 +43,25 @@ public record AgentReports(ApiContext site) {
     }
   }
 
-  /** Applies a report. One about an unknown task, or a task of another cluster, changes nothing. */
-  void submit(@Nullable String cluster, String task, TaskReport report) {
+  /** Applies a report. One about an unknown task, or a task of another agent, changes nothing. */
+  void submit(Rights rights, @Nullable String cluster, String task, TaskReport report) {
     String name = Cluster.nameIn(cluster);
+    if (rights.isBoundIn(name)
+        && AgentKeys.instanceOf(site.store().latest(), name, rights.identity()).isEmpty()
+        && AgentKeys.instanceOf(site.store().current(), name, rights.identity()).isEmpty()) {
+      throw AgentKeys.notBound(rights);
+    }
     if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
       String id = Realm.name(Realm.Kind.TASK, task);
-      site.store().taskUpdates().apply(name, id, (known, seen) -> after(known, report, seen));
+      site.store()
+          .taskUpdates()
+          .apply(
+              name,
+              id,
+              (known, seen) ->
+                  AgentKeys.serves(rights, seen, name, known.instanceId())
+                      ? after(known, report, seen)
+                      : known.progress());
     }
   }
 
@@ -63,7 +77,7 @@ public record AgentReports(ApiContext site) {
    * Applies a message of the type {@link #HEALTH}. The agent repeats it every few seconds, so only
    * changes reach the store.
    */
-  public void health(String frame) {
+  public void health(Rights rights, String frame) {
     HealthMessage message = ApiRequest.JSON.read(frame, HealthFrame.class).message();
     if (message == null || message.metadata() == null) {
       return;
@@ -80,7 +94,7 @@ public record AgentReports(ApiContext site) {
       seen.task(cluster, Realm.name(Realm.Kind.TASK, arn))
           .map(Versioned::value)
           .filter(task -> !after(task, report, seen).equals(task.progress()))
-          .ifPresent(_ -> submit(cluster, arn, report));
+          .ifPresent(_ -> submit(rights, cluster, arn, report));
     }
   }
 

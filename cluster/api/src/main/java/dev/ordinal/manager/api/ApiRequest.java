@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.hash.Hashing;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.json.WireJson;
@@ -22,14 +23,20 @@ import org.jspecify.annotations.Nullable;
  * @param manager how the client reached this manager, as {@code http://host:port}
  * @param atLeast the answer must include everything up to this order ID, and the store is not asked
  *     for newer changes; 0: it must include everything acknowledged before the request
+ * @param rights of the caller
  */
-public record ApiRequest(String token, String manager, long atLeast) {
+public record ApiRequest(String token, String manager, long atLeast, Rights rights) {
   /** The form of the AWS protocol 1.1. */
   static final WireJson JSON =
       new WireJson(
           Times.SECONDS, why -> new EcsException(EcsException.Kind.SERIALIZATION, "%s", why));
 
   private static final int TOKEN_LENGTH_MAX = 256;
+
+  /** A request of a program that uses the store itself, so that the store checks its rights. */
+  public ApiRequest(String token, String manager, long atLeast) {
+    this(token, manager, atLeast, Rights.ALL);
+  }
 
   /** The ID of the {@code index}th thing that the request creates; a retry gets the same one. */
   String newId(int index) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
@@ -146,6 +147,7 @@ record CapacityProviderCalls(ApiContext site) {
         name -> all.put(name, CapacityProvider.of(site.realm(), name, null)));
     catalog.capacityProviders().forEach(each -> all.put(each.name(), each));
     if (asked.cluster() != null) {
+      request.rights().require(ClusterRight.READ_CLUSTER, Cluster.nameIn(asked.cluster()));
       all.keySet()
           .retainAll(catalog.settings(catalog.activeCluster(asked.cluster())).capacityProviders());
     }

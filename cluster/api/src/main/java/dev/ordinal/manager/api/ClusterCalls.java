@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
@@ -200,17 +201,20 @@ record ClusterCalls(ApiContext site) {
     }
   }
 
-  record Describe(@Nullable List<String> clusters, @Nullable List<String> include) {}
+  record Describe(@Nullable List<String> clusters, @Nullable List<String> include) {
+    Stream<String> names() {
+      return clusters == null || clusters.isEmpty()
+          ? Stream.of(Cluster.nameIn(null))
+          : ApiRequest.given(clusters, "clusters", DESCRIBED_MAX).stream().map(Cluster::nameIn);
+    }
+  }
 
   record Several(List<DescribedCluster> clusters, List<Failure> failures) {}
 
   Several describe(Describe asked, ApiRequest request) {
-    List<String> names =
-        asked.clusters() == null || asked.clusters().isEmpty()
-            ? List.of(Cluster.nameIn(null))
-            : ApiRequest.given(asked.clusters(), "clusters", DESCRIBED_MAX);
+
     Catalog catalog = site.read(request);
-    List<String> wanted = names.stream().map(Cluster::nameIn).toList();
+    List<String> wanted = asked.names().toList();
     Found<Cluster> found = Found.of(site.realm(), Realm.Kind.CLUSTER, wanted, catalog::cluster);
     List<String> include =
         ApiRequest.include(
@@ -224,7 +228,10 @@ record ClusterCalls(ApiContext site) {
   record Arns(List<String> clusterArns, @Nullable String nextToken) {}
 
   Arns list(Listing asked, ApiRequest request) {
-    Stream<Cluster> listed = site.read(request).clusters().stream().filter(Cluster::isActive);
+    Stream<Cluster> listed =
+        site.read(request).clusters().stream()
+            .filter(Cluster::isActive)
+            .filter(each -> request.rights().has(ClusterRight.READ_CLUSTER, each.clusterName()));
     Page<Cluster> page = Page.of(listed, Cluster::clusterName, false, asked);
     return new Arns(page.items().stream().map(Cluster::clusterArn).toList(), page.nextToken());
   }

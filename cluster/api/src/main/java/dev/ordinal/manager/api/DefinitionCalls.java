@@ -3,6 +3,7 @@ package dev.ordinal.manager.api;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.Comparators;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.DescribedDefinition.Status;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Attribute;
@@ -46,7 +47,11 @@ record DefinitionCalls(ApiContext site) {
       @Nullable Kept ephemeralStorage,
       @Nullable Boolean enableFaultInjection,
       @Nullable Kept inferenceAccelerators,
-      @Nullable List<Tag> tags) {}
+      @Nullable List<Tag> tags) {
+    Stream<String> families() {
+      return Stream.ofNullable(family);
+    }
+  }
 
   record One(JsonNode taskDefinition, @Nullable List<Tag> tags) {
     One(TaskDefinition definition, @Nullable List<Tag> tags) {
@@ -60,6 +65,7 @@ record DefinitionCalls(ApiContext site) {
         ApiRequest.given(asked.containerDefinitions(), "containerDefinitions");
     TaskDefinition first = definition(asked, 1, sent, List.of());
     DefinitionRules.check(first);
+    DefinitionRights.requireUse(request.rights(), first);
     int length = ApiRequest.JSON.write(first).length();
     if (length > LENGTH_MAX) {
       throw EcsException.client(
@@ -114,7 +120,11 @@ record DefinitionCalls(ApiContext site) {
         null);
   }
 
-  record Named(@Nullable String taskDefinition, @Nullable List<String> include) {}
+  record Named(@Nullable String taskDefinition, @Nullable List<String> include) {
+    Stream<String> families() {
+      return Stream.of(DefinitionRights.family(ApiRequest.given(taskDefinition, "taskDefinition")));
+    }
+  }
 
   private enum Included {
     TAGS
@@ -153,7 +163,11 @@ record DefinitionCalls(ApiContext site) {
     return Realm.name(Realm.Kind.TASK_DEFINITION, name).contains(":");
   }
 
-  record Delete(@Nullable List<String> taskDefinitions) {}
+  record Delete(@Nullable List<String> taskDefinitions) {
+    Stream<String> families() {
+      return ApiRequest.orEmpty(taskDefinitions).stream().map(DefinitionRights::family);
+    }
+  }
 
   record Deleted(List<JsonNode> taskDefinitions, List<Failure> failures) {}
 
@@ -208,6 +222,7 @@ record DefinitionCalls(ApiContext site) {
             : Stream.of(asked.familyPrefix());
     Stream<TaskDefinition> listed =
         families
+            .filter(family -> request.rights().has(ClusterRight.READ_FAMILY, family))
             .map(catalog::definitions)
             .flatMap(revisions -> (descending ? revisions.reversed() : revisions).stream())
             .filter(each -> Status.of(each) == status);
@@ -256,6 +271,7 @@ record DefinitionCalls(ApiContext site) {
         catalog
             .familiesFrom(Comparators.max(prefix, asked.after()))
             .takeWhile(family -> family.startsWith(prefix))
+            .filter(family -> request.rights().has(ClusterRight.READ_FAMILY, family))
             .filter(family -> isWanted(catalog, family, status));
     Page<String> page = Page.of(listed, family -> family, false, asked);
     return new Families(page.items(), page.nextToken());

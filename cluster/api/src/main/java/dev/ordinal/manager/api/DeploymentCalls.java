@@ -50,6 +50,12 @@ record DeploymentCalls(ApiContext site) {
     Listing {
       maxResults = requireNonNullElse(maxResults, DESCRIBED_MAX);
     }
+
+    @Nullable String clusterMeant() {
+      return cluster != null || service == null
+          ? cluster
+          : Realm.cluster(Realm.Kind.SERVICE, service).orElse(null);
+    }
   }
 
   record Brief(
@@ -67,10 +73,7 @@ record DeploymentCalls(ApiContext site) {
       }
     }
     Catalog catalog = site.read(request);
-    String cluster =
-        catalog.activeCluster(
-            ServiceRequest.or(
-                asked.cluster(), Realm.cluster(Realm.Kind.SERVICE, text).orElse(null)));
+    String cluster = catalog.activeCluster(asked.clusterMeant());
     ManagedService managed = ServiceCalls.existing(catalog, cluster, text);
     Stream<ServiceDeployment> listed =
         managed.details().history().stream()
@@ -90,7 +93,13 @@ record DeploymentCalls(ApiContext site) {
         DeploymentArn.of(DeploymentArn.REVISION, service, deployment.id()));
   }
 
-  record Describe(@Nullable List<String> serviceDeploymentArns) {}
+  record Describe(@Nullable List<String> serviceDeploymentArns) {
+    Stream<String> clusters() {
+      return ApiRequest.given(serviceDeploymentArns, "serviceDeploymentArns", DESCRIBED_MAX)
+          .stream()
+          .map(arn -> DeploymentArn.parse(DeploymentArn.DEPLOYMENT, arn).cluster());
+    }
+  }
 
   record Deployments(List<DescribedServiceDeployment> serviceDeployments, List<Failure> failures) {}
 
@@ -114,7 +123,12 @@ record DeploymentCalls(ApiContext site) {
     return found;
   }
 
-  record DescribeRevisions(@Nullable List<String> serviceRevisionArns) {}
+  record DescribeRevisions(@Nullable List<String> serviceRevisionArns) {
+    Stream<String> clusters() {
+      return ApiRequest.given(serviceRevisionArns, "serviceRevisionArns", DESCRIBED_MAX).stream()
+          .map(arn -> DeploymentArn.parse(DeploymentArn.REVISION, arn).cluster());
+    }
+  }
 
   record Image(String containerName, String image) {}
 
@@ -168,14 +182,19 @@ record DeploymentCalls(ApiContext site) {
     ROLLBACK
   }
 
-  record Stop(@Nullable String serviceDeploymentArn, @Nullable String stopType) {}
+  record Stop(@Nullable String serviceDeploymentArn, @Nullable String stopType) {
+    DeploymentArn arn() {
+      return DeploymentArn.parse(
+          DeploymentArn.DEPLOYMENT, ApiRequest.given(serviceDeploymentArn, "serviceDeploymentArn"));
+    }
+  }
 
   record Stopped(String serviceDeploymentArn) {}
 
   /** Stops a deployment in progress. Repeating the request changes nothing. */
   Stopped stop(Stop asked, ApiRequest request) {
     String text = ApiRequest.given(asked.serviceDeploymentArn(), "serviceDeploymentArn");
-    DeploymentArn arn = DeploymentArn.parse(DeploymentArn.DEPLOYMENT, text);
+    DeploymentArn arn = asked.arn();
     StopType type = ApiRequest.constant(StopType.class, asked.stopType(), StopType.ROLLBACK);
     Moment now = site.now();
     return site.change(draft -> {

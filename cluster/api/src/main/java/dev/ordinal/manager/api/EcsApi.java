@@ -1,9 +1,23 @@
 package dev.ordinal.manager.api;
 
+import static dev.ordinal.manager.access.ClusterRight.AGENT;
+import static dev.ordinal.manager.access.ClusterRight.READ_CLUSTER;
+import static dev.ordinal.manager.access.ClusterRight.READ_FAMILY;
+import static dev.ordinal.manager.access.ClusterRight.WRITE_FAMILY;
+import static dev.ordinal.manager.api.Guard.agentOf;
+import static dev.ordinal.manager.api.Guard.onEach;
+import static dev.ordinal.manager.api.Guard.onSome;
+import static dev.ordinal.manager.api.Guard.reads;
+import static dev.ordinal.manager.api.Guard.readsOrAgentOf;
+import static dev.ordinal.manager.api.Guard.writes;
+import static dev.ordinal.manager.api.Guard.writesAll;
+
+import com.google.common.collect.Sets;
 import dev.ordinal.manager.fields.RequestCheck;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.model.EcsException;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -36,9 +50,11 @@ public final class EcsApi {
   }
 
   /** An operation and the type of its request. */
-  private record Operation<T>(Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
+  private record Operation<T>(
+      Class<T> type, Guard<T> guard, BiFunction<T, ApiRequest, Object> answer) {
     private String answer(String body, JsonNode tree, ApiRequest request, ForeignArns foreignArns) {
       T asked = ApiRequest.JSON.read(body, type);
+      guard.check(asked, request.rights());
       foreignArns.check(tree);
       return ApiRequest.JSON.write(answer.apply(asked, request));
     }
@@ -79,81 +95,201 @@ public final class EcsApi {
     return types;
   }
 
+  /** The names of all operations, including those that ECS does not have. */
+  Set<String> names() {
+    return Sets.union(operations.keySet(), ownOperations.keySet());
+  }
+
   /** Registers an operation. */
-  <T> void add(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
-    operations.put(name, new Operation<>(type, answer));
+  <T> void add(
+      String name, Class<T> type, Guard<T> guard, BiFunction<T, ApiRequest, Object> answer) {
+    operations.put(name, new Operation<>(type, guard, answer));
   }
 
   /** Registers an operation that ECS does not have. */
-  <T> void addOwn(String name, Class<T> type, BiFunction<T, ApiRequest, Object> answer) {
-    ownOperations.put(name, new Operation<>(type, answer));
+  <T> void addOwn(
+      String name, Class<T> type, Guard<T> guard, BiFunction<T, ApiRequest, Object> answer) {
+    ownOperations.put(name, new Operation<>(type, guard, answer));
   }
 
   private void addClusters(ClusterCalls calls) {
-    add("CreateCluster", ClusterCalls.Create.class, calls::create);
-    add("UpdateCluster", ClusterCalls.Update.class, calls::update);
-    add("UpdateClusterSettings", ClusterCalls.Update.class, calls::update);
-    add("PutClusterCapacityProviders", ClusterCalls.PutProviders.class, calls::putProviders);
-    add("DeleteCluster", ClusterCalls.Delete.class, calls::delete);
-    add("DescribeClusters", ClusterCalls.Describe.class, calls::describe);
-    add("ListClusters", ClusterCalls.Listing.class, calls::list);
+    add(
+        "CreateCluster",
+        ClusterCalls.Create.class,
+        writes(ClusterCalls.Create::clusterName),
+        calls::create);
+    add(
+        "UpdateCluster",
+        ClusterCalls.Update.class,
+        writes(ClusterCalls.Update::cluster),
+        calls::update);
+    add(
+        "UpdateClusterSettings",
+        ClusterCalls.Update.class,
+        writes(ClusterCalls.Update::cluster),
+        calls::update);
+    add(
+        "PutClusterCapacityProviders",
+        ClusterCalls.PutProviders.class,
+        writes(ClusterCalls.PutProviders::cluster),
+        calls::putProviders);
+    add(
+        "DeleteCluster",
+        ClusterCalls.Delete.class,
+        writes(ClusterCalls.Delete::cluster),
+        calls::delete);
+    add(
+        "DescribeClusters",
+        ClusterCalls.Describe.class,
+        onEach(READ_CLUSTER, ClusterCalls.Describe::names),
+        calls::describe);
+    add("ListClusters", ClusterCalls.Listing.class, onSome(READ_CLUSTER), calls::list);
   }
 
   private void addInstances(
       InstanceCalls calls, Registration registration, AttributeCalls attributes) {
-    add("RegisterContainerInstance", Registration.Register.class, registration::register);
-    add("DeregisterContainerInstance", InstanceCalls.Deregister.class, calls::deregister);
-    add("DescribeContainerInstances", InstanceCalls.Describe.class, calls::describe);
-    add("ListContainerInstances", InstanceCalls.Listing.class, calls::list);
-    add("UpdateContainerInstancesState", InstanceCalls.Update.class, calls::updateState);
-    add("UpdateContainerAgent", InstanceCalls.UpdateAgent.class, calls::updateAgent);
-    add("PutAttributes", AttributeCalls.Change.class, attributes::put);
-    add("DeleteAttributes", AttributeCalls.Change.class, attributes::delete);
-    add("ListAttributes", AttributeCalls.Listing.class, attributes::list);
+    add(
+        "RegisterContainerInstance",
+        Registration.Register.class,
+        agentOf(Registration.Register::cluster),
+        registration::register);
+    add(
+        "DeregisterContainerInstance",
+        InstanceCalls.Deregister.class,
+        writes(InstanceCalls.Deregister::cluster),
+        calls::deregister);
+    add(
+        "DescribeContainerInstances",
+        InstanceCalls.Describe.class,
+        readsOrAgentOf(InstanceCalls.Describe::cluster),
+        calls::describe);
+    add(
+        "ListContainerInstances",
+        InstanceCalls.Listing.class,
+        reads(InstanceCalls.Listing::cluster),
+        calls::list);
+    add(
+        "UpdateContainerInstancesState",
+        InstanceCalls.Update.class,
+        writes(InstanceCalls.Update::cluster),
+        calls::updateState);
+    add(
+        "UpdateContainerAgent",
+        InstanceCalls.UpdateAgent.class,
+        writes(InstanceCalls.UpdateAgent::cluster),
+        calls::updateAgent);
+    add(
+        "PutAttributes",
+        AttributeCalls.Change.class,
+        writes(AttributeCalls.Change::cluster),
+        attributes::put);
+    add(
+        "DeleteAttributes",
+        AttributeCalls.Change.class,
+        writes(AttributeCalls.Change::cluster),
+        attributes::delete);
+    add(
+        "ListAttributes",
+        AttributeCalls.Listing.class,
+        reads(AttributeCalls.Listing::cluster),
+        attributes::list);
   }
 
   private void addDefinitions(DefinitionCalls calls) {
-    add("RegisterTaskDefinition", DefinitionCalls.Register.class, calls::register);
-    add("DeregisterTaskDefinition", DefinitionCalls.Named.class, calls::deregister);
-    add("DeleteTaskDefinitions", DefinitionCalls.Delete.class, calls::delete);
-    add("DescribeTaskDefinition", DefinitionCalls.Named.class, calls::describe);
-    add("ListTaskDefinitions", DefinitionCalls.Listing.class, calls::list);
-    add("ListTaskDefinitionFamilies", DefinitionCalls.Listing.class, calls::listFamilies);
+    add(
+        "RegisterTaskDefinition",
+        DefinitionCalls.Register.class,
+        onEach(WRITE_FAMILY, DefinitionCalls.Register::families),
+        calls::register);
+    add(
+        "DeregisterTaskDefinition",
+        DefinitionCalls.Named.class,
+        onEach(WRITE_FAMILY, DefinitionCalls.Named::families),
+        calls::deregister);
+    add(
+        "DeleteTaskDefinitions",
+        DefinitionCalls.Delete.class,
+        onEach(WRITE_FAMILY, DefinitionCalls.Delete::families),
+        calls::delete);
+    add(
+        "DescribeTaskDefinition",
+        DefinitionCalls.Named.class,
+        onEach(READ_FAMILY, DefinitionCalls.Named::families),
+        calls::describe);
+    add("ListTaskDefinitions", DefinitionCalls.Listing.class, onSome(READ_FAMILY), calls::list);
+    add(
+        "ListTaskDefinitionFamilies",
+        DefinitionCalls.Listing.class,
+        onSome(READ_FAMILY),
+        calls::listFamilies);
   }
 
+  /** The resource decides which right these need, so they check it themselves. */
   private void addTags(TagCalls calls) {
-    add("TagResource", TagCalls.Asked.class, calls::tag);
-    add("UntagResource", TagCalls.Asked.class, calls::untag);
-    add("ListTagsForResource", TagCalls.Asked.class, calls::list);
+    add("TagResource", TagCalls.Asked.class, (_, rights) -> rights.requireAny(), calls::tag);
+    add("UntagResource", TagCalls.Asked.class, (_, rights) -> rights.requireAny(), calls::untag);
+    add(
+        "ListTagsForResource",
+        TagCalls.Asked.class,
+        (_, rights) -> rights.requireAny(),
+        calls::list);
   }
 
   private void addAccount(AccountCalls calls) {
-    add("PutAccountSetting", AccountCalls.Change.class, calls::put);
-    add("PutAccountSettingDefault", AccountCalls.Change.class, calls::putDefault);
-    add("DeleteAccountSetting", AccountCalls.Change.class, calls::delete);
-    add("ListAccountSettings", AccountCalls.Listing.class, calls::list);
+    add("PutAccountSetting", AccountCalls.Change.class, writesAll(), calls::put);
+    add("PutAccountSettingDefault", AccountCalls.Change.class, writesAll(), calls::putDefault);
+    add("DeleteAccountSetting", AccountCalls.Change.class, writesAll(), calls::delete);
+    add("ListAccountSettings", AccountCalls.Listing.class, onSome(READ_CLUSTER), calls::list);
   }
 
   private void addCapacityProviders(CapacityProviderCalls calls) {
-    add("CreateCapacityProvider", CapacityProviderCalls.Change.class, calls::create);
-    add("UpdateCapacityProvider", CapacityProviderCalls.Change.class, calls::update);
-    add("DeleteCapacityProvider", CapacityProviderCalls.Delete.class, calls::delete);
-    add("DescribeCapacityProviders", CapacityProviderCalls.Describe.class, calls::describe);
+    add("CreateCapacityProvider", CapacityProviderCalls.Change.class, writesAll(), calls::create);
+    add("UpdateCapacityProvider", CapacityProviderCalls.Change.class, writesAll(), calls::update);
+    add("DeleteCapacityProvider", CapacityProviderCalls.Delete.class, writesAll(), calls::delete);
+    add(
+        "DescribeCapacityProviders",
+        CapacityProviderCalls.Describe.class,
+        onSome(READ_CLUSTER),
+        calls::describe);
   }
 
   private void addTasks(LaunchCalls launches, TaskCalls calls, ProtectionCalls protection) {
-    add("RunTask", LaunchCalls.Run.class, launches::run);
-    add("StartTask", LaunchCalls.Run.class, launches::startOn);
-    add("StopTask", TaskCalls.Stop.class, calls::stop);
-    add("DescribeTasks", TaskCalls.Describe.class, calls::describe);
-    add("ListTasks", TaskCalls.Listing.class, calls::list);
-    add("GetTaskProtection", ProtectionCalls.Asked.class, protection::get);
-    add("UpdateTaskProtection", ProtectionCalls.Asked.class, protection::update);
+    add("RunTask", LaunchCalls.Run.class, writes(LaunchCalls.Run::cluster), launches::run);
+    add("StartTask", LaunchCalls.Run.class, writes(LaunchCalls.Run::cluster), launches::startOn);
+    add("StopTask", TaskCalls.Stop.class, writes(TaskCalls.Stop::cluster), calls::stop);
+    add(
+        "DescribeTasks",
+        TaskCalls.Describe.class,
+        readsOrAgentOf(TaskCalls.Describe::cluster),
+        calls::describe);
+    add("ListTasks", TaskCalls.Listing.class, reads(TaskCalls.Listing::cluster), calls::list);
+    add(
+        "GetTaskProtection",
+        ProtectionCalls.Asked.class,
+        reads(ProtectionCalls.Asked::cluster),
+        protection::get);
+    add(
+        "UpdateTaskProtection",
+        ProtectionCalls.Asked.class,
+        writes(ProtectionCalls.Asked::cluster),
+        protection::update);
   }
 
   private void addReports(ReportCalls reports) {
-    add("DiscoverPollEndpoint", ReportCalls.Discover.class, reports::discoverPollEndpoint);
-    add("SubmitTaskStateChange", ReportCalls.OfTask.class, reports::submitTask);
-    add("SubmitContainerStateChange", ReportCalls.OfOneContainer.class, reports::submitContainer);
+    add(
+        "DiscoverPollEndpoint",
+        ReportCalls.Discover.class,
+        onSome(AGENT),
+        reports::discoverPollEndpoint);
+    add(
+        "SubmitTaskStateChange",
+        ReportCalls.OfTask.class,
+        agentOf(ReportCalls.OfTask::cluster),
+        reports::submitTask);
+    add(
+        "SubmitContainerStateChange",
+        ReportCalls.OfOneContainer.class,
+        agentOf(ReportCalls.OfOneContainer::cluster),
+        reports::submitContainer);
   }
 }

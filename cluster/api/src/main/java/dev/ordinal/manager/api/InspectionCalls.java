@@ -1,5 +1,7 @@
 package dev.ordinal.manager.api;
 
+import static dev.ordinal.manager.api.Guard.reads;
+
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.InstanceSummary;
@@ -11,23 +13,34 @@ import dev.ordinal.manager.inspect.TaskSummary;
 /** The operations behind {@code ordinal cluster}. ECS does not have them. They only read. */
 record InspectionCalls(ApiContext site) {
   void addTo(EcsApi api) {
-    api.addOwn(NamedTasks.OPERATION, NamedTasks.Query.class, this::namedTasks);
+    api.addOwn(
+        NamedTasks.OPERATION,
+        NamedTasks.Query.class,
+        reads(asked -> TaskSelection.clusterOf(asked.cluster(), asked.name())),
+        this::namedTasks);
     api.addOwn(
         Diagnosis.OPERATION,
         NamedTasks.Query.class,
+        reads(asked -> TaskSelection.clusterOf(asked.cluster(), asked.name())),
         (asked, request) ->
-            inspector(request).diagnose(asked.cluster(), ApiRequest.given(asked.name(), "name")));
+            inspector(request)
+                .diagnose(
+                    TaskSelection.clusterOf(asked.cluster(), asked.name()),
+                    ApiRequest.given(asked.name(), "name")));
     api.addOwn(
         ServiceSummary.OPERATION,
         ServiceSummary.Query.class,
+        reads(ServiceSummary.Query::cluster),
         (asked, request) -> ServiceSummary.list(inspector(request), asked));
     api.addOwn(
         TaskSummary.OPERATION,
         TaskSummary.Query.class,
+        reads(asked -> TaskSelection.clusterOf(asked.cluster(), asked.name())),
         (asked, request) -> TaskSummary.list(inspector(request), asked));
     api.addOwn(
         InstanceSummary.OPERATION,
         InstanceSummary.Query.class,
+        reads(InstanceSummary.Query::cluster),
         (asked, request) -> InstanceSummary.list(inspector(request), asked));
   }
 

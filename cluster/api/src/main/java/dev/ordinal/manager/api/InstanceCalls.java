@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
@@ -109,12 +110,17 @@ record InstanceCalls(ApiContext site) {
         ApiRequest.given(asked.containerInstances(), "containerInstances", DESCRIBED_MAX);
     Catalog catalog = site.read(request);
     List<String> include = ApiRequest.include(asked.include(), "TAGS", "CONTAINER_INSTANCE_HEALTH");
-    return described(catalog, catalog.activeCluster(asked.cluster()), wanted, include);
+    return described(
+        catalog, catalog.activeCluster(asked.cluster()), wanted, include, request.rights());
   }
 
   private Several described(
-      Catalog catalog, String cluster, List<String> wanted, List<String> include) {
-    Function<String, Optional<InstanceState>> lookup = id -> catalog.instanceState(cluster, id);
+      Catalog catalog, String cluster, List<String> wanted, List<String> include, Rights rights) {
+    Function<String, Optional<InstanceState>> lookup =
+        id ->
+            catalog
+                .instanceState(cluster, id)
+                .filter(_ -> AgentKeys.sees(rights, catalog, cluster, id));
     var found =
         Found.in(
             catalog.arnFormat(site.realm()),
@@ -190,7 +196,7 @@ record InstanceCalls(ApiContext site) {
           }
           return name;
         });
-    Several all = described(site.store().latest(), cluster, wanted, List.of());
+    Several all = described(site.store().latest(), cluster, wanted, List.of(), request.rights());
     List<Failure> failures = new ArrayList<>(all.failures());
     List<DescribedInstance> updated = new ArrayList<>();
     for (DescribedInstance each : all.containerInstances()) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
@@ -82,7 +83,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks;
     List<String> ids;
     try {
-      tasks = template(asked, premises);
+      tasks = template(asked, request.rights(), premises);
       ids = ids(asked, count, request, premises);
     } catch (EcsException perhapsOutdated) {
       return Optional.empty();
@@ -96,7 +97,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
 
   private TaskCalls.Tasks run(Run asked, int count, ApiRequest request) {
     Catalog seen = site.store().current();
-    TaskTemplate tasks = template(asked, seen);
+    TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, seen);
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(TOGETHER);
     TaskRequests.Started started = requests.start(tasks, ids, together);
@@ -111,7 +112,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     List<String> instances =
         ApiRequest.given(asked.containerInstances(), "containerInstances", STARTED_MAX);
     Catalog seen = site.store().current();
-    TaskTemplate tasks = template(asked, seen);
+    TaskTemplate tasks = template(asked, request.rights(), seen);
     SequencedMap<String, String> places = new LinkedHashMap<>();
     for (String id : ids(asked, instances.size(), request, seen)) {
       places.put(id, InstanceCalls.id(asked.cluster(), instances.get(places.size())));
@@ -156,7 +157,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
             .toList());
   }
 
-  private static TaskTemplate template(Run asked, Catalog seen) {
+  private static TaskTemplate template(Run asked, Rights rights, Catalog seen) {
     String startedBy = asked.startedBy();
     if (startedBy != null && !STARTED_BY.matcher(startedBy).matches()) {
       throw EcsException.invalid(
@@ -168,7 +169,9 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks =
         TaskTemplate.of(cluster, definition, rules(asked, definition), startedBy)
             .with(options(asked, cluster, definition, seen));
-    return asked.overrides() == null ? tasks : tasks.with(asked.overrides());
+    TaskTemplate overridden = asked.overrides() == null ? tasks : tasks.with(asked.overrides());
+    DefinitionRights.requireUse(rights, overridden.definition());
+    return overridden;
   }
 
   private static TaskOptions options(

@@ -100,7 +100,12 @@ record Registration(ApiContext site) {
         throw EcsException.invalid("%d is not a valid amount of %s.", amount, resource);
       }
     }
-    String id = site.change(draft -> store(draft, asked, newId, fresh));
+    String id =
+        site.change(draft -> {
+          String stored = store(draft, asked, newId, fresh);
+          AgentKeys.bind(request.rights(), draft, cluster, stored);
+          return stored;
+        });
     Catalog now = site.store().latest();
     return new InstanceCalls.One(
         DescribedInstance.of(now.instanceState(cluster, id).orElseThrow(), now, List.of("TAGS")));

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.TaskReport;
@@ -46,6 +47,7 @@ record ReportCalls(ApiContext site) {
   Acknowledgment submitTask(OfTask asked, ApiRequest request) {
     List<OfContainer> containers = ApiRequest.orEmpty(asked.containers());
     return submit(
+        request.rights(),
         asked.cluster(),
         ApiRequest.given(asked.task(), "task"),
         new TaskReport(
@@ -60,6 +62,7 @@ record ReportCalls(ApiContext site) {
 
   Acknowledgment submitContainer(OfOneContainer asked, ApiRequest request) {
     return submit(
+        request.rights(),
         asked.cluster(),
         ApiRequest.given(asked.task(), "task"),
         new TaskReport(null, null, List.of(asked.container().report())));
@@ -76,8 +79,9 @@ record ReportCalls(ApiContext site) {
     return new Endpoints(manager + AgentPaths.COMMUNICATION, manager + AgentPaths.TELEMETRY);
   }
 
-  private Acknowledgment submit(@Nullable String cluster, String task, TaskReport report) {
-    new AgentReports(site).submit(cluster, task, report);
+  private Acknowledgment submit(
+      Rights rights, @Nullable String cluster, String task, TaskReport report) {
+    new AgentReports(site).submit(rights, cluster, task, report);
     return new Acknowledgment("ACCEPT");
   }
 

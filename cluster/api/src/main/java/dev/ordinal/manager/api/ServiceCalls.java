@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
@@ -86,7 +87,7 @@ record ServiceCalls(ApiContext site) {
           } else if (present.filter(each -> isCreatedBy(each, token)).isPresent()) {
             return present.get();
           }
-          ManagedService fresh = fresh(draft, cluster, asked, now);
+          ManagedService fresh = fresh(draft, cluster, asked, request.rights(), now);
           ResourceName resource = ResourceName.ofService(cluster, name);
           if (present.isEmpty()) {
             checkName(fresh, seen);
@@ -125,12 +126,14 @@ record ServiceCalls(ApiContext site) {
     };
   }
 
-  private ManagedService fresh(Draft draft, String cluster, Create asked, Moment now) {
+  private ManagedService fresh(
+      Draft draft, String cluster, Create asked, Rights rights, Moment now) {
     boolean daemon = isDaemon(asked.schedulingStrategy());
     int count = ServiceRules.count(daemon, asked.desiredCount());
     String name = String.valueOf(asked.serviceName());
     TaskDefinition definition =
         draft.usableDefinition(ApiRequest.given(asked.taskDefinition(), "taskDefinition"));
+    DefinitionRights.requireUse(rights, definition);
     String arn = definition.taskDefinitionArn();
     Service service =
         new Service(
@@ -198,7 +201,7 @@ record ServiceCalls(ApiContext site) {
           if (!present.service().isActive()) {
             throw new EcsException(EcsException.Kind.SERVICE_NOT_ACTIVE, "Service was not ACTIVE.");
           }
-          ManagedService next = updated(draft, present, asked, now);
+          ManagedService next = updated(draft, present, asked, request.rights(), now);
           if (next.revision().template().hasTargets()
               && !present.revision().template().hasTargets()) {
             checkName(next, site.store().latest());
@@ -210,12 +213,15 @@ record ServiceCalls(ApiContext site) {
   }
 
   private static ManagedService updated(
-      Draft draft, ManagedService present, Update asked, Moment now) {
+      Draft draft, ManagedService present, Update asked, Rights rights, Moment now) {
     Template before = present.revision().template();
     TaskDefinition definition =
         asked.taskDefinition() == null
             ? draft.definition(before.taskDefinition()).orElseThrow()
             : draft.usableDefinition(asked.taskDefinition());
+    if (!definition.taskDefinitionArn().equals(before.taskDefinition())) {
+      DefinitionRights.requireUse(rights, definition);
+    }
     // Only validates it: an empty strategy means the launch type here, not the cluster's default.
     var _ =
         draft

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
@@ -8,6 +10,8 @@ import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +25,18 @@ record TagCalls(ApiContext site) {
 
   Done tag(Asked asked, ApiRequest request) {
     List<Tag> more = ApiRequest.given(asked.tags(), "tags");
-    return change(asked, present -> Tags.with(present, more));
+    return change(asked, request.rights(), present -> Tags.with(present, more));
   }
 
   Done untag(Asked asked, ApiRequest request) {
     List<String> keys = ApiRequest.given(asked.tagKeys(), "tagKeys");
-    return change(asked, present -> Tags.without(present, keys));
+    return change(asked, request.rights(), present -> Tags.without(present, keys));
   }
 
-  private Done change(Asked asked, UnaryOperator<List<Tag>> change) {
+  private Done change(Asked asked, Rights rights, UnaryOperator<List<Tag>> change) {
     site.store()
         .update(draft -> {
-          ResourceName resource = resource(draft, asked);
+          ResourceName resource = resource(draft, asked, each -> requireWrite(rights, each));
           draft.setTags(resource, change.apply(draft.tags(resource)));
         });
     return new Done();
@@ -42,10 +46,47 @@ record TagCalls(ApiContext site) {
 
   Listed list(Asked asked, ApiRequest request) {
     Catalog catalog = site.read(request);
-    return new Listed(catalog.tags(resource(catalog, asked)));
+    return new Listed(
+        catalog.tags(
+            resource(catalog, asked, each -> requireRead(request.rights(), catalog, each))));
   }
 
-  private static ResourceName resource(Catalog catalog, Asked asked) {
+  private static void requireWrite(Rights rights, ResourceName resource) {
+    switch (resource.kind()) {
+      case CLUSTER -> rights.require(ClusterRight.WRITE_CLUSTER, resource.name());
+      case SERVICE, TASK, CONTAINER_INSTANCE ->
+          rights.require(ClusterRight.WRITE_CLUSTER, resource.cluster());
+      case TASK_DEFINITION ->
+          rights.require(ClusterRight.WRITE_FAMILY, DefinitionRights.family(resource.name()));
+      case CAPACITY_PROVIDER, CONTAINER -> rights.requireAll(true);
+    }
+  }
+
+  private static void requireRead(Rights rights, Catalog catalog, ResourceName resource) {
+    switch (resource.kind()) {
+      case CLUSTER -> rights.require(ClusterRight.READ_CLUSTER, resource.name());
+      case SERVICE, TASK, CONTAINER_INSTANCE -> {
+        if (instanceOf(catalog, resource)
+            .filter(id -> AgentKeys.serves(rights, catalog, resource.cluster(), id))
+            .isEmpty()) {
+          rights.require(ClusterRight.READ_CLUSTER, resource.cluster());
+        }
+      }
+      case TASK_DEFINITION ->
+          rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(resource.name()));
+      case CAPACITY_PROVIDER, CONTAINER -> rights.requireSome(ClusterRight.READ_CLUSTER);
+    }
+  }
+
+  /** The instance whose agent may read the tags, for the task metadata endpoint. */
+  private static Optional<String> instanceOf(Catalog catalog, ResourceName resource) {
+    return resource.kind() == Realm.Kind.TASK
+        ? catalog.task(resource.cluster(), resource.name()).map(task -> task.value().instanceId())
+        : Optional.of(resource.name())
+            .filter(_ -> resource.kind() == Realm.Kind.CONTAINER_INSTANCE);
+  }
+
+  private static ResourceName resource(Catalog catalog, Asked asked, Consumer<ResourceName> guard) {
     String arn = ApiRequest.given(asked.resourceArn(), "resourceArn");
     Realm.Kind kind =
         Realm.kind(arn)
@@ -55,16 +96,20 @@ record TagCalls(ApiContext site) {
     if (kind == Realm.Kind.TASK_DEFINITION && !name.contains(":")) {
       throw EcsException.invalid("%s names no revision of the task definition.", arn);
     }
+    List<ResourceName> possible =
+        clusters(catalog, kind, arn).map(cluster -> new ResourceName(kind, cluster, name)).toList();
+    if (possible.size() == 1) {
+      guard.accept(possible.getFirst()); // A stranger does not learn whether it exists.
+    }
     List<ResourceName> found =
-        clusters(catalog, kind, arn)
-            .map(cluster -> new ResourceName(kind, cluster, name))
-            .filter(each -> catalog.arn(each).isPresent())
-            .toList();
+        possible.stream().filter(each -> catalog.arn(each).isPresent()).toList();
     if (found.isEmpty()) {
       throw new EcsException(
           EcsException.Kind.RESOURCE_NOT_FOUND, "The resource %s was not found.", arn);
     }
-    return found.size() == 1 ? found.getFirst() : onlyActive(catalog, found, arn);
+    ResourceName resource = found.size() == 1 ? found.getFirst() : onlyActive(catalog, found, arn);
+    guard.accept(resource);
+    return resource;
   }
 
   /** The clusters that the resource can be in. A short ARN does not say which it is. */

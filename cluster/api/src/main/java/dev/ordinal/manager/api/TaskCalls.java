@@ -73,7 +73,12 @@ record TaskCalls(ApiContext site) {
             cluster,
             Realm.Kind.TASK,
             wanted,
-            id -> catalog.task(cluster, id));
+            id ->
+                catalog
+                    .task(cluster, id)
+                    .filter(task ->
+                        AgentKeys.sees(
+                            request.rights(), catalog, cluster, task.value().instanceId())));
     boolean withTags = ApiRequest.include(asked.include(), "TAGS").contains("TAGS");
     return new Tasks(
         found.map(

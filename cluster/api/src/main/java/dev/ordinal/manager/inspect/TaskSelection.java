@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
@@ -52,7 +53,7 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
     for (Realm.Kind kind : List.of(Realm.Kind.TASK, Realm.Kind.SERVICE)) {
       if (Realm.kind(text).equals(Optional.of(kind))) {
         String named = kind.word() + ":" + Realm.name(kind, text);
-        return of(catalog, Realm.cluster(kind, text).orElse(cluster), named);
+        return of(catalog, clusterOf(cluster, text), named);
       }
     }
     String active = activeCluster(catalog, cluster);
@@ -65,6 +66,16 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
                 "The cluster %s has no service, job or task '%s'. 'ordinal cluster services' and"
                     + " 'ordinal cluster tasks --all' list them.",
                 active, text));
+  }
+
+  /** The name of the cluster in which {@link #of} looks. */
+  public static String clusterOf(@Nullable String cluster, @Nullable String text) {
+    String name = Strings.nullToEmpty(text);
+    return Cluster.nameIn(
+        Realm.kind(name)
+            .filter(kind -> kind == Realm.Kind.TASK || kind == Realm.Kind.SERVICE)
+            .flatMap(kind -> Realm.cluster(kind, name))
+            .orElse(cluster));
   }
 
   /** As {@link Catalog#activeCluster}, with an error that names the cluster. */

@@ -1,7 +1,10 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Who has opened a channel to this manager.
@@ -11,20 +14,9 @@ import java.util.Optional;
  * @param host the header {@code Host} of its request
  */
 public record Caller(
-    Optional<String> accessKey, InetSocketAddress address, String host, Rights rights) {
-  /** Judges an access key. */
-  public interface Rights {
-    /** Throws {@code EcsException} unless its owner may read, or also change, clusters. */
-    void require(String accessKey, boolean changes);
-  }
-
-  /** Throws {@code EcsException} unless the caller may read clusters. */
-  public void requireRead() {
-    accessKey.ifPresent(key -> rights.require(key, false));
-  }
-
-  /** Throws {@code EcsException} unless the caller may change clusters. */
-  public void requireWrite() {
-    accessKey.ifPresent(key -> rights.require(key, true));
+    Optional<String> accessKey, InetSocketAddress address, String host, Supplier<Rights> rights) {
+  /** Throws {@code EcsException} unless the caller has {@code right} on the cluster now. */
+  public void require(ClusterRight right, String cluster) {
+    rights.get().require(right, cluster);
   }
 }

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Serves the channels of one kind that callers open, like a {@code ChannelService}. */
 public interface CallerService {
-  /** The caller had the right to read when it connected. The service checks any other. */
+  /** The service must check the caller's right on the cluster. */
   void serve(Caller caller, JsonNode request, MessageChannel channel)
       throws IOException, InterruptedException;
 }

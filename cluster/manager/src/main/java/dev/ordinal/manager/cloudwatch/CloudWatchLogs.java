@@ -1,5 +1,7 @@
 package dev.ordinal.manager.cloudwatch;
 
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.json.Times;
@@ -20,17 +22,18 @@ public record CloudWatchLogs(ApiContext site, AgentChannels agents) {
    *
    * @throws EcsException if the request is refused
    */
-  public String answer(String operation, String body) {
+  public String answer(String operation, String body, Rights rights) {
+    rights.requireSome(ClusterRight.READ_CLUSTER);
     try {
-      return JSON.write(perform(operation, body));
+      return JSON.write(perform(operation, body, rights));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new EcsException(EcsException.Kind.SERVER, "The manager is shutting down.");
     }
   }
 
-  private Object perform(String operation, String body) throws InterruptedException {
-    LogGroups groups = new LogGroups(site.store().current(), site.realm());
+  private Object perform(String operation, String body, Rights rights) throws InterruptedException {
+    LogGroups groups = new LogGroups(site.store().current(), site.realm(), rights);
     GroupCalls calls = new GroupCalls(groups, site.now().millis());
     return switch (operation) {
       case "DescribeLogGroups" ->

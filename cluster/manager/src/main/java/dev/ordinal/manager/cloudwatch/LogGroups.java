@@ -1,7 +1,11 @@
 package dev.ordinal.manager.cloudwatch;
 
+import com.google.common.base.Suppliers;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
@@ -15,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,10 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log groups and streams at one moment. They are not stored: a group exists while a task
- * definition names it, and a stream while its task can be described.
+ * The log groups and streams that a caller sees at one moment. They are not stored: a group exists
+ * while a task definition names it, and a stream while its task can be described.
  */
-record LogGroups(Catalog catalog, Realm realm) {
+record LogGroups(Catalog catalog, Realm realm, Rights rights) {
   private static final Pattern ARN =
       Pattern.compile("arn:[^:]*:logs:[^:]*:[^:]*:log-group:([^:]+).*");
 
@@ -45,8 +51,13 @@ record LogGroups(Catalog catalog, Realm realm) {
   }
 
   SortedSet<String> names() {
+    Supplier<Set<String>> inUse =
+        Suppliers.memoize(() -> tasks().map(Task::taskDefinitionArn).collect(Collectors.toSet()));
     return catalog
         .definitions()
+        .filter(each ->
+            rights.has(ClusterRight.READ_FAMILY, each.family())
+                || inUse.get().contains(each.taskDefinitionArn()))
         .flatMap(definition -> definition.containerDefinitions().stream())
         .flatMap(container -> option(container, "awslogs-group").stream())
         .collect(Collectors.toCollection(TreeSet::new));
@@ -77,12 +88,10 @@ record LogGroups(Catalog catalog, Realm realm) {
     return "arn:aws:logs:%s:%s:log-group:%s".formatted(realm.region(), realm.account(), group);
   }
 
-  /** The streams of a group in all clusters, by name. */
+  /** The streams of a group in all readable clusters, by name. */
   List<LogStream> streams(String group) {
     Map<String, List<ContainerDefinition>> logging = new HashMap<>();
-    return catalog.clusters().stream()
-        .flatMap(cluster -> catalog.tasks(cluster.clusterName()))
-        .map(Versioned::value)
+    return tasks()
         .flatMap(task ->
             logging
                 .computeIfAbsent(task.taskDefinitionArn(), arn -> containers(arn, group))
@@ -90,6 +99,14 @@ record LogGroups(Catalog catalog, Realm realm) {
                 .flatMap(definition -> stream(task, definition)))
         .sorted(Comparator.comparing(LogStream::name))
         .toList();
+  }
+
+  private Stream<Task> tasks() {
+    return catalog.clusters().stream()
+        .map(Cluster::clusterName)
+        .filter(cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster))
+        .flatMap(catalog::tasks)
+        .map(Versioned::value);
   }
 
   private List<ContainerDefinition> containers(String definition, String group) {

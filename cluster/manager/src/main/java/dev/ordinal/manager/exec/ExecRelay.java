@@ -1,5 +1,6 @@
 package dev.ordinal.manager.exec;
 
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ExecMessage;
@@ -17,12 +18,14 @@ final class ExecRelay {
   private static final Duration CHECK_PAUSE = Duration.ofSeconds(1);
 
   private final Caller identity;
+  private final String cluster;
   private final MessageChannel caller;
   private final MessageChannel agent;
   private volatile @Nullable String revocation;
 
-  ExecRelay(Caller identity, MessageChannel caller, MessageChannel agent) {
+  ExecRelay(Caller identity, String cluster, MessageChannel caller, MessageChannel agent) {
     this.identity = identity;
+    this.cluster = cluster;
     this.caller = caller;
     this.agent = agent;
   }
@@ -65,7 +68,7 @@ final class ExecRelay {
   private void watchRight() {
     try {
       while (agent.isOpen()) {
-        identity.requireWrite();
+        identity.require(ClusterRight.EXEC, cluster);
         Thread.sleep(CHECK_PAUSE);
       }
     } catch (EcsException refusal) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.exec;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -11,12 +12,12 @@ import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -31,15 +32,12 @@ public final class ExecService implements CallerService {
 
   private final ClusterStore store;
   private final AgentChannels agents;
-  private final Map<String, String> secrets;
+  private final AccessKeys keys;
 
-  /**
-   * @param secrets by access key ID
-   */
-  public ExecService(ClusterStore store, AgentChannels agents, Map<String, String> secrets) {
+  public ExecService(ClusterStore store, AgentChannels agents, AccessKeys keys) {
     this.store = store;
     this.agents = agents;
-    this.secrets = Map.copyOf(secrets);
+    this.keys = keys;
   }
 
   @Override
@@ -48,10 +46,9 @@ public final class ExecService implements CallerService {
     ExecRequest asked = ChannelRequest.read(body, ExecRequest.class);
     ExecTarget target;
     try {
-      admit(caller);
+      admit(caller, TaskSelection.clusterOf(asked.cluster(), asked.task()));
       if (caller.accessKey().isPresent()) {
-        KeyProof.demand(
-            channel, Objects.requireNonNull(secrets.get(caller.accessKey().get())), asked);
+        KeyProof.demand(channel, keys.secret(caller.accessKey().get()), asked);
       }
       TaskSelection named = TaskSelection.of(store.current(), asked.cluster(), asked.task());
       target = ExecTarget.of(named, asked.container());
@@ -75,7 +72,7 @@ public final class ExecService implements CallerService {
     String outcome = "The manager is shutting down.";
     try (MessageChannel agent =
         agents.open(task.clusterName(), task.instanceId(), ExecRequest.KIND, request)) {
-      outcome = "exit code " + new ExecRelay(caller, channel, agent).run();
+      outcome = "exit code " + new ExecRelay(caller, task.clusterName(), channel, agent).run();
     } catch (IOException | RuntimeException failure) {
       outcome = String.valueOf(failure.getMessage());
       throw failure;
@@ -92,8 +89,8 @@ public final class ExecService implements CallerService {
    * Without access keys, only programs on this machine are admitted. The check of {@code Host}
    * refuses names that were pointed at loopback, and proxies that pass the header on.
    */
-  static void admit(Caller caller) {
-    caller.requireWrite();
+  static void admit(Caller caller, String cluster) {
+    caller.require(ClusterRight.EXEC, cluster);
     boolean isLocal =
         caller.address().getAddress().isLoopbackAddress() && isLoopback(caller.host());
     if (caller.accessKey().isEmpty() && !isLocal) {

@@ -1,14 +1,20 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.common.Printable;
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.agents.AgentSessions;
+import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.AgentReports;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.protocol.AgentPaths;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,11 +23,15 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Accepts agents and upgrades their connections to websockets. */
 record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer authorizer) {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentHandler.class);
   private static final int FRAME_BYTES_MAX = 4 << 20;
 
   /** Whether {@code request} comes from an agent. */
@@ -49,20 +59,23 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
       throw EcsException.client("A web page cannot connect as an agent.");
     }
     if (request.uri().startsWith(AgentPaths.TELEMETRY)) {
-      authorizer.admit(request, true);
-      return new TelemetrySocket(reports);
+      Authorizer.Admitted agent = authorizer.admit(request);
+      agent.rights().requireSome(ClusterRight.AGENT);
+      return new TelemetrySocket(reports, agent.later());
     }
     return new AgentSocket(request.parameter(AgentPaths.CHANNELS).isPresent(), admit(request));
   }
 
   /** Checks an agent's handshake, and returns what starts its session. */
   Function<AgentLink, AgentSession> admit(SignedRequest request) {
-    authorizer.admit(request, true);
-    String cluster = parameter(request, "clusterArn");
+    Authorizer.Admitted agent = authorizer.admit(request);
+    String cluster = Cluster.nameIn(parameter(request, "clusterArn"));
+    agent.rights().require(ClusterRight.AGENT, cluster);
     String instance = parameter(request, "containerInstanceArn");
     if (!sessions.isKnown(cluster, instance)) {
       throw EcsException.invalid("There is no active container instance %s.", instance);
     }
+    BooleanSupplier isAllowed = requireBinding(agent, cluster, instance);
     request
         .parameter("agentVersion")
         .ifPresent(version ->
@@ -73,8 +86,28 @@ record AgentHandler(AgentSessions sessions, AgentReports reports, Authorizer aut
                     version,
                     request.parameter("agentHash").orElse(null),
                     request.parameter("dockerVersion").orElse(null))));
-    return link ->
-        sessions.open(cluster, instance, request.parameter(AgentPaths.INCARNATION), link);
+    var incarnation = request.parameter(AgentPaths.INCARNATION);
+    return link -> sessions.open(cluster, instance, incarnation, new GuardedLink(link, isAllowed));
+  }
+
+  /** Checks that the key may serve the instance, and returns a test of whether it still may. */
+  private BooleanSupplier requireBinding(
+      Authorizer.Admitted agent, String cluster, String instance) {
+    String id = Realm.name(Realm.Kind.CONTAINER_INSTANCE, instance);
+    ClusterStore store = reports.site().store();
+    if (!AgentKeys.serves(agent.rights(), store.latest(), cluster, id)) {
+      throw AgentKeys.notBound(agent.rights());
+    }
+    if (agent.accessKey().isPresent() && agent.rights().exceedsAgentOf(cluster)) {
+      LOG.atWarn()
+          .addKeyValue("accessKey", Printable.of(agent.accessKey().get()))
+          .addKeyValue("cluster", cluster)
+          .addKeyValue("instance", id)
+          .log(
+              "an agent has more rights than it needs; switch access rules on, and give it a"
+                  + " key of its own with only 'ordinal access grant ROLE --agent CLUSTER'");
+    }
+    return () -> AgentKeys.serves(agent.later().get(), store.latest(), cluster, id);
   }
 
   private static String parameter(SignedRequest request, String name) {

@@ -2,6 +2,7 @@ package dev.ordinal.manager.http;
 
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
@@ -13,7 +14,6 @@ import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,7 +61,7 @@ final class ApiHandler {
 
   /** Whether requests need no signature. */
   boolean isOpen() {
-    return authorizer.secrets().isEmpty();
+    return authorizer.keys().isOpen();
   }
 
   Answer answer(SignedRequest request) {
@@ -72,9 +72,11 @@ final class ApiHandler {
     String token = repeats.token(said, asked);
     Runnable undelivered = () -> repeats.unanswered(said, asked, token);
     try {
-      authorizer.admit(request, changes(request, webhooks.isMeant(request)));
+      Rights rights = authorizer.admit(request).rights();
       String body =
-          webhooks.isMeant(request) ? webhooks.answer(request) : operate(target, request, token);
+          webhooks.isMeant(request)
+              ? webhooks.answer(request, rights)
+              : operate(target, request, token, rights);
       return new Answer(HttpResponseStatus.OK, requestId, body, undelivered);
     } catch (EcsException expected) {
       if (expected.isOfTheService()) {
@@ -91,20 +93,6 @@ final class ApiHandler {
     }
   }
 
-  /** Operations of ECS that only look are called so; webhooks do not care what a header says. */
-  static boolean changes(SignedRequest request, boolean ofWebhooks) {
-    if (ofWebhooks) {
-      return !request.method().equals("GET");
-    }
-    if (request.header("x-amz-target").startsWith(CloudWatchLogs.TARGET)) {
-      return false; // Only its reading calls are served.
-    }
-    String target = request.header("x-amz-target");
-    String operation = target.substring(target.lastIndexOf('.') + 1);
-    boolean looks = Stream.of("Describe", "List", "Get").anyMatch(operation::startsWith);
-    return !looks && !request.method().equals("GET");
-  }
-
   private static HttpResponseStatus status(EcsException error) {
     return switch (error.kind()) {
       case SERVER -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
@@ -113,13 +101,13 @@ final class ApiHandler {
     };
   }
 
-  private String operate(String target, SignedRequest request, String token) {
+  private String operate(String target, SignedRequest request, String token, Rights rights) {
     if (target.startsWith(CloudWatchLogs.TARGET)) {
-      return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body());
+      return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body(), rights);
     }
     String scheme = request.header(SCHEME).equals("https") ? "https" : "http";
     ApiRequest beside =
-        new ApiRequest(token, scheme + "://" + request.header("host"), atLeast(request));
+        new ApiRequest(token, scheme + "://" + request.header("host"), atLeast(request), rights);
     return api.answer(operation(target), request.body(), beside);
   }
 

@@ -1,34 +1,51 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.model.EcsException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/**
- * Lets requests in.
- *
- * @param secrets by access key ID; empty: requests need no signature, and everybody may do
- *     everything
- */
-record Authorizer(Map<String, String> secrets, Permits permits) {
+/** Finds out who has signed a request, and what they may do. */
+record Authorizer(AccessKeys keys, Permits permits) {
   /**
-   * Throws {@link EcsException} unless whoever signed {@code request} may make it.
+   * An admitted caller.
    *
-   * @param changes whether it can change something
+   * @param accessKey the ID of its key; empty: no signature is needed
+   * @param rights at the time of the request
+   * @param later its rights while its connection stays open; none once its secret is no longer
+   *     valid
    */
-  void admit(SignedRequest request, boolean changes) {
-    accessKey(request).ifPresent(key -> permits.require(key, changes));
+  record Admitted(Optional<String> accessKey, Rights rights, Supplier<Rights> later) {}
+
+  /** Throws {@link EcsException} unless a key that has any right has signed {@code request}. */
+  Admitted admit(SignedRequest request) {
+    if (keys.isOpen()) {
+      return new Admitted(Optional.empty(), Rights.ALL, () -> Rights.ALL);
+    }
+    Map<String, String> secrets = keys.secrets();
+    String key = new Signatures(secrets, InstantSource.system()).check(request);
+    String secret = Objects.requireNonNull(secrets.get(key));
+    Rights rights = permits.current(key);
+    rights.requireAny();
+    return new Admitted(
+        Optional.of(key),
+        rights,
+        () ->
+            secret.equals(keys.secrets().get(key))
+                ? permits.latest(key)
+                : new Rights(key, List.of(), List.of()));
   }
 
   /**
-   * The ID of the key that has signed {@code request}; empty: no signature is needed.
-   *
-   * @throws EcsException if the signature is missing or wrong
+   * As {@link Admitted#later}, but waits for the store. It is for connections that are often idle.
    */
-  Optional<String> accessKey(SignedRequest request) {
-    return secrets.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Signatures(secrets, InstantSource.system()).check(request));
+  Rights current(Admitted caller) {
+    caller.accessKey().ifPresent(permits::current);
+    return caller.later().get();
   }
 }

@@ -88,13 +88,10 @@ final class ChannelGate {
           digest, (opening, channel) -> agents.relay(ChannelRequest.parse(opening), channel));
     }
     InetSocketAddress address = (InetSocketAddress) context.channel().remoteAddress();
+    Authorizer.Admitted signer = authorizer.admit(request);
     Caller caller =
         new Caller(
-            authorizer.accessKey(request),
-            address,
-            request.header("host"),
-            authorizer.permits()::require);
-    caller.requireRead();
+            signer.accessKey(), address, request.header("host"), () -> authorizer.current(signer));
     return once(
         digest,
         (opening, channel) -> {

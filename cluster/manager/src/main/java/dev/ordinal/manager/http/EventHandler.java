@@ -1,12 +1,17 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.EventLines;
+import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.EventFormat;
 import dev.ordinal.manager.stream.LineStream;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Streams the events of clusters as lines of JSON, without gaps, from any order ID that the store
@@ -26,11 +31,22 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
    * @throws EcsException if the request is not allowed or not valid
    */
   void open(ChannelHandlerContext context, SignedRequest request) {
-    authorizer.admit(request, false);
+    Authorizer.Admitted caller = authorizer.admit(request);
+    caller.rights().requireSome(ClusterRight.READ_CLUSTER);
     long after = after(request);
     Optional<EventFormat> format = request.parameter("format").map(EventFormat::named);
     EventLines lines = new EventLines(format.orElse(EventFormat.CLOUDWATCH), site.realm());
-    stream.open(context, after, changed -> lines.of(changed, site.now()));
+    stream.open(
+        context,
+        after,
+        changed -> {
+          Rights rights = authorizer.current(caller);
+          if (!rights.equals(caller.rights())) {
+            var _ = context.close(); // The client reconnects, and so learns of a refusal.
+            return List.of();
+          }
+          return lines.of(readable(changed, rights), site.now());
+        });
   }
 
   private long after(SignedRequest request) {
@@ -41,5 +57,16 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
       throw EcsException.invalid("after is an order ID, not '%s'.", after.get());
     }
     return Long.parseLong(after.get());
+  }
+
+  private static Changed readable(Changed all, Rights rights) {
+    Predicate<String> reads = cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster);
+    return new Changed(
+        all.order(),
+        all.tasks().stream().filter(task -> reads.test(task.clusterName())).toList(),
+        all.instances().stream().filter(state -> reads.test(state.cluster())).toList(),
+        all.services().stream()
+            .filter(change -> reads.test(change.after().service().clusterName()))
+            .toList());
   }
 }

@@ -2,99 +2,129 @@ package dev.ordinal.manager.http;
 
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRule.Right;
-import dev.ordinal.client.AccessRules;
-import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.model.EcsException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the owners of access keys may do. To the store, the ID of an access key is an identity; its
- * rights to the keys of clusters are its rights here. Where the store judges no rights, every owner
- * may do everything.
+ * Looks up the rights of access keys. The ID of a key is an identity in the store's access rules.
+ * While those are off, every key has all rights.
  */
 final class Permits {
-  private static final Key CLUSTERS = Key.of("ecs/");
   private static final String EVERYBODY = "*";
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Those of before there were rules do not know the question. */
-  private static final AccessRules OF_OLD_REPLICAS = new AccessRules(EVERYBODY, List.of());
-
-  private final Supplier<AccessRules> source;
-  private @Nullable AccessRules rules;
+  private final AccessControl access;
+  private final AtomicBoolean isRefreshing = new AtomicBoolean();
+  private volatile @Nullable Known known;
   private long readNanos;
 
+  /** The rules, and the rights that were derived from them so far. */
+  private record Known(List<AccessRule> rules, ConcurrentMap<String, Rights> byKey) {
+    Rights of(String accessKey) {
+      return byKey.computeIfAbsent(accessKey, key -> rights(rules, key));
+    }
+  }
+
   Permits(AccessControl access) {
-    this.source = access::rules;
-  }
-
-  /** Throws {@link EcsException} unless the owner of {@code accessKey} may do this. */
-  void require(String accessKey, boolean changes) {
-    List<AccessRule> known = rules().rules();
-    if (!allow(known, accessKey, changes)) {
-      throw new EcsException(
-          EcsException.Kind.ACCESS_DENIED,
-          "%s may not %s clusters. Whoever administers the store can allow it: 'ordinal access'.",
-          accessKey,
-          changes ? "change" : "read");
-    }
-  }
-
-  /** Whether {@code identity} may read, or also change, the keys of clusters. */
-  static boolean allow(List<AccessRule> rules, String identity, boolean changes) {
-    if (!rules.contains(new AccessRule.Enforced())) {
-      return true;
-    }
-    Set<String> roles =
-        rules.stream()
-            .filter(AccessRule.Member.class::isInstance)
-            .map(AccessRule.Member.class::cast)
-            .filter(
-                member -> member.identity().equals(identity) || member.identity().equals(EVERYBODY))
-            .map(AccessRule.Member::role)
-            .collect(Collectors.toSet());
-    return rules.stream()
-        .anyMatch(rule ->
-            rule instanceof AccessRule.Grant(String role, Right right, Key prefix)
-                && roles.contains(role)
-                && (prefix == null || CLUSTERS.startsWith(prefix))
-                && allows(right, changes));
-  }
-
-  private static boolean allows(Right right, boolean changes) {
-    return switch (right) {
-      case ADMIN, WRITE -> true;
-      case READ -> !changes;
-      case SUBSCRIBE -> false;
-    };
+    this.access = access;
   }
 
   /** Not older than a second, unless the store does not answer. */
-  private synchronized AccessRules rules() {
-    long now = System.nanoTime();
-    AccessRules known = rules;
-    if (known != null && now - readNanos < FRESH_NANOS) {
-      return known;
+  Rights current(String accessKey) {
+    return refreshed().of(accessKey);
+  }
+
+  /** The last known rights, for open connections. It asks the store in the background. */
+  Rights latest(String accessKey) {
+    Known last = known;
+    if (last == null) {
+      return current(accessKey);
     }
-    readNanos = now;
+    if (isRefreshing.compareAndSet(false, true)) {
+      Thread.ofVirtual().name("access rules").start(this::refresh);
+    }
+    return last.of(accessKey);
+  }
+
+  private void refresh() {
     try {
-      known = source.get();
+      Known _ = refreshed();
+    } finally {
+      isRefreshing.set(false);
+    }
+  }
+
+  static Rights rights(List<AccessRule> rules, String identity) {
+    if (!rules.contains(new AccessRule.Enforced())) {
+      return Rights.all(identity);
+    }
+    Set<String> roles = new HashSet<>();
+    for (AccessRule rule : rules) {
+      if (rule instanceof AccessRule.Member(String role, String member)
+          && (member.equals(identity) || member.equals(EVERYBODY))) {
+        roles.add(role);
+      }
+    }
+    List<AccessRule.Grant> grants =
+        rules.stream()
+            .filter(AccessRule.Grant.class::isInstance)
+            .map(AccessRule.Grant.class::cast)
+            .filter(grant -> roles.contains(grant.role()))
+            .toList();
+    return new Rights(identity, prefixes(grants, false), prefixes(grants, true));
+  }
+
+  private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {
+    return grants.stream()
+        .filter(grant ->
+            switch (grant.right()) {
+              case ADMIN, WRITE -> true;
+              case READ -> !toWrite;
+              case SUBSCRIBE -> false;
+            })
+        .map(grant ->
+            grant.prefix() == null
+                ? ""
+                : new String(grant.prefix().toBytes(), StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  private synchronized Known refreshed() {
+    Known last = known;
+    if (last != null && System.nanoTime() - readNanos < FRESH_NANOS) {
+      return last;
+    }
+    List<AccessRule> rules = read(last);
+    // Taken afterwards, so that the callers behind a slow read do not each repeat it.
+    readNanos = System.nanoTime();
+    if (last == null || !last.rules().equals(rules)) {
+      last = new Known(rules, new ConcurrentHashMap<>());
+      known = last;
+    }
+    return last;
+  }
+
+  private List<AccessRule> read(@Nullable Known last) {
+    try {
+      return access.rules().rules();
     } catch (OrdinalException e) {
       if (e.kind() == OrdinalException.Kind.INVALID) {
-        known = OF_OLD_REPLICAS;
-      } else if (known == null) {
+        return List.of(); // The replicas are older than access rules.
+      } else if (last == null) {
         throw new EcsException(
             EcsException.Kind.SERVER, "The store does not say who may do what: %s", e.getMessage());
       }
+      return last.rules();
     }
-    rules = known;
-    return known;
   }
 }

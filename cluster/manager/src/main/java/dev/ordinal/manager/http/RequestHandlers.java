@@ -7,9 +7,9 @@ import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.metrics.ManagerMetrics;
+import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Serves the requests of clients and agents, from a port or from a simulated network. */
@@ -21,16 +21,12 @@ public final class RequestHandlers {
   private final ApiHandler api;
   private final AgentHandler agents;
 
-  /**
-   * Creates the handlers of one manager.
-   *
-   * @param secrets by access key ID; empty: requests need no signature
-   */
+  /** Creates the handlers of one manager. */
   public RequestHandlers(
-      ApiContext site, AgentServices services, AccessControl access, Map<String, String> secrets) {
+      ApiContext site, AgentServices services, AccessControl access, AccessKeys keys) {
     this.site = site;
     this.services = services;
-    this.authorizer = new Authorizer(secrets, new Permits(access));
+    this.authorizer = new Authorizer(keys, new Permits(access));
     this.api = new ApiHandler(site, services.agents(), authorizer);
     this.agents =
         new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);

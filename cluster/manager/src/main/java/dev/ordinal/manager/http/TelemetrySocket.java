@@ -1,10 +1,12 @@
 package dev.ordinal.manager.http;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.AgentReports;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +18,12 @@ final class TelemetrySocket extends TextSocket {
   private static final Logger LOG = LoggerFactory.getLogger(TelemetrySocket.class);
 
   private final AgentReports reports;
+  private final Supplier<Rights> rights;
   private final Executor inOrder =
       MoreExecutors.newSequentialExecutor(work -> Thread.ofVirtual().name("telemetry").start(work));
 
-  TelemetrySocket(AgentReports reports) {
+  TelemetrySocket(AgentReports reports, Supplier<Rights> rights) {
+    this.rights = rights;
     this.reports = reports;
   }
 
@@ -36,7 +40,7 @@ final class TelemetrySocket extends TextSocket {
 
   private void store(ChannelHandlerContext context, String text) {
     try {
-      reports.health(text);
+      reports.health(rights.get(), text);
       acknowledge(context, "AckPublishHealth");
     } catch (RuntimeException failure) {
       LOG.atWarn()

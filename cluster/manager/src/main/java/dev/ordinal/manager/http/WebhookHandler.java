@@ -1,5 +1,6 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.WebhookCalls;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -24,7 +25,8 @@ record WebhookHandler(WebhookCalls calls) {
    *
    * @throws EcsException the error for the client
    */
-  String answer(SignedRequest request) {
+  String answer(SignedRequest request, Rights rights) {
+    rights.requireAll(!request.method().equals("GET"));
     String path = path(request);
     String name = path.startsWith(ONE) ? path.substring(ONE.length()) : "";
     return switch (request.method()) {

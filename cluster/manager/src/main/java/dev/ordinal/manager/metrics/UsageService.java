@@ -1,5 +1,6 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -34,7 +35,7 @@ public record UsageService(ClusterStore store, AgentChannels agents) implements 
       throws ChannelException, InterruptedException {
     TaskUsage.Query query = ChannelRequest.read(request, TaskUsage.Query.class);
     String cluster = Cluster.nameIn(query.cluster());
-    caller.requireRead();
+    caller.require(ClusterRight.READ_CLUSTER, cluster);
     Catalog seen = store.latest();
     for (TaskUsage usage :
         measure(

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.output;
 
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.channel.ChannelException;
@@ -49,6 +50,8 @@ final class LogSession implements AutoCloseable {
   }
 
   void run() throws ChannelException, InterruptedException {
+    caller.require(
+        ClusterRight.READ_CLUSTER, TaskSelection.clusterOf(query.cluster(), query.target()));
     TaskSelection selection =
         TaskSelection.of(site.store().current(), query.cluster(), query.target());
     List<ContainerRef> all = containers(selection);
@@ -147,7 +150,8 @@ final class LogSession implements AutoCloseable {
     long seen = 0;
     // A caller sends nothing, so this waits for its end.
     while (!(isOfTask && followers.isEmpty()) && !channel.await(LOOK_PAUSE)) {
-      caller.requireRead(); // A right that was taken away ends the stream.
+      // A right that was taken away ends the stream.
+      caller.require(ClusterRight.READ_CLUSTER, first.cluster());
       followers.removeIf(follower -> !follower.isAlive());
       Catalog catalog = site.store().latest();
       if (!isOfTask && catalog.order() != seen) {

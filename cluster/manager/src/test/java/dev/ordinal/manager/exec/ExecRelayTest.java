@@ -3,11 +3,12 @@ package dev.ordinal.manager.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.MessageChannel;
-import dev.ordinal.manager.model.EcsException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,16 +27,16 @@ class ExecRelayTest {
             Optional.of("ann"),
             new InetSocketAddress(0),
             "localhost",
-            (_, changes) -> {
-              if (changes && checks.incrementAndGet() > 1) {
-                throw EcsException.client("ann may not change clusters");
-              }
-            });
+            () ->
+                new Rights(
+                    "ann",
+                    List.of("ecs/"),
+                    checks.incrementAndGet() > 1 ? List.of() : List.of("ecs/")));
 
-    assertThatThrownBy(new ExecRelay(ann, caller, agent)::run)
-        .hasMessage("ann may not change clusters");
+    assertThatThrownBy(new ExecRelay(ann, "shop", caller, agent)::run)
+        .hasMessageStartingWith("ann may not run commands");
 
     assertThat(agent.isOpen()).isFalse();
-    assertThatThrownBy(caller::receive).hasMessage("ann may not change clusters");
+    assertThatThrownBy(caller::receive).hasMessageStartingWith("ann may not run commands");
   }
 }

@@ -3,8 +3,8 @@ package dev.ordinal.manager.exec;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.Caller;
-import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,11 +20,7 @@ class ExecServiceTest {
         Optional.ofNullable(key),
         new InetSocketAddress(InetAddress.ofLiteral(address), 1),
         host,
-        (who, changes) -> {
-          if (changes && who.equals("reader")) {
-            throw EcsException.client("may not change");
-          }
-        });
+        () -> "reader".equals(key) ? new Rights(key, List.of("ecs/"), List.of()) : Rights.ALL);
   }
 
   @ParameterizedTest
@@ -35,7 +31,8 @@ class ExecServiceTest {
     "writer, 192.0.2.1, ecs.example.com"
   })
   void aLocalCallerOrAKeyThatMayWriteIsAdmitted(String key, String address, String host) {
-    assertThatCode(() -> ExecService.admit(caller(key, address, host))).doesNotThrowAnyException();
+    assertThatCode(() -> ExecService.admit(caller(key, address, host), "shop"))
+        .doesNotThrowAnyException();
   }
 
   @ParameterizedTest
@@ -44,10 +41,10 @@ class ExecServiceTest {
     ", 127.0.0.1, page.example.com:7500, own machine",
     ", 127.0.0.1, 127.0.0.1.example.com, own machine",
     ", 127.0.0.1, '', own machine",
-    "reader, 127.0.0.1, 127.0.0.1:7500, may not change"
+    "reader, 127.0.0.1, 127.0.0.1:7500, may not run commands"
   })
   void othersAreRefused(String key, String address, String host, String reason) {
-    assertThatThrownBy(() -> ExecService.admit(caller(key, address, host)))
+    assertThatThrownBy(() -> ExecService.admit(caller(key, address, host), "shop"))
         .hasMessageContaining(reason);
   }
 

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the owner of an access key may do by the rules of the store. */
@@ -26,31 +27,45 @@ class PermitsTest {
 
   @Test
   void anAccessKeyHasTheRightsOfItsIdentityToTheKeysOfClusters() {
-    assertThat(List.of("ann", "bob")).allMatch(who -> Permits.allow(RULES, who, true));
-    assertThat(Permits.allow(RULES, "eve", false)).isTrue();
-    assertThat(Permits.allow(RULES, "eve", true)).isFalse();
-    assertThat(List.of("zoe", "stranger")).noneMatch(who -> Permits.allow(RULES, who, false));
+    assertThat(List.of("ann", "bob")).allMatch(who -> Permits.rights(RULES, who).hasAll(true));
+    assertThat(Permits.rights(RULES, "eve").hasAll(false)).isTrue();
+    assertThat(Permits.rights(RULES, "eve").hasAll(true)).isFalse();
+    assertThat(List.of("zoe", "stranger"))
+        .noneMatch(who -> Permits.rights(RULES, who).hasAll(false));
   }
 
   @Test
-  void aWebhookIsChangedWhateverOperationAHeaderNames() {
-    Map<String, List<String>> headers = Map.of("x-amz-target", List.of("any.DescribeClusters"));
-    SignedRequest put = new SignedRequest("PUT", "/webhooks/audit", headers, "");
-    assertThat(ApiHandler.changes(put, true)).isTrue();
-    assertThat(ApiHandler.changes(put, false)).isFalse();
+  void aRightOnANameCoversLongerNamesOnlyWithAStar() {
+    Rights rights = granted(ClusterRight.EXEC.prefix("shop"), ClusterRight.EXEC.prefix("dev-*"));
+    assertThat(List.of("shop", "dev-1")).allMatch(name -> rights.has(ClusterRight.EXEC, name));
+    assertThat(List.of("shop2", "sho", "dev"))
+        .noneMatch(name -> rights.has(ClusterRight.EXEC, name));
+    assertThat(rights.has(ClusterRight.READ_CLUSTER, "shop")).isFalse();
+  }
+
+  @Test
+  void anAgentNeedsOnlyTheRightForItsCluster() {
+    String own = ClusterRight.AGENT.prefix("shop");
+    assertThat(granted(own, "app/").exceedsAgentOf("shop")).isFalse();
+    assertThat(List.of("ecs/", ClusterRight.AGENT.prefix("*"), ClusterRight.EXEC.prefix("shop")))
+        .allMatch(more -> granted(own, more).exceedsAgentOf("shop"));
+  }
+
+  private static Rights granted(String... prefixes) {
+    return new Rights("ann", List.of(prefixes), List.of(prefixes));
   }
 
   @Test
   void whereNoRightsAreJudgedEveryAccessKeyMayDoEverything() {
     List<AccessRule> open = new ArrayList<>(RULES);
     open.remove(new AccessRule.Enforced());
-    assertThat(Permits.allow(open, "stranger", true)).isTrue();
+    assertThat(Permits.rights(open, "stranger").hasAll(true)).isTrue();
   }
 
   @Test
   void whatEverybodyMayDoEveryAccessKeyMay() {
     List<AccessRule> open = new ArrayList<>(RULES);
     open.add(new AccessRule.Member("look", "*"));
-    assertThat(Permits.allow(open, "stranger", false)).isTrue();
+    assertThat(Permits.rights(open, "stranger").hasAll(false)).isTrue();
   }
 }

@@ -105,6 +105,17 @@ class AccessVerbIT {
   }
 
   @Test
+  void rightsOnClustersAreGrantsOnPrefixes() {
+    output("access grant shop --read-cluster shop --agent dev-* --use-secret /shop/*");
+    assertThat(output("access list"))
+        .containsPattern("read +ecs/rights/cluster/shop/")
+        .contains("ecs/rights/agent/dev-*", "ecs/rights/secret/shop/*");
+    assertThat(output("access revoke shop --agent dev-*")).startsWith("in force");
+    assertThat(run("access grant shop --exec a,b")).isEqualTo(ExitCode.USAGE.code());
+    assertThat(said.toString()).contains("--exec takes a name");
+  }
+
+  @Test
   void anIdentityWithACommaIsQuoted() {
     assertThat(run("access grant people --to \"CN=ann,O=shop\",bob")).isZero();
     assertThat(output("access list --json")).contains("\"CN=ann,O=shop\"", "\"bob\"");

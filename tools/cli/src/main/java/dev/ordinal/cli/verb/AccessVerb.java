@@ -118,9 +118,11 @@ public final class AccessVerb {
         description = "Has all rights under PREFIX and may grant them. '' is the whole store.")
     private List<String> admin = List.of();
 
+    @Mixin private ClusterRightOptions clusters = new ClusterRightOptions();
+
     /** The rules that were named; {@code identities} have the role. */
     private List<AccessRule> rules(@Nullable List<String> identities) {
-      List<AccessRule> rules = new ArrayList<>();
+      List<AccessRule> rules = new ArrayList<>(clusters.grantsTo(role));
       read.forEach(prefix -> rules.add(grant(AccessRule.Right.READ, prefix)));
       write.forEach(prefix -> rules.add(grant(AccessRule.Right.WRITE, prefix)));
       subscribe.forEach(prefix -> rules.add(grant(AccessRule.Right.SUBSCRIBE, prefix)));
@@ -161,7 +163,7 @@ public final class AccessVerb {
               split = ",",
               paramLabel = "IDENTITY",
               description =
-                  "Identities of certificates or tokens; '*' is everybody."
+                  "Identities of certificates, tokens or access keys; '*' is everybody."
                       + " Put one with a comma in double quotes.")
           @Nullable List<String> to) {
     return change(role, role.rules(to), List.of());

@@ -1,0 +1,70 @@
+package dev.ordinal.manager.access;
+
+import java.util.Locale;
+
+/**
+ * A right that managers enforce. It is granted as the store's right to read or write a prefix under
+ * {@code ecs/rights/}, where no data lies. So the store needs no knowledge of clusters, and a grant
+ * on {@code ecs/} includes all these rights.
+ */
+public enum ClusterRight {
+  READ_CLUSTER("cluster", false, "read cluster"),
+  WRITE_CLUSTER("cluster", true, "change cluster"),
+  EXEC("exec", true, "run commands in the tasks of cluster"),
+  AGENT("agent", true, "be an agent of cluster"),
+  READ_FAMILY("family", false, "read or run the task definitions of family"),
+  WRITE_FAMILY("family", true, "change the task definitions of family"),
+  /** It needs {@code write}, so that a reader of {@code ecs/} does not have it. */
+  USE_SECRET("secret", true, "give tasks the secret");
+
+  static final String ROOT = "ecs/rights/";
+
+  private final String folder;
+  private final boolean needsWrite;
+  private final String action;
+
+  ClusterRight(String kind, boolean needsWrite, String action) {
+    this.folder = ROOT + kind + "/";
+    this.needsWrite = needsWrite;
+    this.action = action;
+  }
+
+  /** Whether its grant is {@code write}; otherwise {@code read} is enough. */
+  public boolean needsWrite() {
+    return needsWrite;
+  }
+
+  /** The option of {@code ordinal access grant}. */
+  public String option() {
+    return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /**
+   * The prefix to grant.
+   *
+   * @param pattern a name, or the start of names followed by {@code *}
+   * @throws IllegalArgumentException if no name can match it
+   */
+  public String prefix(String pattern) {
+    boolean isSecret = this == USE_SECRET;
+    String name = isSecret ? pattern.replaceFirst("^/+", "") : pattern;
+    if (!name.matches(isSecret ? "(?!arn:)[^*]*[^/]" : "[\\w-]*[\\w*-]")) {
+      throw new IllegalArgumentException(
+          "%s takes a name, or the start of names followed by '*', not '%s'"
+              .formatted(option(), pattern));
+    }
+    return name.endsWith("*") ? folder + name.substring(0, name.length() - 1) : path(name);
+  }
+
+  String folder() {
+    return folder;
+  }
+
+  String path(String name) {
+    return folder + name + "/";
+  }
+
+  String action() {
+    return action;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.ordinal.cli.verb;
+
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.Key;
+import dev.ordinal.manager.access.ClusterRight;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The rights that cluster managers enforce: a picocli mixin. */
+final class ClusterRightOptions {
+  @Option(
+      names = "--read-cluster",
+      paramLabel = "CLUSTER",
+      description = "May describe and list what is in the cluster, and read its logs.")
+  private List<String> readCluster = List.of();
+
+  @Option(
+      names = "--write-cluster",
+      paramLabel = "CLUSTER",
+      description = "May read and change the cluster, its services, tasks and instances.")
+  private List<String> writeCluster = List.of();
+
+  @Option(
+      names = "--exec",
+      paramLabel = "CLUSTER",
+      description = "May run commands in the tasks of the cluster.")
+  private List<String> exec = List.of();
+
+  @Option(
+      names = "--agent",
+      paramLabel = "CLUSTER",
+      description = "May be the agent of one instance of the cluster.")
+  private List<String> agent = List.of();
+
+  @Option(
+      names = "--read-family",
+      paramLabel = "FAMILY",
+      description = "May read and run these task definitions.")
+  private List<String> readFamily = List.of();
+
+  @Option(
+      names = "--write-family",
+      paramLabel = "FAMILY",
+      description = "May also register and delete these task definitions.")
+  private List<String> writeFamily = List.of();
+
+  @Option(
+      names = "--use-secret",
+      paramLabel = "NAME",
+      description = "May give tasks the secret. CLUSTER, FAMILY and NAME may end with '*'.")
+  private List<String> useSecret = List.of();
+
+  List<AccessRule> grantsTo(String role) {
+    List<AccessRule> grants = new ArrayList<>();
+    for (ClusterRight right : ClusterRight.values()) {
+      AccessRule.Right stored = right.needsWrite() ? AccessRule.Right.WRITE : AccessRule.Right.READ;
+      for (String pattern : patterns(right)) {
+        grants.add(new AccessRule.Grant(role, stored, Key.of(right.prefix(pattern))));
+      }
+    }
+    return grants;
+  }
+
+  private List<String> patterns(ClusterRight right) {
+    return switch (right) {
+      case READ_CLUSTER -> readCluster;
+      case WRITE_CLUSTER -> writeCluster;
+      case EXEC -> exec;
+      case AGENT -> agent;
+      case READ_FAMILY -> readFamily;
+      case WRITE_FAMILY -> writeFamily;
+      case USE_SECRET -> useSecret;
+    };
+  }
+}
