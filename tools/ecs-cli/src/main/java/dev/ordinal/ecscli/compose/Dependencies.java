@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -30,8 +31,39 @@ record Dependencies(Map<String, Section> services, Section parameters) {
       }
     }
     container.set("dependsOn", awaited);
-    Optional<Boolean> essential = parameters.section(name).get("essential", Forms::flag);
-    container.put("essential", essential.orElseGet(() -> !isExpectedToEnd(name)));
+    container.put("essential", isEssential(name));
+  }
+
+  /** A task needs one essential container, so jobs stay essential if there is nothing else. */
+  private boolean isEssential(String name) {
+    Optional<Boolean> stated = stated(name);
+    if (stated.isPresent()) {
+      return stated.get();
+    }
+    if (isExpectedToEnd(name)) {
+      return false;
+    }
+    if (isJob(name) && services.keySet().stream().anyMatch(this::lasts)) {
+      service(name).note("restart", "with on-failure, the other services go on when this one ends");
+      return false;
+    }
+    return true;
+  }
+
+  private Optional<Boolean> stated(String name) {
+    return parameters.section(name).get("essential", Forms::flag);
+  }
+
+  private boolean lasts(String name) {
+    return stated(name).orElseGet(() -> !isExpectedToEnd(name) && !isJob(name));
+  }
+
+  /** Servers use {@code on-failure} too. They stay essential, so that a broken one is replaced. */
+  private boolean isJob(String name) {
+    Section service = service(name);
+    return service.text("restart").orElse("").startsWith("on-failure")
+        && Stream.of("ports", "expose").allMatch(key -> service.peek(key).isEmpty())
+        && Forms.isAbsent(service.peek("healthcheck").path("test"));
   }
 
   private Section service(String name) {

@@ -12,6 +12,8 @@ import dev.ordinal.manager.model.TaskDefinition.Volume;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class ComposeTaskTest {
@@ -214,6 +216,23 @@ class ComposeTaskTest {
         .contains("'ordinal.network-aliases':'db.main,postgres,sql'")
         .contains("'ordinal.network-aliases':'web'")
         .contains("'ordinal.host-addresses':'5432/tcp=127.0.0.1,53/udp=::1'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "restart: on-failure | restart: always | false",
+        "restart: on-failure:3 | restart: on-failure, ports: [80] | false",
+        "restart: on-failure | restart: on-failure | true",
+        "restart: on-failure, healthcheck: {test: ok} | restart: always | true"
+      })
+  void aJobThatRestartsOnFailureEndsAlone(String first, String second, boolean isEssential) {
+    ComposeTask task =
+        read("services: {a: {image: any, %s}, b: {image: any, %s}}".formatted(first, second));
+    assertThat(task.definition().containerDefinitions())
+        .extracting(ContainerDefinition::essential)
+        .containsExactly(isEssential, true);
   }
 
   @Test
