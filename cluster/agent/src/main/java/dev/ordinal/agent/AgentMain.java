@@ -6,12 +6,11 @@ import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
-import dev.ordinal.manager.program.Signer;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
@@ -21,7 +20,6 @@ import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,10 +198,10 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
         docker
             ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull, folder, output)
             : new ProcessRuntime(folder.resolve("tasks"), patience, output);
-    HttpClient http = HttpTls.client();
+    AwsEnvironment aws = AwsEnvironment.ofProcess();
     Agent agent =
         new Agent(
-            new ManagerClient(http, managers, signer()),
+            new ManagerClient(aws.http(managers), managers, aws.signer(accessKey, region)),
             new Agent.Machine(cluster, cpu, memory, allAttributes(), gpus),
             runtime,
             Optional.of(folder.resolve("instance")));
@@ -214,15 +212,6 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     }
     System.out.printf("serves the cluster %s: %d CPU units, %d MiB%n", cluster, cpu, memory);
     return agent.refusal().join();
-  }
-
-  private Optional<Signer> signer() {
-    if (accessKey.size() > 1) {
-      throw new IllegalArgumentException("--access-key can be given once, not " + accessKey.size());
-    }
-    return accessKey.entrySet().stream()
-        .map(key -> new Signer(key.getKey(), key.getValue(), region))
-        .findFirst();
   }
 
   private List<Attribute> allAttributes() throws InterruptedException {

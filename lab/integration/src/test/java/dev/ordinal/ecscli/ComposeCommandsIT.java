@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.cloud.LocalMachine;
+import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
@@ -52,7 +54,7 @@ class ComposeCommandsIT {
             LocalMachine.USUAL.in("default", 0, "t2.micro"),
             new ProcessRuntime(folder.resolve("instance"), Duration.ofSeconds(5)),
             Optional.empty());
-    try (ClusterApi api = new ClusterApi(endpoint, "default")) {
+    try (ClusterApi api = new ClusterApi(endpoint, "default", new AwsEnvironment(Map.of()))) {
       var _ = api.call("CreateCluster", Map.of("clusterName", "default"));
       agent.start();
       Map<String, String> connected = Map.of("filter", "agentConnected == true");
@@ -96,6 +98,19 @@ class ComposeCommandsIT {
       return run(
           Stream.concat(Stream.of("compose", "--file", file.toString()), Stream.of(arguments))
               .toArray(String[]::new));
+    }
+  }
+
+  @Test
+  void requestsAreSigned() {
+    try (Manager guarded = manager.another(Map.of("ann", "right"))) {
+      String ps = "ps --endpoint-url http://127.0.0.1:" + guarded.port();
+      assertThat(run((ps + " --access-key ann --secret-key right").split(" "))).startsWith("0\n");
+      assertThat(run((ps + " --access-key ann --secret-key wrong").split(" ")))
+          .startsWith("1\n")
+          .contains("signature");
+      assertThat(run((ps + " --aws-profile no-such-profile").split(" ")))
+          .contains("needs an access key");
     }
   }
 

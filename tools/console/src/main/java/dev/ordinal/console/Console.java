@@ -15,6 +15,7 @@ import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
 import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.channel.ManagerChannels;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.program.Signer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,7 +78,7 @@ public final class Console implements LocalConsole {
     }
 
     private ManagerChannels channels() {
-      return new ManagerChannels(HttpTls.client(), urls, signer);
+      return new ManagerChannels(AwsEnvironment.ofProcess().http(urls), urls, signer);
     }
   }
 

@@ -2,9 +2,9 @@ package dev.ordinal.console;
 
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.local.LocalConsole;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
-import dev.ordinal.manager.program.Signer;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;
@@ -28,8 +28,6 @@ import picocli.CommandLine.Option;
         "Serves the web console of a store and its clusters. 'ordinal up' and 'ordinal cloud up'"
             + " serve one by themselves.")
 public final class ConsoleMain extends Verb {
-  /** Managers accept a signature for any region. */
-  private static final String REGION = "us-east-1";
 
   @Mixin private StoreOptions store = new StoreOptions();
 
@@ -102,15 +100,14 @@ public final class ConsoleMain extends Verb {
   }
 
   private Optional<Console.Managers> managers() {
-    if (accessKey.size() > 1 || (managers.isEmpty() && !accessKey.isEmpty())) {
-      throw new IllegalArgumentException("--access-key can be given once, and needs --manager");
+    if (managers.isEmpty() && !accessKey.isEmpty()) {
+      throw new IllegalArgumentException("--access-key needs --manager");
     }
-    Optional<Signer> signer =
-        accessKey.entrySet().stream()
-            .map(key -> new Signer(key.getKey(), key.getValue(), REGION))
-            .findFirst();
+
     return managers.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Console.Managers(managers, signer));
+        : Optional.of(
+            new Console.Managers(
+                managers, AwsEnvironment.ofProcess().signer(accessKey, AwsEnvironment.ANY_REGION)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordinal.ecscli;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
@@ -25,13 +25,14 @@ final class ClusterApi implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final String cluster;
-  private final HttpClient http = HttpTls.client();
+  private final AwsEnvironment aws;
+  private final HttpClient http;
   private final ManagerClient calls;
 
   /**
    * @throws EcsException if nothing listens at {@code endpoint}
    */
-  ClusterApi(URI endpoint, String cluster) {
+  ClusterApi(URI endpoint, String cluster, AwsEnvironment aws) {
     if (!answers(endpoint)) {
       throw new EcsException(
           EcsException.Kind.SERVER,
@@ -39,7 +40,9 @@ final class ClusterApi implements AutoCloseable {
           endpoint);
     }
     this.cluster = cluster;
-    this.calls = new ManagerClient(http, List.of(endpoint)).within(PATIENCE);
+    this.aws = aws;
+    this.http = aws.http(List.of(endpoint));
+    this.calls = new ManagerClient(http, List.of(endpoint), aws.signer()).within(PATIENCE);
   }
 
   static boolean answers(URI endpoint) {
@@ -55,6 +58,10 @@ final class ClusterApi implements AutoCloseable {
     }
   }
 
+  AwsEnvironment aws() {
+    return aws;
+  }
+
   String cluster() {
     return cluster;
   }
@@ -65,7 +72,17 @@ final class ClusterApi implements AutoCloseable {
    * @throws EcsException if the call is refused or not answered
    */
   JsonNode call(String operation, Object body) throws InterruptedException {
-    return calls.call(operation, body);
+    try {
+      return calls.call(operation, body);
+    } catch (EcsException refused) {
+      if (refused.kind() != EcsException.Kind.MISSING_AUTHENTICATION_TOKEN) {
+        throw refused;
+      }
+      throw new EcsException(
+          refused.kind(),
+          "the manager needs an access key; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
+              + " or name a profile that has them with --aws-profile");
+    }
   }
 
   /** The same, for this cluster. */

@@ -1,5 +1,6 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.net.URI;
@@ -12,10 +13,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** The settings that {@code configure} saves for later commands. */
 record Configuration(String cluster, String endpoint) {
 
-  static Configuration read(Path home) throws IOException {
+  static Configuration read(Path home, AwsEnvironment aws) throws IOException {
     Path file = file(home);
     if (!Files.exists(file)) {
-      return new Configuration("default", "http://127.0.0.1:7500");
+      return new Configuration("default", aws.endpoint().orElse("http://127.0.0.1:7500"));
     }
     try {
       Configuration saved = JsonMapper.shared().readValue(TextFile.read(file), Configuration.class);
@@ -30,8 +31,8 @@ record Configuration(String cluster, String endpoint) {
             .formatted(file));
   }
 
-  ClusterApi connect() {
-    return new ClusterApi(URI.create(endpoint), cluster);
+  ClusterApi connect(AwsEnvironment aws) {
+    return new ClusterApi(URI.create(endpoint), cluster, aws);
   }
 
   void write(Path home) throws IOException {

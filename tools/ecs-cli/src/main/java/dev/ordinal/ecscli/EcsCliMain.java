@@ -85,6 +85,9 @@ public final class EcsCliMain {
   void configure(@Mixin Target target) throws IOException {
     Configuration given = target.configuration();
     given.write(home);
+    if (target.namesKey()) {
+      target.err().println("The access key is not saved; set AWS_PROFILE or the key's variables.");
+    }
     target
         .out()
         .printf("Saved ECS CLI configuration for cluster (%s)%n", Printable.of(given.cluster()));
@@ -163,7 +166,7 @@ public final class EcsCliMain {
     Configuration usual = target.configuration();
     Configuration where =
         new Configuration(name == null ? usual.cluster() : name, usual.endpoint());
-    try (ClusterApi api = where.connect()) {
+    try (ClusterApi api = where.connect(target.aws())) {
       endServices(api, force);
       LocalFleet fleet = fleet(where);
       if (fleet.wanted().isPresent()) {

@@ -2,17 +2,17 @@ package dev.ordinal.ecscli;
 
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ProcessRuntime;
-import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.cloud.LocalMachine;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.channels.Channel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class FleetProcess {
   private static final Duration ALONE = Duration.ofMinutes(1);
 
   private final FleetFolder folder;
-  private final HttpClient http = HttpTls.client();
+  private final Map<URI, ManagerClient> managers = new HashMap<>();
 
   /** In the order of their numbers. A shutdown hook closes them. */
   private final ConcurrentLinkedDeque<Agent> agents = new ConcurrentLinkedDeque<>();
@@ -60,7 +60,8 @@ final class FleetProcess {
       URI endpoint = URI.create(wanted.endpoint());
       if (ClusterApi.answers(endpoint)) {
         answered = System.nanoTime();
-        if (follow(wanted, new ManagerClient(http, List.of(endpoint))) && wanted.size() == 0) {
+        if (follow(wanted, managers.computeIfAbsent(endpoint, FleetProcess::client))
+            && wanted.size() == 0) {
           return;
         }
       }
@@ -120,5 +121,10 @@ final class FleetProcess {
     }
     Files.delete(folder.identity(index));
     return true;
+  }
+
+  private static ManagerClient client(URI endpoint) {
+    AwsEnvironment aws = AwsEnvironment.ofProcess();
+    return new ManagerClient(aws.http(List.of(endpoint)), List.of(endpoint), aws.signer());
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,7 @@ record LocalFleet(FleetFolder folder, Supplier<List<String>> program) {
             folder.output());
       }
       if (started.isEmpty() && !folder.isRun()) {
-        started = Optional.of(start());
+        started = Optional.of(start(api.aws()));
       }
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
@@ -63,12 +64,11 @@ record LocalFleet(FleetFolder folder, Supplier<List<String>> program) {
         == wanted.size();
   }
 
-  private Process start() throws IOException {
+  private Process start(AwsEnvironment aws) throws IOException {
     List<String> command = new ArrayList<>(program.get());
     command.addAll(List.of("instances", folder.folder().toString()));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(folder.output().toFile())
-        .start();
+    ProcessBuilder process = new ProcessBuilder(command);
+    process.environment().putAll(aws.variables());
+    return process.redirectErrorStream(true).redirectOutput(folder.output().toFile()).start();
   }
 }

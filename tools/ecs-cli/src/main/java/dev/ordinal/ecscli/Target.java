@@ -1,10 +1,13 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.manager.client.AwsEnvironment;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,16 +31,28 @@ final class Target {
       description = "The cluster manager. Default: the one saved by 'configure'.")
   private @Nullable URI endpoint;
 
+  @Option(names = "--access-key", paramLabel = "ID", description = "Default: AWS_ACCESS_KEY_ID.")
+  private @Nullable String accessKey;
+
+  @Option(
+      names = "--secret-key",
+      paramLabel = "SECRET",
+      description = "Default: AWS_SECRET_ACCESS_KEY.")
+  private @Nullable String secretKey;
+
+  @Option(
+      names = "--aws-profile",
+      paramLabel = "NAME",
+      description = "Signs with the key of this profile of the AWS CLI.")
+  private @Nullable String profile;
+
   /** The original uses these to find Amazon and to rent machines. */
   @Option(
       names = {
         "-r",
         "--region",
         "--keypair",
-        "--aws-profile",
         "--ecs-profile",
-        "--access-key",
-        "--secret-key",
         "--azs",
         "--cidr",
         "--image-id",
@@ -63,14 +78,34 @@ final class Target {
 
   /** The saved settings, overridden by the options. */
   Configuration configuration() throws IOException {
-    Configuration usual = Configuration.read(program().home());
+    Configuration usual = Configuration.read(program().home(), aws());
     return new Configuration(
         cluster == null ? usual.cluster() : cluster,
         endpoint == null ? usual.endpoint() : endpoint.toString());
   }
 
   ClusterApi connect() throws IOException {
-    return configuration().connect();
+    return configuration().connect(aws());
+  }
+
+  boolean namesKey() {
+    return accessKey != null || secretKey != null || profile != null;
+  }
+
+  /** The variables of this process, overridden by the options. */
+  AwsEnvironment aws() {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    if (profile != null) {
+      variables.put(AwsEnvironment.PROFILE, profile);
+      variables.put(AwsEnvironment.ACCESS_KEY, "");
+    }
+    if (accessKey != null) {
+      variables.put(AwsEnvironment.ACCESS_KEY, accessKey);
+    }
+    if (secretKey != null) {
+      variables.put(AwsEnvironment.SECRET_KEY, secretKey);
+    }
+    return new AwsEnvironment(variables);
   }
 
   private EcsCliMain program() {

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** TLS for HTTP: {@link Encryption} of a port, and clients. */
@@ -44,9 +45,13 @@ public final class HttpTls {
 
   /** An HTTP client that uses this process's TLS settings for {@code https} addresses. */
   public static HttpClient client() {
+    return client(TlsSettings.ofProcess());
+  }
+
+  /** The same with other settings; empty: it trusts what Java trusts. */
+  public static HttpClient client(Optional<TlsSettings> tls) {
     HttpClient.Builder builder = HttpClient.newBuilder();
-    TlsSettings.ofProcess()
-        .ifPresent(settings -> builder.sslContext(new TlsCredentials(settings).context()));
+    tls.ifPresent(settings -> builder.sslContext(new TlsCredentials(settings).context()));
     return builder.build();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.client;
 
+import com.google.common.base.Throwables;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ManagerChannels;
@@ -12,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -130,6 +133,7 @@ public final class ManagerClient {
         }
         logFailure(manager, "status " + response.statusCode() + "; is its store running?");
       } catch (IOException | JacksonException e) {
+        failIfUntrusted(manager, e);
         // An answer without JSON is not from the API: the request was too slow, or it is from a
         // proxy.
         logFailure(
@@ -144,6 +148,20 @@ public final class ManagerClient {
       if (attempt % managers.size() == 0) {
         host.sleep(backoff.next());
       }
+    }
+  }
+
+  /** A person waits for a call with a time limit, and a retry does not change the certificate. */
+  private void failIfUntrusted(URI manager, Exception failure) {
+    if (limit.isPresent()
+        && managers.size() == 1
+        && Throwables.getCausalChain(failure).stream()
+            .anyMatch(CertificateException.class::isInstance)) {
+      throw new EcsException(
+          EcsException.Kind.SERVER,
+          "%s is not trusted (%s); name its authority with AWS_CA_BUNDLE",
+          manager,
+          failure.getMessage());
     }
   }
 
@@ -171,6 +189,7 @@ public final class ManagerClient {
       throws InterruptedException {
     String content = MAPPER.writeValueAsString(body);
     List<String> failures = new ArrayList<>();
+    String advice = "start one with 'ordinal cloud up', or give --manager";
     int first = asked.get();
     for (int i = 0; i < managers.size(); i++) {
       int index = (first + i) % managers.size();
@@ -188,6 +207,9 @@ public final class ManagerClient {
           throw refusal;
         }
         failures.add(manager + ": " + refusal.getMessage());
+      } catch (SSLHandshakeException untrusted) {
+        failures.add(manager + ": " + untrusted.getMessage());
+        advice = "name the authority of its certificate with --tls-ca or AWS_CA_BUNDLE";
       } catch (IOException e) {
         failures.add(manager + ": " + Objects.requireNonNullElse(e.getMessage(), "no connection"));
       } catch (JacksonException e) {
@@ -196,8 +218,9 @@ public final class ManagerClient {
     }
     throw new EcsException(
         EcsException.Kind.SERVER,
-        "no manager answers (%s); start one with 'ordinal cloud up', or give --manager",
-        String.join("; ", failures));
+        "no manager answers (%s); %s",
+        String.join("; ", failures),
+        advice);
   }
 
   /** Sends {@code json} once to the current manager, and returns its answer with any status. */

@@ -1,13 +1,12 @@
 package dev.ordinal.manager.remote;
 
 import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.manager.program.Signer;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.terminal.FromFile;
 import dev.ordinal.terminal.TlsOptions;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The managers, the access key and the cluster of a verb: a picocli mixin. */
@@ -48,35 +47,16 @@ public final class ManagerOptions extends TlsOptions {
 
   /** The cluster at these managers; the caller closes it. */
   public RemoteCluster connect() {
-    return new RemoteCluster(HttpTls.client(), managers(), signer(), cluster);
+    AwsEnvironment aws = AwsEnvironment.ofProcess();
+    List<URI> urls = managers(aws);
+    return new RemoteCluster(aws.http(urls), urls, aws.signer(accessKey, region), cluster);
   }
 
-  private List<URI> managers() {
+  private List<URI> managers(AwsEnvironment aws) {
     if (!managers.isEmpty()) {
       return managers;
     }
     return List.of(
-        URI.create(
-            variable("AWS_ENDPOINT_URL_ECS")
-                .or(() -> variable("AWS_ENDPOINT_URL"))
-                .orElseGet(() -> HttpTls.scheme() + "://127.0.0.1:7500")));
-  }
-
-  private Optional<Signer> signer() {
-    if (accessKey.size() > 1) {
-      throw new IllegalArgumentException("--access-key can be given once, not " + accessKey.size());
-    }
-    return accessKey.entrySet().stream()
-        .map(key -> new Signer(key.getKey(), key.getValue(), region))
-        .findFirst()
-        .or(() ->
-            variable("AWS_ACCESS_KEY_ID")
-                .flatMap(id ->
-                    variable("AWS_SECRET_ACCESS_KEY")
-                        .map(secret -> new Signer(id, secret, region))));
-  }
-
-  private static Optional<String> variable(String name) {
-    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
+        URI.create(aws.endpoint().orElseGet(() -> HttpTls.scheme() + "://127.0.0.1:7500")));
   }
 }

@@ -2,8 +2,8 @@ package dev.ordinal.blox.demo;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import java.io.IOException;
 import java.net.URI;
@@ -43,6 +43,7 @@ public final class DemoCall {
                   .withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE))
           .build();
 
+  private final AwsEnvironment aws = AwsEnvironment.ofProcess();
   private final String title;
   private final BloxEndpoint target;
   private final SortedMap<String, String> query = new TreeMap<>();
@@ -82,7 +83,9 @@ public final class DemoCall {
   /** Calls an ECS operation of a cluster manager. */
   public int ecs(String operation, String body) {
     List<URI> manager = List.of(URI.create(target.address() + "/"));
-    return print(http -> new ManagerClient(http, manager).send(operation, body, PATIENCE), false);
+    return print(
+        http -> new ManagerClient(http, manager, aws.signer()).send(operation, body, PATIENCE),
+        false);
   }
 
   private HttpRequest.Builder request(String path) {
@@ -110,7 +113,7 @@ public final class DemoCall {
 
   private int print(Exchange exchange, boolean withStatus) {
     System.out.printf("== Blox Demo CLI - %s ==%n%n", title);
-    try (HttpClient http = HttpTls.client()) {
+    try (HttpClient http = aws.http(List.of(URI.create(target.address() + "/")))) {
       HttpResponse<String> response = exchange.over(http);
       if (response.statusCode() != OK) {
         System.err.printf(

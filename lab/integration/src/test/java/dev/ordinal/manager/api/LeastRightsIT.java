@@ -1,6 +1,5 @@
 package dev.ordinal.manager.api;
 
-import dev.ordinal.manager.channel.TaskUsage;
 import static dev.ordinal.manager.access.ClusterRight.AGENT;
 import static dev.ordinal.manager.access.ClusterRight.EXEC;
 import static dev.ordinal.manager.access.ClusterRight.READ_CLUSTER;
@@ -20,6 +19,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.ManagerCore;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.exec.ExecSession;
 import dev.ordinal.manager.fields.FieldTable;
@@ -257,8 +257,9 @@ class LeastRightsIT {
       assertThatThrownBy(
               () -> as(key).channels().open(LogQuery.KIND, LogQuery.of("staging", task)).receive())
           .hasMessageContaining("--read-cluster prod");
-Map<String, ?> usage = Map.of("cluster", "prod", "tasks", List.of());
-assertThatThrownBy(() -> as(key).channels().open(TaskUsage.KIND, usage).receive()).hasMessageContaining("--read-cluster prod");
+      Map<String, ?> usage = Map.of("cluster", "prod", "tasks", List.of());
+      assertThatThrownBy(() -> as(key).channels().open(TaskUsage.KIND, usage).receive())
+          .hasMessageContaining("--read-cluster prod");
     }
   }
 
