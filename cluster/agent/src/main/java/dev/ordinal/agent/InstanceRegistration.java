@@ -1,6 +1,5 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
@@ -144,7 +143,7 @@ final class InstanceRegistration {
             Resource.taken(Resource.PORTS_UDP, List.of())),
         List.copyOf(attributes.values()),
         devices.isEmpty() ? null : devices,
-        new ContainerInstance.VersionInfo(ManagerSocket.AGENT_VERSION, null, null));
+        new ContainerInstance.VersionInfo("ordinal", null, runtime.engineVersion().orElse(null)));
   }
 
   /** Notes what a registration was answered; returns the instance. */

@@ -206,7 +206,9 @@ final class TaskRun {
 
   private void pull(String name) throws InterruptedException {
     try {
-      sandbox.pull(container(name));
+      sandbox
+          .pull(container(name))
+          .ifPresent(warning -> events.offer(new LifeEvent.Warned(name, warning)));
       events.offer(new LifeEvent.Pulled(name));
     } catch (StartFailed failure) {
       events.offer(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));

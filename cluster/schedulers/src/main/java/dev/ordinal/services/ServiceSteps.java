@@ -204,8 +204,8 @@ record ServiceSteps(ServiceEvents events) {
   }
 
   private static String end(Container container) {
-    if (container.reason() != null) {
-      return container.reason();
+    if (container.failure() != null) {
+      return container.failure();
     }
     return container.exitCode() == null ? "unknown" : "exit code " + container.exitCode();
   }

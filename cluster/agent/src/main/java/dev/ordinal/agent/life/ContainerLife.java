@@ -36,6 +36,9 @@ final class ContainerLife {
   /** Null while it runs, and if the task stopped before its start. */
   private @Nullable ContainerExit exit;
 
+  /** Is its reason from its start on, unless its end has one. */
+  private @Nullable String warning;
+
   ContainerLife(ContainerPlan plan) {
     this.plan = plan;
   }
@@ -73,6 +76,10 @@ final class ContainerLife {
     if (phase == Phase.PULLING) { // The task may have stopped meanwhile.
       phase = Phase.WAITING;
     }
+  }
+
+  void warned(String text) {
+    warning = text;
   }
 
   void started(ContainerStart facts) {
@@ -142,12 +149,13 @@ final class ContainerLife {
   TaskReport.OfContainer report() {
     TaskStatus alive = hasRun() ? TaskStatus.RUNNING : TaskStatus.PENDING;
     ContainerExit end = phase == Phase.ENDED ? exit : null;
+    String failure = end == null ? null : end.reason();
     Observed seen = start == null ? Observed.NOTHING : start.observed();
     return new TaskReport.OfContainer(
         name(),
         phase == Phase.ENDED ? TaskStatus.STOPPED : alive,
         end == null ? null : end.code(),
-        end == null ? null : end.reason(),
+        failure == null && hasRun() ? warning : failure,
         start == null ? List.of() : start.bindings(),
         new Observed(seen.runtimeId(), seen.imageDigest(), health, seen.networkInterfaces()));
   }

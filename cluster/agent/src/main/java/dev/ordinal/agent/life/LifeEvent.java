@@ -13,6 +13,9 @@ public sealed interface LifeEvent {
   /** The container's image is on the machine. */
   record Pulled(String container) implements LifeEvent {}
 
+  /** Something is amiss that does not keep the container from running. */
+  record Warned(String container, String warning) implements LifeEvent {}
+
   /** The container has started, or was found as an earlier agent left it. */
   record Started(String container, ContainerStart start) implements LifeEvent {}
 

@@ -53,6 +53,7 @@ public final class TaskLife {
       case LifeEvent.StopRequested _ -> isStopRequested = true;
       case LifeEvent.KnownAsRunning _ -> status = TaskStatus.RUNNING;
       case LifeEvent.Pulled(var name) -> container(name).pulled();
+      case LifeEvent.Warned(var name, var warning) -> container(name).warned(warning);
       case LifeEvent.Started(var name, var start) -> container(name).started(start);
       case LifeEvent.Failed(var name, var reason) -> container(name).failed(reason);
       case LifeEvent.Checked(var name, var health) -> container(name).checked(health);

@@ -34,9 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The websocket over which a manager sends tasks to an agent, and opens channels to it. */
 public final class ManagerSocket implements AutoCloseable {
 
-  /** The agent names it when it registers too, so that connecting changes no record. */
-  public static final String AGENT_VERSION = "ordinal";
-
   /** Three heartbeats. Schedulers replace the tasks of a disconnected agent after a minute. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
@@ -76,13 +73,12 @@ public final class ManagerSocket implements AutoCloseable {
   /** The URL from which an instance receives its tasks. */
   public static URI uri(String endpoint, String cluster, String instance, String incarnation) {
     return URI.create(
-        "%s%s?clusterArn=%s&containerInstanceArn=%s&agentVersion=%s&seqNum=1&%s=1&%s=%s"
+        "%s%s?clusterArn=%s&containerInstanceArn=%s&seqNum=1&%s=1&%s=%s"
             .formatted(
                 endpoint.replaceFirst("^http", "ws"),
                 AgentPaths.SOCKET,
                 URLEncoder.encode(cluster, StandardCharsets.UTF_8),
                 URLEncoder.encode(instance, StandardCharsets.UTF_8),
-                AGENT_VERSION,
                 AgentPaths.CHANNELS,
                 AgentPaths.INCARNATION,
                 incarnation));

@@ -21,6 +21,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** The version of the engine; empty: there is none. */
+  default Optional<String> engineVersion() throws InterruptedException {
+    return Optional.empty();
+  }
+
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 

@@ -53,8 +53,12 @@ record ContainerShape(
         task.cpu() == null
             ? 0
             : Math.max(QUOTA_MICROS_MIN, Math.round(task.cpu() * TaskCgroups.PERIOD_MICROS));
+    long shares =
+        task.cpu() == null
+            ? task.containers().stream().mapToLong(PayloadMessage.OfContainer::cpu).sum()
+            : Math.round(task.cpu() * TaskCgroups.UNITS_A_CORE);
     return new TaskCgroups.Size(
-        quota, task.memory() == null ? 0 : (long) task.memory() << MIB_BITS);
+        quota, task.memory() == null ? 0 : (long) task.memory() << MIB_BITS, shares);
   }
 
   static boolean needsPause(PayloadMessage.OfTask task) {

@@ -1,8 +1,8 @@
 package dev.ordinal.agent.runtime;
 
-import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -24,7 +25,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Gets images into the engine. */
 final class DockerImages {
@@ -34,6 +34,7 @@ final class DockerImages {
   private static final String FAILURE = "CannotPullContainerError: ";
 
   private final Engine engine;
+  private final DockerLogins logins;
   private final ImagePull when;
   private final PulledImages pulled;
   private final Duration silenceMax;
@@ -45,15 +46,20 @@ final class DockerImages {
    * @param file lists the images that were pulled
    * @param silenceMax how long a pull may make no progress
    */
-  DockerImages(Engine engine, ImagePull when, Path file, Duration silenceMax) {
+  DockerImages(Engine engine, DockerLogins logins, ImagePull when, Path file, Duration silenceMax) {
     this.engine = engine;
+    this.logins = logins;
     this.when = when;
     this.pulled = new PulledImages(engine, file);
     this.silenceMax = silenceMax;
   }
 
-  /** Returns when the engine has the container's image, which stays until {@link #release}. */
-  void provide(String task, PayloadMessage.OfContainer container)
+  /**
+   * Returns when the engine has the container's image, which stays until {@link #release}.
+   *
+   * @return a warning if the pull has failed, so that the image may be outdated
+   */
+  Optional<String> provide(String task, PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
     // Without a tag or a digest, Docker would pull all tags.
     String image = container.image();
@@ -61,27 +67,48 @@ final class DockerImages {
         image.substring(image.lastIndexOf('/') + 1).contains(":") ? image : image + ":latest";
     pulled.hold(task, tagged);
     if (when != ImagePull.ALWAYS && isCached(image)) {
-      return;
+      return Optional.empty();
     }
     if (when == ImagePull.NEVER) {
       throw new StartFailed(
           FAILURE + "Docker lacks %s, and the agent has --image-pull never".formatted(image));
     }
+    Optional<String> failure = pull(tagged, container);
+    if (failure.isPresent()) {
+      if (!isCached(image)) {
+        throw new StartFailed(FAILURE + failure.get());
+      }
+      LOG.atWarn()
+          .addKeyValue("image", image)
+          .addKeyValue("cause", failure.get())
+          .log("a pull failed; using the cached image");
+    }
+    return failure.map(cause -> Container.CACHED_IMAGE + "the pull failed: " + cause);
+  }
+
+  /** Returns why it failed. A public image is pulled even if the logins cannot be read. */
+  private Optional<String> pull(String image, PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    Map<String, String> login = Map.of();
+    String remark = "";
+    try {
+      login = login(container);
+    } catch (IOException unreadable) {
+      remark = " (no login: %s)".formatted(unreadable.getMessage());
+    }
     try {
       Set<String> before = pulled.present();
       create(
           Request.builder()
-              .path("/images/create?fromImage=" + Engine.escape(tagged))
-              .putHeader("X-Registry-Auth", login(container)));
-      pulled.add(tagged, before);
+              .path("/images/create?fromImage=" + Engine.escape(image))
+              .putHeader(
+                  "X-Registry-Auth",
+                  Base64.getUrlEncoder()
+                      .encodeToString(JsonMapper.shared().writeValueAsBytes(login))));
+      pulled.add(image, before);
+      return Optional.empty();
     } catch (Engine.Refused refused) {
-      if (!isCached(image)) {
-        throw new StartFailed(FAILURE + refused.getMessage());
-      }
-      LOG.atWarn()
-          .addKeyValue("image", image)
-          .addKeyValue("cause", refused.getMessage())
-          .log("a pull failed; using the cached image");
+      return Optional.of(refused.getMessage() + remark);
     }
   }
 
@@ -105,19 +132,12 @@ final class DockerImages {
   }
 
   /** The task's credentials, or else those of {@code docker login}. */
-  private String login(PayloadMessage.OfContainer container) {
-    ObjectNode login = JsonMapper.shared().createObjectNode();
+  private Map<String, String> login(PayloadMessage.OfContainer container)
+      throws IOException, InterruptedException {
     PayloadMessage.RegistryAuthentication given = container.registryAuthentication();
-    if (given != null) {
-      login.put("username", given.username()).put("password", given.password());
-    } else {
-      AuthConfig stored = engine.login(container.image()).orElseGet(AuthConfig::new);
-      login
-          .put("username", stored.getUsername())
-          .put("password", stored.getPassword())
-          .put("identitytoken", stored.getIdentitytoken());
-    }
-    return Base64.getUrlEncoder().encodeToString(JsonMapper.shared().writeValueAsBytes(login));
+    return given == null
+        ? logins.of(container.image())
+        : Map.of("username", given.username(), "password", given.password());
   }
 
   /** Imports the {@link PauseImage}, unless the engine has it. */

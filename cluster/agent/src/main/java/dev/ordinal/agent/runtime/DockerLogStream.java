@@ -17,7 +17,10 @@ final class DockerLogStream {
   /** Docker splits longer lines. */
   private static final int LINE_BYTES = 16 << 10;
 
+  /** Of Docker. Podman gives local time, and its older versions no fraction. */
   private static final int TIME_BYTES = "2006-01-02T15:04:05.000000000Z ".length();
+
+  private static final int TIME_BYTES_MAX = "2006-01-02T15:04:05.000000000+07:00 ".length();
   private static final int SECOND_BYTES = "2006-01-02T15:04:05".length();
   private static final int HEADER_BYTES = 8;
   private static final int FRAME_BYTES_MAX = 1 << 20;
@@ -61,8 +64,9 @@ final class DockerLogStream {
   }
 
   private int unframedLength() throws IOException {
-    int length = TIME_BYTES;
-    while (length < TIME_BYTES + LINE_BYTES && fill(length + 1)) {
+    int timeBytes = timeLength();
+    int length = timeBytes;
+    while (length < timeBytes + LINE_BYTES && fill(length + 1)) {
       if (buffer.get(buffer.position() + length++) == '\n') {
         break;
       }
@@ -70,18 +74,30 @@ final class DockerLogStream {
     return length;
   }
 
+  /** With the blank that ends it. */
+  private int timeLength() throws IOException {
+    for (int length = SECOND_BYTES; length <= TIME_BYTES_MAX; length++) {
+      require(length);
+      if (buffer.get(buffer.position() + length - 1) == ' ') {
+        return length;
+      }
+    }
+    throw new IOException("Docker's log has a line without a time");
+  }
+
   private Line line(LogSource source, int length) throws IOException {
-    if (length < TIME_BYTES || length > FRAME_BYTES_MAX) {
+    int timeBytes = timeLength();
+    if (length < timeBytes || length > FRAME_BYTES_MAX) {
       throw new IOException("Docker's log has a line of " + length + " bytes");
     }
     require(length);
-    Instant time = time(new String(take(TIME_BYTES), StandardCharsets.US_ASCII));
-    return new Line(source, time, take(length - TIME_BYTES));
+    Instant time = time(new String(take(timeBytes), StandardCharsets.US_ASCII));
+    return new Line(source, time, take(length - timeBytes));
   }
 
   private Instant time(String text) {
-    if (!text.endsWith("Z ")) {
-      throw new IllegalStateException("Docker's log has no time in UTC: " + text);
+    if (text.length() != TIME_BYTES || !text.endsWith("Z ")) {
+      return Instant.parse(text.strip());
     } else if (secondText.isEmpty() || !text.startsWith(secondText)) {
       secondText = text.substring(0, SECOND_BYTES);
       second = Instant.parse(secondText + "Z");

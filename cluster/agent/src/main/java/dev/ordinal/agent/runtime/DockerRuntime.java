@@ -60,7 +60,12 @@ public final class DockerRuntime implements ContainerRuntime {
     this.networks = new DockerNetworks(engine, network);
     this.patience = patience;
     this.images =
-        new DockerImages(engine, pull, folder.resolve("images"), DockerImages.SILENCE_MAX);
+        new DockerImages(
+            engine,
+            DockerLogins.ofThisUser(),
+            pull,
+            folder.resolve("images"),
+            DockerImages.SILENCE_MAX);
   }
 
   @Override
@@ -77,6 +82,11 @@ public final class DockerRuntime implements ContainerRuntime {
       capabilities.add(Attribute.of(Capabilities.volumeDriver(driver(plugin.asString())), null));
     }
     return Platform.of(info().path("OSType").asString("linux"), architecture(), capabilities);
+  }
+
+  @Override
+  public Optional<String> engineVersion() throws InterruptedException {
+    return info().path("ServerVersion").stringValueOpt();
   }
 
   /** Lists a container, because an engine that is deadlocked still answers a ping. */

@@ -59,8 +59,9 @@ final class DockerSandbox implements TaskSandbox {
   }
 
   @Override
-  public void pull(PayloadMessage.OfContainer container) throws StartFailed, InterruptedException {
-    runtime.images().provide(task.arn(), container);
+  public Optional<String> pull(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    return runtime.images().provide(task.arn(), container);
   }
 
   @Override

@@ -1,8 +1,6 @@
 package dev.ordinal.agent.runtime;
 
-import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
-import com.github.dockerjava.core.exception.InvalidRepositoryNameException;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
@@ -93,15 +91,6 @@ final class Engine implements AutoCloseable {
   /** Whether the engine is reached by a socket in this machine's file system. */
   boolean isLocal() {
     return "unix".equals(config.getDockerHost().getScheme());
-  }
-
-  /** The login for the registry of {@code image} in the agent's Docker configuration. */
-  Optional<AuthConfig> login(String image) {
-    try {
-      return Optional.ofNullable(config.effectiveAuthConfig(image));
-    } catch (InvalidRepositoryNameException judgedByTheEngine) {
-      return Optional.empty();
-    }
   }
 
   /** Describes an object; empty: there is none at {@code path}. */

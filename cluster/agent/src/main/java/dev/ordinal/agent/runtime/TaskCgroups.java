@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 record TaskCgroups(Kind kind, Path root) {
   static final long PERIOD_MICROS = 100_000;
+  static final long UNITS_A_CORE = 1_024;
 
   /** Who writes the limits, and in which format. */
   enum Kind {
@@ -29,8 +30,22 @@ record TaskCgroups(Kind kind, Path root) {
    *
    * @param quotaMicros CPU time in each period; 0: no limit
    * @param memoryBytes 0: no limit
+   * @param shares its weight among the tasks, in CPU units
    */
-  record Size(long quotaMicros, long memoryBytes) {
+  record Size(long quotaMicros, long memoryBytes, long shares) {
+    private static final long SHARES_MIN = 2;
+    private static final long SHARES_MAX = 262_144;
+    private static final long WEIGHT_MAX = 10_000;
+
+    Size {
+      shares = Math.clamp(shares, SHARES_MIN, SHARES_MAX);
+    }
+
+    /** The shares on the scale of cgroup v2, in proportion: a core has the default of 100. */
+    long weight() {
+      return Math.clamp(shares * 100 / UNITS_A_CORE, 1, WEIGHT_MAX);
+    }
+
     boolean isLimited() {
       return quotaMicros > 0 || memoryBytes > 0;
     }
@@ -76,10 +91,12 @@ record TaskCgroups(Kind kind, Path root) {
         set(root.resolve("memory").resolve(name), "memory.limit_in_bytes", size.memoryBytes());
         set(root.resolve("cpu").resolve(name), "cpu.cfs_period_us", PERIOD_MICROS);
         set(root.resolve("cpu").resolve(name), "cpu.cfs_quota_us", size.quotaMicros());
+        set(root.resolve("cpu").resolve(name), "cpu.shares", size.shares());
       }
       case V2 -> {
         Files.writeString(root.resolve("cgroup.subtree_control"), "+cpu +memory");
         set(root.resolve(name), "memory.max", size.memoryBytes());
+        set(root.resolve(name), "cpu.weight", size.weight());
         set(root.resolve(name), "cpu.max", size.quotaMicros()); // The period is the default.
       }
       case SYSTEMD -> HostPrograms.run(setProperties(taskId, size));
@@ -95,6 +112,7 @@ record TaskCgroups(Kind kind, Path root) {
     if (size.quotaMicros() > 0) {
       command.add("CPUQuota=" + Math.ceilDiv(size.quotaMicros() * 100, PERIOD_MICROS) + "%");
     }
+    command.add("CPUWeight=" + size.weight());
     return command;
   }
 

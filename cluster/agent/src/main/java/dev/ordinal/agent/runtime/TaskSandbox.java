@@ -14,9 +14,11 @@ public interface TaskSandbox {
   /** Finds the container if an earlier agent has started it, even if it has exited since. */
   Optional<RunningContainer> find(PayloadMessage.OfContainer container) throws InterruptedException;
 
-  /** Fetches the container's image, if this runtime uses images. */
-  default void pull(PayloadMessage.OfContainer container)
-      throws StartFailed, InterruptedException {}
+  /** Fetches the container's image, if this runtime uses images. Returns a warning for the user. */
+  default Optional<String> pull(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    return Optional.empty();
+  }
 
   /** Starts the container, or restarts it after an exit, and returns when it runs. */
   RunningContainer start(PayloadMessage.OfContainer container)

@@ -81,6 +81,27 @@ class DockerOutputTest {
         .containsExactly("STDOUT a\r\n", "STDOUT " + piece, "STDOUT end");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2026-03-01T12:00:00.000000007+02:00, 2026-03-01T10:00:00.000000007Z",
+    "2026-03-01T05:00:00.1234-05:00, 2026-03-01T10:00:00.1234Z",
+    "2026-03-01T10:00:00Z, 2026-03-01T10:00:00Z"
+  })
+  void theTimesOfPodmanAreRead(String written, Instant time) throws IOException {
+    String line = written + " a\n";
+    for (String header : List.of("", "\1\0\0\0\0\0\0" + (char) line.length())) {
+      DockerLogStream.Line read =
+          new DockerLogStream(
+                  new ByteArrayInputStream((header + line).repeat(2).getBytes(ISO_8859_1)),
+                  header.isEmpty(),
+                  () -> {})
+              .next()
+              .orElseThrow();
+      assertThat(read.time()).isEqualTo(time);
+      assertThat(read.bytes()).asString(ISO_8859_1).isEqualTo("a\n");
+    }
+  }
+
   @Test
   void aJumpInTimeIsAGapOnlyWithinALongBacklog() {
     Instant start = Instant.parse(TIME.strip());

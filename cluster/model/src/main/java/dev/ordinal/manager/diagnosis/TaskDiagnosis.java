@@ -147,7 +147,7 @@ public final class TaskDiagnosis {
   /** Explains the end of the container that stopped the task. */
   private Diagnosis ended(Container container) {
     String who = "Container " + container.name();
-    String reason = Objects.requireNonNullElse(container.reason(), "");
+    String reason = Objects.requireNonNullElse(container.failure(), "");
     Integer code = container.exitCode();
     if (reason.startsWith("CannotPullContainerError")) {
       return Diagnosis.of(
@@ -207,14 +207,14 @@ public final class TaskDiagnosis {
   }
 
   private static boolean lacksDependency(Container container) {
-    return String.valueOf(container.reason()).startsWith("DependencyError");
+    return String.valueOf(container.failure()).startsWith("DependencyError");
   }
 
   private static int innocence(Container container) {
     Integer code = container.exitCode();
     if (lacksDependency(container)) {
       return 2;
-    } else if (container.reason() != null) {
+    } else if (container.failure() != null) {
       return 0;
     } else if (code == null || code == TERMINATED) {
       return 5;

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,9 @@ public record Container(
     List<NetworkBinding> networkBindings,
     @JsonUnwrapped Spec spec,
     @JsonUnwrapped Observed runtime) {
+  /** How the reason begins if the container runs a cached image, because its pull failed. */
+  @Internal public static final String CACHED_IMAGE = "CachedImageWarning: ";
+
   public Container {
     networkBindings = Lists.copyOrEmpty(networkBindings);
   }
@@ -107,6 +111,12 @@ public record Container(
     Spec with = new Spec(spec.image, spec.cpu, spec.memory, spec.memoryReservation, ids);
     return new Container(
         containerArn, taskArn, name, lastStatus, exitCode, reason, networkBindings, with, runtime);
+  }
+
+  /** Its reason, unless that is only a warning. */
+  @Internal
+  public @Nullable String failure() {
+    return reason == null || reason.startsWith(CACHED_IMAGE) ? null : reason;
   }
 
   public HealthStatus health() {

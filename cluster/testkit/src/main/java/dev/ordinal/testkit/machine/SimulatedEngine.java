@@ -204,7 +204,7 @@ public final class SimulatedEngine implements ContainerRuntime {
     }
 
     @Override
-    public void pull(PayloadMessage.OfContainer container) throws InterruptedException {
+    public Optional<String> pull(PayloadMessage.OfContainer container) throws InterruptedException {
       Duration time = script.get().startTime();
       if (time.isPositive()) {
         CompletableFuture<Boolean> pulled = new CompletableFuture<>();
@@ -216,6 +216,7 @@ public final class SimulatedEngine implements ContainerRuntime {
           pulls.remove(task.arn());
         }
       }
+      return Optional.empty();
     }
 
     @Override

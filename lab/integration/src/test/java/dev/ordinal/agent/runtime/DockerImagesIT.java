@@ -25,7 +25,8 @@ class DockerImagesIT {
   @AutoClose private final Engine engine = new Engine();
 
   private DockerImages images(String file, Duration silenceMax) {
-    return new DockerImages(engine, ImagePull.ALWAYS, folder.resolve(file), silenceMax);
+    return new DockerImages(
+        engine, DockerLogins.ofThisUser(), ImagePull.ALWAYS, folder.resolve(file), silenceMax);
   }
 
   private static PayloadMessage.OfContainer container(String image) {

@@ -1,0 +1,126 @@
+package dev.ordinal.agent.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.life.LifeAction;
+import dev.ordinal.agent.life.LifeEvent;
+import dev.ordinal.agent.life.TaskLife;
+import dev.ordinal.agent.life.TaskPlans;
+import dev.ordinal.agent.testing.SamplePayloads;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Images and checks, against an engine that has three images and can pull none. */
+class FailingEngineTest {
+  private final Set<String> present = new ConcurrentSkipListSet<>(List.of("a", "b", "used"));
+  @TempDir private Path folder;
+  private HttpServer server;
+  private Engine engine;
+
+  @BeforeEach
+  void start() throws IOException {
+    Files.write(folder.resolve("images"), List.of("a a", "b b", "used used", "b@0"));
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/containers/json", call -> answer(call, 200, "[{'ImageID': 'used'}]"));
+    server.createContext("/images/json", call -> answer(call, 200, "[]"));
+    server.createContext("/images/create", call -> answer(call, 500, "{'message': 'denied'}"));
+    server.createContext(
+        "/images/",
+        call -> {
+          String id = call.getRequestURI().getPath().split("/", -1)[2];
+          boolean isThere =
+              call.getRequestMethod().equals("DELETE") ? present.remove(id) : present.contains(id);
+          answer(call, isThere ? 200 : 404, "{'Id': '%s'}".formatted(id));
+        });
+    server.start();
+    engine =
+        new Engine(
+            new DefaultDockerClientConfig.Builder()
+                .withDockerHost("tcp://127.0.0.1:" + server.getAddress().getPort())
+                .build());
+  }
+
+  @AfterEach
+  void stop() {
+    engine.close();
+    server.stop(0);
+  }
+
+  private static void answer(HttpExchange call, int status, String body) throws IOException {
+    try (call) {
+      call.sendResponseHeaders(status, 0);
+      call.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private DockerImages images() {
+    return new DockerImages(
+        engine,
+        new DockerLogins(folder.resolve("config.json"), ""),
+        ImagePull.ALWAYS,
+        folder.resolve("images"),
+        DockerImages.SILENCE_MAX);
+  }
+
+  @Test
+  void aCheckNamesTheFailure() throws Exception {
+    assertThat(engine.attempt(Method.GET, "/containers/json")).isEmpty();
+    assertThat(engine.attempt(Method.GET, "/images/create").orElseThrow())
+        .endsWith("fails: denied");
+  }
+
+  @Test
+  void aCachedImageShowsInTheReport() throws Exception {
+    PayloadMessage.OfTask task =
+        SamplePayloads.task("id", "{}", SamplePayloads.container("{'image': 'a'}"));
+    TaskLife life = new TaskLife(TaskPlans.of(task));
+    life.observe(
+        new LifeEvent.Warned(
+            "main", images().provide("id", task.containers().getFirst()).orElseThrow()));
+    life.observe(
+        new LifeEvent.Started(
+            "main", new ContainerStart(0, List.of(), Container.Observed.NOTHING)));
+    assertThat(
+            ((LifeAction.Report) life.decide(0).getLast())
+                .report()
+                .containers()
+                .getFirst()
+                .reason())
+        .isEqualTo("CachedImageWarning: the pull failed: denied");
+  }
+
+  @Test
+  void aShortDiskCostsTheLongestUnusedImagesAndNoMore() throws Exception {
+    images()
+        .reclaim(() -> new DiskSpace(folder, (12L - present.size()) << 30, 100L << 30).isShort());
+    assertThat(present).containsExactly("a", "used");
+    images().reclaim(() -> true);
+    assertThat(present).containsExactly("used");
+  }
+
+  @Test
+  void theNextAgentKnowsSinceWhenAnImageIsUnused() throws Exception {
+    images().sweep(Instant.EPOCH);
+    images().sweep(Instant.EPOCH.plus(PulledImages.UNUSED_MAX));
+    assertThat(present).containsExactly("used");
+  }
+}
