@@ -37,7 +37,11 @@ final class SimulatedFeed {
   }
 
   private void pump() {
-    while (!call.hasEnded() && subscription.next() instanceof FeedEvent event) {
+    while (!call.hasEnded()) {
+      FeedEvent event = subscription.next();
+      if (event == null) {
+        return;
+      }
       call.reply(message(event));
       if (event instanceof FeedEvent.SnapshotRequired || subscription.isComplete()) {
         call.close(Status.OK, new Metadata());
