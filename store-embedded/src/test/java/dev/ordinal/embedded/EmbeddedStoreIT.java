@@ -111,8 +111,11 @@ class EmbeddedStoreIT {
     assertThat(temporary).isEmptyDirectory();
   }
 
-  /** Embeds a store, and fails if a thread stays. The common pool belongs to the JDK. */
+  /** Embeds a store, and fails if a thread stays. */
   static final class Host {
+    /** The JDK's pools. Its reaper idles for a minute after RocksDB has run {@code ldd}. */
+    private static final String OF_THE_JDK = "ForkJoinPool.commonPool.*|process reaper";
+
     private Host() {}
 
     public static void main(String[] arguments) throws InterruptedException {
@@ -123,7 +126,7 @@ class EmbeddedStoreIT {
         put(store, "hello");
       }
       for (Thread thread : Thread.getAllStackTraces().keySet()) {
-        if (!before.contains(thread) && !thread.getName().startsWith("ForkJoinPool.commonPool")) {
+        if (!before.contains(thread) && !thread.getName().matches(OF_THE_JDK)) {
           assertThat(thread.join(Duration.ofSeconds(30))).as(thread.getName()).isTrue();
         }
       }
