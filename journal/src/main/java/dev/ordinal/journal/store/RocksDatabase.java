@@ -1,12 +1,16 @@
 package dev.ordinal.journal.store;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -121,7 +125,33 @@ final class RocksDatabase implements StateDatabase {
 
   /** Opens an existing database, and creates the column families that an older version lacked. */
   static RocksDatabase open(Path dir, StateMemory memory) throws RocksDBException {
-    return new RocksDatabase(dir, memory, Mode.WRITE, familyNames(dir));
+    try {
+      // Listed first, because a compaction may begin a new file as soon as the database is open.
+      List<Path> blobs = TableFile.blobsIn(dir);
+      RocksDatabase opened = new RocksDatabase(dir, memory, Mode.WRITE, familyNames(dir));
+      opened.deleteUnlessLive(blobs);
+      return opened;
+    } catch (IOException e) {
+      throw new StorageFailure(
+          StorageFailure.Kind.STORAGE,
+          "cannot delete unfinished blob files in " + dir + ": " + e,
+          e);
+    }
+  }
+
+  /** RocksDB itself keeps a blob file that has no footer. A failure closes the database. */
+  private void deleteUnlessLive(List<Path> blobs) throws IOException {
+    try {
+      Set<Path> live = tables().stream().map(Path::getFileName).collect(Collectors.toSet());
+      for (Path blob : blobs) {
+        if (!live.contains(blob.getFileName())) {
+          Files.deleteIfExists(blob);
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
   }
 
   /** Opens an existing database read-only. */

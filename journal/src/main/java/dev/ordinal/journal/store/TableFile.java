@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
@@ -20,6 +22,13 @@ public final class TableFile {
   /** Whether this is the name of a table or a blob file. */
   public static boolean isNamed(String name) {
     return name.endsWith(ROWS) || name.endsWith(VALUES);
+  }
+
+  /** Lists the blob files of a folder, live or not. */
+  static List<Path> blobsIn(Path dir) throws IOException {
+    try (Stream<Path> files = Files.list(dir)) {
+      return files.filter(file -> file.toString().endsWith(VALUES)).toList();
+    }
   }
 
   /**

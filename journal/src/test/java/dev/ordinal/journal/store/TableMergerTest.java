@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.transaction.Key;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.core.ThrowingRunnable;
@@ -115,6 +117,19 @@ class TableMergerTest {
     flush(deletions);
 
     eventually(() -> assertThat(bytes()).isLessThan(LARGE));
+  }
+
+  @Test
+  void aStartDeletesTheBlobFileOfAnInterruptedCompactionAndNoOther() throws Exception {
+    flush(new RowBatch().put(StateFamily.JOURNAL, JournalRows.key(1), value(1, LARGE)));
+    database.close();
+    byte[] whole = Files.readAllBytes(TableFile.blobsIn(dir).getFirst());
+    Path unfinished = Files.write(dir.resolve("000900.blob"), Arrays.copyOf(whole, LARGE / 2));
+
+    database = RocksDatabase.open(dir, StateMemory.SMALL);
+
+    assertThat(unfinished).doesNotExist();
+    assertThat(database.get(StateFamily.JOURNAL, JournalRows.key(1))).isEqualTo(value(1, LARGE));
   }
 
   private void flush(RowBatch rows) {
