@@ -76,9 +76,8 @@ public final class WaitWords {
       sentences.add(
           "The empty cluster has room for %d of %d tasks that must start together."
               .formatted(none.placeable(), none.wanted()));
-    } else {
-      none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
     }
+    none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
     sentences.add("Ask for less, or add instances that suit it.");
     return sentences;
   }
