@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-common</artifactId>
     </dependency>
     <dependency>
