@@ -12,8 +12,16 @@ final class ConflictRate {
   /** It starts high, so a short round, such as a request, saves its round trips. */
   private double rate = 1;
 
+  private boolean hasLost;
+
   void record(boolean isLost) {
+    hasLost |= isLost;
     rate += WEIGHT * ((isLost ? 1 : 0) - rate);
+  }
+
+  /** Whether any task did not get its first instance. */
+  boolean hasLost() {
+    return hasLost;
   }
 
   boolean isHigh() {

@@ -14,6 +14,8 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
@@ -251,7 +253,17 @@ public final class ItemPlanner {
     if (settings.detection() == EngineSettings.Detection.INSTANCE) {
       launch = new Launch(launch.places(), need, launch.isAlone(), true, launch.tags());
     }
+    // Rivals that pack must collide on a device, or each would begin to share one.
+    boolean avoidsRivals = need.gpus() > 0 && conflicts.hasLost() && !packs(task);
     return launch.withGpus(
-        task.template().definition(), places.stream().map(Instance::free).toList());
+        task.template().definition(),
+        places.stream().map(each -> avoidsRivals ? shuffled(each.free()) : each.free()).toList());
+  }
+
+  /** A task gets the first of equal devices. In a random order, rivals seldom want the same one. */
+  private Free shuffled(Free room) {
+    List<Gpu> devices = new ArrayList<>(room.devices());
+    Collections.shuffle(devices, chance);
+    return new Free(room.cpu(), room.memory(), room.takenPorts(), devices);
   }
 }

@@ -90,6 +90,7 @@ class EngineIT {
           """
           {'cluster': '%s', 'totalResources': [
             {'name': 'CPU', 'type': 'INTEGER', 'integerValue': 1000},
+            {'name': 'GPU', 'type': 'STRINGSET', 'stringSetValue': ['0', '1', '2', '3']},
             {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 100000}]}
           """
               .formatted(cluster));
@@ -193,6 +194,39 @@ class EngineIT {
 
     assertThat(round.finish()).map(ItemResult::attempts).containsExactly(2);
     assertThat(named).hasSize(1 + 3);
+  }
+
+  @Test
+  void aRoundDrawsAmongEqualGpusOnlyAfterAConflict() {
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'gpu', 'containerDefinitions': [{'name': 'app', 'image': 'a', 'memory': 4,
+          'resourceRequirements': [{'type': 'GPU', 'value': '1'}]}]}
+        """);
+    instances(16);
+    Round round = round(100, 1);
+    assertThat(IntStream.range(0, 8).mapToObj(each -> gpuTakenOn(each, round))).containsOnly("0");
+
+    var _ = round.offer(WorkItem.of(task("a", 600)));
+    rivalStarts(600);
+    assertThat(round.finish()).map(ItemResult::attempts).containsExactly(2);
+
+    assertThat(IntStream.range(8, 16).mapToObj(each -> gpuTakenOn(each, round)).distinct())
+        .hasSizeGreaterThan(1);
+  }
+
+  private String gpuTakenOn(int instance, Round round) {
+    TaskDefinition definition = store.latest().usableDefinition("gpu");
+    TaskTemplate template =
+        TaskTemplate.of(cluster, definition, PlacementRules.of("test", definition), null);
+    Where there = new Where.On(List.of(instance(instance)));
+    var _ = round.offer(WorkItem.of(new NewTask(template, "gpu" + instance, there)));
+    return ((ItemResult.Committed) round.finish().getFirst())
+        .tasks()
+        .getFirst()
+        .gpuIds()
+        .getFirst();
   }
 
   @Test
