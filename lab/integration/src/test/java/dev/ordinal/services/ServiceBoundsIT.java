@@ -5,6 +5,7 @@ import static dev.ordinal.services.WatchedService.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
@@ -89,9 +90,57 @@ class ServiceBoundsIT {
     cluster.advance(Duration.ofSeconds(100));
     assertThat(web.why()).contains("fails its health check");
     assertThat(web.running().containsAll(first)).isEqualTo(least == 3);
+    assertThat(web.served()).hasSizeGreaterThanOrEqualTo(least);
 
     cluster.taskBehavior(_ -> TaskBehavior.endless());
-    web.within(600, () -> assertThat(web.served()).hasSize(3).hasSameElementsAs(web.running()));
+    web.within(
+        600,
+        () ->
+            assertThat(web.served())
+                .hasSize(3)
+                .hasSameElementsAs(web.running())
+                .hasSameElementsAs(healthy()));
+  }
+
+  private List<String> healthy() {
+    return cluster.running().stream()
+        .filter(task -> task.progress().healthStatus() == HealthStatus.HEALTHY)
+        .map(Task::id)
+        .toList();
+  }
+
+  @Test
+  void anUnhealthyTaskIsNotServedBesideAHealthyOne() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().unhealthyAfter(Duration.ofMinutes(1)));
+    web.create("'desiredCount': 1");
+    cluster.taskBehavior(_ -> TaskBehavior.endless());
+    web.update("'desiredCount': 2");
+    cluster.advance(Duration.ofSeconds(10));
+    cluster.taskBehavior(_ -> TaskBehavior.endless().startsIn(Duration.ofMinutes(2)));
+    cluster.advance(Duration.ofSeconds(60));
+    assertThat(web.running()).hasSize(2);
+    assertThat(web.served()).hasSize(1).isEqualTo(healthy());
+  }
+
+  @Test
+  void aDeploymentThatLacksRoomKeepsItsTasksWhenAllChecksFail() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().unhealthyAfter(Duration.ofMinutes(15)));
+    web.begin("'desiredCount': 4" + APART);
+    cluster.advance(Duration.ofSeconds(10));
+    List<String> first = web.running();
+    cluster.always("enough run", _ -> assertThat(web.running()).hasSizeGreaterThan(1));
+    web.within(1_500, () -> assertThat(healthy()).hasSize(3).doesNotContainAnyElementsOf(first));
+  }
+
+  @Test
+  void oldDaemonsDoNotStopTogetherWhenAllChecksFailInADeployment() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().unhealthyAfter(Duration.ofMinutes(1)));
+    web.create("'schedulingStrategy': 'DAEMON'");
+    cluster.taskBehavior(_ -> TaskBehavior.endless().startsIn(Duration.ofSeconds(90)));
+    web.update("'forceNewDeployment': true");
+    cluster.advance(Duration.ofSeconds(80));
+    assertThat(web.running()).isNotEmpty();
+    web.awaitDeployment();
   }
 
   @ParameterizedTest

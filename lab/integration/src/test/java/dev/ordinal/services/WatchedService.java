@@ -33,6 +33,12 @@ record WatchedService(SimulatedCluster cluster) {
 
   /** Creates it with further fields, and waits for the end of its deployment. */
   void create(String fields) {
+    begin(fields);
+    awaitDeployment();
+  }
+
+  /** The same without waiting. */
+  void begin(String fields) {
     call(
         "RegisterTaskDefinition",
         """
@@ -43,7 +49,6 @@ record WatchedService(SimulatedCluster cluster) {
         "CreateService",
         "{'serviceName': 'web', 'taskDefinition': 'web',"
             + " 'serviceRegistries': [{'registryArn': 'web'}], %s}".formatted(fields));
-    awaitDeployment();
   }
 
   void update(String fields) {

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /**
  * Plans the targets of a service, so that requests go only to tasks that are ready, and a task
  * stops only after it has finished its requests. A task becomes a target if its revision has a load
- * balancer or a service registry.
+ * balancer or a service registry. While no target is ready, unhealthy tasks get the requests.
  */
 public final class Traffic {
   /** The attribute with an instance's IP address. */
@@ -44,6 +44,7 @@ public final class Traffic {
   private final List<Task> unknown = new ArrayList<>();
   private final List<Target> drained = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
+  private boolean hasReadyTarget;
 
   /**
    * @param targets the current targets of the service
@@ -99,6 +100,7 @@ public final class Traffic {
   public TargetPlan plan(List<Task> tasks, List<Task> unwanted, Situation situation) {
     SortedSet<String> leaving = unwanted.stream().map(Task::id).collect(toCollection(TreeSet::new));
     SortedMap<String, Target> gone = new TreeMap<>(targets);
+    hasReadyTarget = tasks.stream().anyMatch(task -> isReadyTarget(task, situation));
     for (Task task : tasks) {
       if (task.progress().isToStop()) {
         continue;
@@ -128,6 +130,23 @@ public final class Traffic {
     return new TargetPlan(ready, unknown, drained, List.copyOf(gone.values()), stops);
   }
 
+  private boolean isReadyTarget(Task task, Situation situation) {
+    Target target = targets.get(task.id());
+    return target != null
+        && target.isRegistered()
+        && !task.progress().isToStop()
+        && !situation.isLost(task)
+        && situation.health().isReady(task);
+  }
+
+  /** If all checks fail, the tasks may still answer some requests. Without targets, none would. */
+  private boolean mayServe(Task task, Health health) {
+    return health.isReady(task)
+        || (!hasReadyTarget
+            && health.isUnhealthy(task, service.settings().grace())
+            && !UnhealthyTasks.isOnTrial(service, task, health));
+  }
+
   /** Whether protection keeps the task from being stopped. */
   private boolean isKept(Task task, Situation situation) {
     return service.service().isActive()
@@ -136,8 +155,8 @@ public final class Traffic {
   }
 
   /**
-   * Whether the task is still ready, and still reached at {@code target}. A container that restarts
-   * has no health at first, and can get other host ports.
+   * Whether the task may still serve, and is still reached at {@code target}. A container that
+   * restarts has no health at first, and can get other host ports.
    */
   private boolean isValid(Target target, Task task, Situation situation) {
     Endpoints endpoints = new Endpoints(task, revision(task), isOnHost.test(task));
@@ -147,7 +166,7 @@ public final class Traffic {
                 .target(situation.instances().get(task.instanceId()))
                 .filter(present -> !isSamePlace(target, present))
                 .isPresent();
-    return situation.health().isReady(task) && !hasMoved;
+    return mayServe(task, situation.health()) && !hasMoved;
   }
 
   /** Release 0.2.0 stored no named ports. */
@@ -168,7 +187,7 @@ public final class Traffic {
 
   private void admit(Task task, Situation situation) {
     ServiceRevision.Template revision = revision(task);
-    if (!revision.hasTargets() || !situation.health().isReady(task)) {
+    if (!revision.hasTargets() || !mayServe(task, situation.health())) {
       return;
     }
     Endpoints endpoints = new Endpoints(task, revision, isOnHost.test(task));

@@ -55,8 +55,7 @@ final class UnhealthyTasks {
 
   /**
    * Those that are not needed beside so many healthy tasks. The oldest stay up to the desired
-   * count. Those of an unfinished deployment stay only up to the minimum, so that its failures show
-   * early.
+   * count. Those on trial stay only up to the minimum, so that their failures show early.
    */
   List<Task> surplus(long healthy) {
     Service service = managed.service();
@@ -83,10 +82,23 @@ final class UnhealthyTasks {
         .findFirst();
   }
 
-  /** A daemon must stop before its replacement. Outside a deployment, one does so at a time. */
+  /**
+   * A daemon must stop before its replacement. One does so at a time, except for those on trial,
+   * and for old ones once the newest deployment works.
+   */
   List<Task> ofDaemon() {
-    if (unhealthy.isEmpty() || managed.latest().isInProgress()) {
+    if (unhealthy.isEmpty()) {
       return unhealthy;
+    }
+    Service service = managed.service();
+    boolean works =
+        tasks.stream().filter(service::isOfNewest).anyMatch(situation.health()::isHealthy);
+    List<Task> atOnce =
+        unhealthy.stream()
+            .filter(task -> service.isOfNewest(task) ? isOnTrial(task) : works)
+            .toList();
+    if (!atOnce.isEmpty()) {
+      return atOnce;
     }
     SortedSet<String> served =
         tasks.stream()
@@ -105,9 +117,18 @@ final class UnhealthyTasks {
             && situation.now().millis() - task.stoppedMillis() < TURN_MILLIS);
   }
 
-  /** Whether the task is of a revision that has never completed its deployment. */
   private boolean isOnTrial(Task task) {
+    return isOnTrial(managed, task, situation.health());
+  }
+
+  /**
+   * Whether the task is young, and of a revision that has never completed its deployment. The age
+   * matters because a deployment that lacks room can stay open for months.
+   */
+  static boolean isOnTrial(ManagedService managed, Task task, Health health) {
     return managed.service().isOfNewest(task)
+        && health.ranMillis(task) - managed.settings().grace().toMillis()
+            < ServicePlanner.LATELY_MILLIS
         && (managed.isHalted()
             || managed.latest().status() == ServiceDeployment.Status.IN_PROGRESS);
   }

@@ -222,14 +222,19 @@ class TrafficTest {
 
   @ParameterizedTest
   @CsvSource({"HEALTHY, 0", "UNHEALTHY, 1", "UNKNOWN, 1"})
-  void aCheckedTaskIsATargetOnlyWhileItIsHealthy(HealthStatus status, int removed) {
+  void besideAHealthyTargetACheckedTaskIsOneOnlyWhileItIsHealthy(HealthStatus status, int removed) {
     Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
-    List<Task> tasks = List.of(task.with(task.progress().with(status)));
+    Task peer = task("b", TaskStatus.RUNNING, "10.0.0.2");
+    Target healthy = target("b", "10.0.0.2");
+    List<Task> tasks =
+        List.of(
+            task.with(task.progress().with(status)),
+            peer.with(peer.progress().with(HealthStatus.HEALTHY)));
     Health checked = new Health(NOW, Health.HEALTHY_AFTER, _ -> Optional.of(DRAINING));
     Situation situation = new Situation(situation(Map.of()).instances(), new TreeSet<>(), checked);
-    Traffic registered = traffic(BALANCED, List.of(target("a", "10.0.0.1")));
+    Traffic registered = traffic(BALANCED, List.of(target("a", "10.0.0.1"), healthy));
     assertThat(registered.plan(tasks, List.of(), situation).gone()).hasSize(removed);
-    assertThat(traffic(BALANCED, NONE).plan(tasks, List.of(), situation).ready())
+    assertThat(traffic(BALANCED, List.of(healthy)).plan(tasks, List.of(), situation).ready())
         .hasSize(1 - removed);
   }
 
