@@ -35,7 +35,7 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
-    Room room = Rooms.of(seen, cluster, Rooms.capacity(seen, cluster));
+    Room room = Rooms.of(seen, cluster, Rooms.capacity(seen, cluster), now);
     SequencedMap<String, Turn> turns = new LinkedHashMap<>();
     EmptyCluster empty = new EmptyCluster(seen, cluster);
     for (Turn turn :

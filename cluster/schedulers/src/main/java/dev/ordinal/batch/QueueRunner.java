@@ -134,7 +134,7 @@ final class QueueRunner {
     if (capacity == null) {
       capacity = Rooms.capacity(seen, cluster);
     }
-    Room room = Rooms.of(seen, cluster, capacity);
+    Room room = Rooms.of(seen, cluster, capacity, now);
     Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
     QueuePlanner.Pass pass =
         new QueuePlanner(queue, index.backlog(), room, now, engine.chance()).plan(STARTS_MAX);

@@ -8,7 +8,9 @@ import dev.ordinal.batch.plan.Resident;
 import dev.ordinal.batch.plan.Room;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
@@ -32,7 +34,7 @@ final class Rooms {
         .reduce(Amount.NONE, Amount::plus);
   }
 
-  static Room of(Catalog seen, String cluster, Amount capacity) {
+  static Room of(Catalog seen, String cluster, Amount capacity, Moment now) {
     SortedMap<String, SortedMap<String, Amount>> held = new TreeMap<>();
     seen.held(cluster)
         .forEach((group, rooms) ->
@@ -46,7 +48,8 @@ final class Rooms {
         instance ->
             seen.tasksOn(cluster, instance).stream()
                 .flatMap(task -> resident(seen, task.value()).stream())
-                .toList());
+                .toList(),
+        definition -> RecentFailures.in(seen, cluster).count(definition, now));
   }
 
   /** Anybody can start a task in a job's group, so the job must know it. */

@@ -21,15 +21,11 @@ import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.scheduler.chain.Decision;
-import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -59,12 +55,12 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
     TaskTemplate tasks = template(seen, managed, starts.deployment());
     Stream<NewTask> wanted =
         switch (starts) {
-          case Starts.Anywhere(_, int count, SortedSet<String> avoided) ->
+          case Starts.Anywhere(_, int count) ->
               free(seen, service, "")
                   .skip(others)
                   .limit(count)
                   .filter(shares::has)
-                  .map(id -> new NewTask(tasks, id, avoiding(avoided)));
+                  .map(id -> new NewTask(tasks, id));
           case Starts.OneOnEach(_, List<String> instances) ->
               instances.stream()
                   .filter(instance -> shares.has(service.serviceArn() + instance))
@@ -97,20 +93,6 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         .map(each -> each.item().name())
         .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
-  }
-
-  private static Where avoiding(Set<String> avoided) {
-    Where.Search others =
-        (planner, need, rules, taken) -> {
-          Predicate<Instance> preferred =
-              each -> !avoided.contains(each.id()) && !taken.contains(each);
-          return planner.copy().placePreferring(need, rules, preferred)
-                      instanceof Decision.Placed(Instance chosen)
-                  && (taken.isEmpty() || preferred.test(chosen))
-              ? Optional.of(chosen)
-              : Optional.empty();
-        };
-    return avoided.isEmpty() ? Where.BEST : others;
   }
 
   /**

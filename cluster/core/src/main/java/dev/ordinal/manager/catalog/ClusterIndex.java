@@ -23,7 +23,8 @@ record ClusterIndex(
     TreePMap<String, Entry> instances,
     TreePMap<String, InstanceState> unavailable,
     Fleet fleet,
-    TreePMap<String, TaskGroup> groups) {
+    TreePMap<String, TaskGroup> groups,
+    RecentFailures failures) {
   static final ClusterIndex EMPTY = empty(RankingCache.NONE);
 
   /** Most instances share their attributes with many others. */
@@ -37,7 +38,8 @@ record ClusterIndex(
         TreePMap.empty(),
         TreePMap.empty(),
         Fleet.of(List.of()).caching(rankings),
-        TreePMap.empty());
+        TreePMap.empty(),
+        RecentFailures.NONE);
   }
 
   TaskGroup group(String name) {
@@ -49,14 +51,19 @@ record ClusterIndex(
         instances,
         unavailable,
         fleet,
-        group.isEmpty() ? groups.minus(name) : groups.plus(name, group));
+        group.isEmpty() ? groups.minus(name) : groups.plus(name, group),
+        failures);
+  }
+
+  ClusterIndex with(RecentFailures others) {
+    return new ClusterIndex(instances, unavailable, fleet, groups, others);
   }
 
   /** Adds or replaces an instance, or removes it if {@code rows} is null. */
   ClusterIndex withInstance(String id, @Nullable InstanceRows rows) {
     if (rows == null) {
       return new ClusterIndex(
-          instances.minus(id), unavailable.minus(id), fleet.without(id), groups);
+          instances.minus(id), unavailable.minus(id), fleet.without(id), groups, failures);
     }
     InstanceState state = rows.state();
     Entry before = instances.get(id);
@@ -65,7 +72,8 @@ record ClusterIndex(
         instances.plus(id, entry),
         state.isAvailable() ? unavailable.minus(id) : unavailable.plus(id, state),
         fleetWith(before, entry),
-        groups);
+        groups,
+        failures);
   }
 
   InstanceRoster roster() {

@@ -5,6 +5,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Free;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,6 +115,7 @@ final class IndexUpdate {
     if (old != null) {
       groups.add(new Name(name.cluster(), old.group()));
       index = index.withGroup(old.group(), index.group(old.group()).without(id));
+      index = index.with(index.failures().without(id, old));
     }
     if (now != null) {
       groups.add(new Name(name.cluster(), now.group()));
@@ -121,7 +123,19 @@ final class IndexUpdate {
         index = index.withGroup(now.group(), index.group(now.group()).with(id, now));
       }
     }
+    if (row != null && now != null && now.isStopped()) {
+      index = index.with(failuresWith(index.failures(), now, row));
+    }
     clusters = clusters.plus(name.cluster(), index);
+  }
+
+  /** A malformed task must not keep the others from being indexed. */
+  private RecentFailures failuresWith(RecentFailures known, TaskHead head, Row row) {
+    try {
+      return known.with(head, () -> after.documents().read(row, Task.class));
+    } catch (RuntimeException malformed) {
+      return known;
+    }
   }
 
   private void placed(Name instance, String task, Key key, @Nullable Row row) {

@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ItemWrites;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -101,7 +102,9 @@ public final class ItemPlanner {
       return new Planned(ItemWrites.of(premises), new ItemResult.Obsolete(item, attempts));
     }
     Fleet fleet = withReservation(item, seen, assumed).expecting(expected);
-    var occasion = new TaskTemplate.Occasion(seen, arns, new Moment(clock.millis()));
+    Moment now = new Moment(clock.millis());
+    var occasion = new TaskTemplate.Occasion(seen, arns, now);
+    RecentFailures failures = RecentFailures.in(seen, cluster);
     List<Launch> launches = new ArrayList<>();
     for (NewTask task : item.tasks()) {
       Need need = need(task.template());
@@ -109,7 +112,7 @@ public final class ItemPlanner {
           places(
               new Planner(fleet, chance),
               task,
-              need,
+              failures.count(task.template().definition().taskDefinitionArn(), now),
               placesMax(item, task, attempts),
               attempts > 0);
       if (places.isEmpty()) {
@@ -187,12 +190,17 @@ public final class ItemPlanner {
   }
 
   /** The instances that the launch names, the best first. */
-  private static List<Instance> places(
-      Planner planner, NewTask task, Need need, int placesMax, boolean wasRefused) {
+  private List<Instance> places(
+      Planner planner,
+      NewTask task,
+      Map<String, Integer> failures,
+      int placesMax,
+      boolean wasRefused) {
+    Need need = need(task.template());
     Rules rules = task.template().rules();
     List<Instance> places = new ArrayList<>();
     while (places.size() < placesMax) {
-      Instance next = next(planner, task, need, List.copyOf(places)).orElse(null);
+      Instance next = next(planner, task, need, List.copyOf(places), failures).orElse(null);
       if (next == null) {
         break;
       }
@@ -209,11 +217,15 @@ public final class ItemPlanner {
   }
 
   private static Optional<Instance> next(
-      Planner planner, NewTask task, Need need, List<Instance> taken) {
+      Planner planner,
+      NewTask task,
+      Need need,
+      List<Instance> taken,
+      Map<String, Integer> failures) {
     Rules rules = task.template().rules();
     return switch (task.where()) {
-      case Where.Best() -> planner.choose(need, rules, planner.choice(rules), taken);
-      case Where.Chosen(Choice choice) -> planner.choose(need, rules, choice, taken);
+      case Where.Best() -> planner.choose(need, rules, planner.choice(rules), taken, failures);
+      case Where.Chosen(Choice choice) -> planner.choose(need, rules, choice, taken, failures);
       case Where.Search search -> search.next(planner, need, rules, taken);
       case Where.On _ ->
           candidates(planner.fleet(), task).stream()

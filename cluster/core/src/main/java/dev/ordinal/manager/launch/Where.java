@@ -16,7 +16,10 @@ public sealed interface Where {
   /** See {@link #BEST}. */
   record Best() implements Where {}
 
-  /** The scheduler chooses among all instances where the task fits. */
+  /**
+   * The scheduler chooses among all instances where the task fits. If such tasks keep failing on
+   * the chosen one, it is asked again with better ones.
+   */
   record Chosen(Choice choice) implements Where {}
 
   /** The task goes to the first of these instances where it fits, and to no other instance. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,6 +32,9 @@ public final class Planner {
 
   /** The sample from which an alternative to the best fit is chosen. */
   private static final int ALTERNATIVE_SAMPLES = 8;
+
+  /** One failure on an instance can be chance, and three can trip a circuit breaker. */
+  private static final int FAILURES_MIN = 2;
 
   private static final Need NOTHING = new Need(0, 0, List.of(), List.of());
 
@@ -175,13 +179,48 @@ public final class Planner {
    */
   @Internal
   public Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
+    return chooseAmong(need, rules, choice, taken, null);
+  }
+
+  /**
+   * The same, but passes over an instance if the task fits on one with far fewer failures. A task
+   * that fails everywhere says nothing about instances.
+   *
+   * @param failures how often such tasks have failed lately, by the ID of the instance
+   */
+  @Internal
+  public Optional<Instance> choose(
+      Need need, Rules rules, Choice choice, List<Instance> taken, Map<String, Integer> failures) {
+    Optional<Instance> chosen = choose(need, rules, choice, taken);
+    while (chosen.isPresent() && failures.getOrDefault(chosen.get().id(), 0) >= FAILURES_MIN) {
+      int most = (failures.getOrDefault(chosen.get().id(), 0) - FAILURES_MIN) / 2;
+      Predicate<Instance> isBetter = each -> failures.getOrDefault(each.id(), 0) <= most;
+      Optional<Instance> better =
+          chooseAmong(need, rules, choice, taken, isBetter).filter(isBetter);
+      if (better.isEmpty() && taken.stream().noneMatch(isBetter)) {
+        break;
+      }
+      chosen = better;
+    }
+    return chosen;
+  }
+
+  /** Chooses among the {@code wanted} instances; null: among all, without a look at each. */
+  private Optional<Instance> chooseAmong(
+      Need need,
+      Rules rules,
+      Choice choice,
+      List<Instance> taken,
+      @Nullable Predicate<Instance> wanted) {
+    Predicate<Instance> open = wanted == null ? noneOf(taken) : noneOf(taken).and(wanted);
     if (choice instanceof StrategyChoice(List<Strategy> strategies)) {
-      return best(need, rules.with(strategies), noneOf(taken), taken.size());
+      return best(need, rules.with(strategies), open, taken.size());
     } else if (choice.equals(choice(rules))) {
-      return best(need, rules, noneOf(taken), taken.size());
+      return best(need, rules, open, taken.size());
     }
     Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
-    List<Instance> fitting = ranking(criteria).without(taken).fitting();
+    List<Instance> all = ranking(criteria).without(taken).fitting();
+    List<Instance> fitting = wanted == null ? all : all.stream().filter(wanted).toList();
     return fitting.isEmpty()
         ? Optional.empty()
         : choice.among(Collections.unmodifiableList(fitting));

@@ -140,14 +140,18 @@ final class Allocation {
   }
 
   /** Places the tasks that start together, as far as they fit. */
-  private static List<String> placeTogether(Candidate job, Planner on) {
+  private List<String> placeTogether(Candidate job, Planner on) {
+    Map<String, Integer> failures =
+        room.failures().apply(job.shape().definition().taskDefinitionArn());
     Rules rules = job.rules();
     List<String> places = new ArrayList<>();
     while (places.size() < job.together()) {
-      Optional<Instance> place = on.tryPlace(job.need(), rules, on.choice(rules));
+      Optional<Instance> place =
+          on.choose(job.need(), rules, on.choice(rules), List.of(), failures);
       if (place.isEmpty()) {
         break;
       }
+      var _ = on.placeOn(place.get().id(), job.need(), rules);
       places.add(place.get().id());
     }
     return places;

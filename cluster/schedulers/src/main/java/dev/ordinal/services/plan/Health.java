@@ -31,7 +31,7 @@ public record Health(
   static final long BEGUN_MILLIS = 10_000;
 
   /** A task that is not running after this long will probably never run. */
-  static final long STARTUP_MILLIS = 60_000;
+  private static final long STARTUP_MILLIS = 60_000;
 
   /** For tasks without health checks. */
   public Health(Moment now, Duration healthyAfter) {
@@ -91,12 +91,6 @@ public record Health(
     return wasStoppedAsUnhealthy(task)
         || (task.progress().hasEndedByItself()
             && (!hasBegun(task) || (!wasHealthy(task) && !hasSucceeded(task))));
-  }
-
-  /** Whether the task has failed, or has ended with an error within {@code millis}. */
-  boolean hasFailedWithin(Task task, long millis) {
-    return hasFailed(task)
-        || (task.progress().hasEndedByItself() && !hasSucceeded(task) && ranMillis(task) < millis);
   }
 
   /** Whether the task shows that its deployment works. */

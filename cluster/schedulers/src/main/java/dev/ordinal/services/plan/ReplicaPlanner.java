@@ -83,10 +83,10 @@ final class ReplicaPlanner {
     boolean pauses = fresh > 0 && pauses();
     List<Starts> starts = new ArrayList<>();
     if (restored > 0) {
-      starts.add(anywhere(rollout.fallback().orElseThrow(), restored, tasks));
+      starts.add(new Starts.Anywhere(rollout.fallback().orElseThrow(), restored));
     }
     if (fresh > 0 && !pauses) {
-      starts.add(anywhere(service.deployments().getFirst().id(), fresh, tasks));
+      starts.add(new Starts.Anywhere(service.deployments().getFirst().id(), fresh));
     }
     List<Task> stops = stops();
     stops.addAll(replaced(lacking, spare + stopping + stops.size()));
@@ -120,11 +120,6 @@ final class ReplicaPlanner {
   /** Whether the task was told to stop and may still run. It counts towards the maximum. */
   private boolean isStopping(Task task) {
     return task.progress().isToStop() && !task.progress().isStopped() && !situation.isLost(task);
-  }
-
-  private Starts anywhere(String deployment, int count, List<Task> tasks) {
-    return new Starts.Anywhere(
-        deployment, count, FailingInstances.of(deployment, tasks, places(), health));
   }
 
   /**
@@ -195,11 +190,7 @@ final class ReplicaPlanner {
   }
 
   private boolean hasPlace() {
-    return places().findAny().isPresent();
-  }
-
-  private Stream<Instance> places() {
-    return situation.instances().values().stream().filter(this::fits);
+    return situation.instances().values().stream().anyMatch(this::fits);
   }
 
   private boolean fits(Instance instance) {

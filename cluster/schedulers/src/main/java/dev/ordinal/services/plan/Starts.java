@@ -1,8 +1,6 @@
 package dev.ordinal.services.plan;
 
-import com.google.common.collect.ImmutableSortedSet;
 import java.util.List;
-import java.util.SortedSet;
 
 /** Tasks to start. */
 public sealed interface Starts {
@@ -11,20 +9,8 @@ public sealed interface Starts {
 
   int count();
 
-  /**
-   * A number of tasks, on the best instances.
-   *
-   * @param avoided the IDs of instances that get a task only if it fits on no other
-   */
-  record Anywhere(String deployment, int count, SortedSet<String> avoided) implements Starts {
-    public Anywhere {
-      avoided = ImmutableSortedSet.copyOfSorted(avoided);
-    }
-
-    public Anywhere(String deployment, int count) {
-      this(deployment, count, ImmutableSortedSet.of());
-    }
-  }
+  /** A number of tasks, on the best instances. */
+  record Anywhere(String deployment, int count) implements Starts {}
 
   /** One task on each of these instances. */
   record OneOnEach(String deployment, List<String> instances) implements Starts {

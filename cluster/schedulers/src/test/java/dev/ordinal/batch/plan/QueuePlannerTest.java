@@ -73,7 +73,8 @@ class QueuePlannerTest {
   private List<Turn> plan(Queue queue) {
     Backlog backlog = new Backlog();
     jobs.forEach(job -> backlog.put(new Candidate(JobState.of(job), Shape.of(job, GRADE))));
-    Room room = new Room(Fleet.of(instances), new Amount(10, 10), held, this::residents);
+    Room room =
+        new Room(Fleet.of(instances), new Amount(10, 10), held, this::residents, _ -> Map.of());
     return new QueuePlanner(queue, backlog, room, now, new Random(1)).forecast().turns();
   }
 

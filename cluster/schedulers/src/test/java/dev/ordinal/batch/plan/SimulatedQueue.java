@@ -64,7 +64,9 @@ final class SimulatedQueue {
   }
 
   QueuePlanner planner(Backlog of) {
-    Room room = new Room(fleet, new Amount(100, 100_000), new TreeMap<>(held), this::residents);
+    Room room =
+        new Room(
+            fleet, new Amount(100, 100_000), new TreeMap<>(held), this::residents, _ -> Map.of());
     return new QueuePlanner(settings, of, room, new Moment(nowMillis), new Random(1));
   }
 

@@ -1,0 +1,144 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+
+/**
+ * Where the tasks of each definition have failed lately, in one cluster. It is immutable.
+ *
+ * <p>It is a hint for placement. A new mirror reads tasks in the order of their IDs, so it may
+ * count failures that a later success has cleared in other mirrors.
+ */
+@Internal
+public final class RecentFailures {
+  static final RecentFailures NONE = new RecentFailures(TreePMap.empty());
+  static final String SERVICE_GROUP = "service:";
+
+  /** Longer than the longest pause between two starts of a service. */
+  private static final long REMEMBERED_MILLIS = 1_800_000;
+
+  /** A later error says little about the instance. */
+  private static final long EARLY_MILLIS = 600_000;
+
+  /** A service's task that ends sooner has failed, whatever its exit code. */
+  private static final long BEGUN_MILLIS = 10_000;
+
+  /** A start that fails after this long counts twice, as another attempt is costly. */
+  private static final long HUNG_MILLIS = 60_000;
+
+  /** For one definition. It bounds the cost of a definition that fails everywhere. */
+  private static final int FAILURES_MAX = 128;
+
+  /** Success, and the signals by which an agent stops the other containers. */
+  private static final Set<Integer> HARMLESS_CODES = Set.of(0, 137, 143);
+
+  /** By the ARN of the definition, the newest first. No list is empty. */
+  private final TreePMap<String, List<Failure>> failures;
+
+  private record Failure(String task, String instance, long millis, int weight) {}
+
+  private RecentFailures(TreePMap<String, List<Failure>> failures) {
+    this.failures = failures;
+  }
+
+  /** Only the catalog of a mirror knows any. */
+  public static RecentFailures in(Catalog seen, String cluster) {
+    return seen instanceof IndexedCatalog indexed ? indexed.index(cluster).failures() : NONE;
+  }
+
+  /** How often the definition with this ARN has failed, by the ID of the instance. */
+  public Map<String, Integer> count(String definition, Moment now) {
+    List<Failure> known = of(definition);
+    if (known.isEmpty()) {
+      return Map.of();
+    }
+    Map<String, Integer> counts = new HashMap<>();
+    known.stream()
+        .takeWhile(each -> now.millis() - each.millis < REMEMBERED_MILLIS)
+        .forEach(each -> counts.merge(each.instance, each.weight, Integer::sum));
+    return counts;
+  }
+
+  /** Adds a stopped task. It asks for the {@code whole} task only if that can change anything. */
+  RecentFailures with(TaskHead head, Supplier<Task> whole) {
+    String definition = head.taskDefinitionArn();
+    return definition != null && (head.mayHaveFailed() || failures.containsKey(definition))
+        ? with(whole.get())
+        : this;
+  }
+
+  private RecentFailures with(Task task) {
+    String definition = task.taskDefinitionArn();
+    String instance = task.instanceId();
+    long end = task.stoppedMillis();
+    if (hasFailed(task)) {
+      boolean hasHung =
+          task.progress().startedAt() == null && end - task.createdAt().millis() > HUNG_MILLIS;
+      Failure failure = new Failure(task.id(), instance, end, hasHung ? 2 : 1);
+      return replace(
+          definition,
+          Stream.concat(Stream.of(failure), of(definition).stream())
+              .sorted(Comparator.comparingLong(Failure::millis).reversed())
+              .limit(FAILURES_MAX)
+              .toList());
+    }
+    return task.progress().hasEndedByItself() && hasSucceeded(task)
+        ? drop(definition, each -> each.instance.equals(instance) && each.millis <= end)
+        : this;
+  }
+
+  /** Forgets a task whose row was deleted or replaced. */
+  RecentFailures without(String id, TaskHead head) {
+    String definition = head.taskDefinitionArn();
+    return definition == null || !head.mayHaveFailed()
+        ? this
+        : drop(definition, each -> each.task.equals(id));
+  }
+
+  private static boolean hasFailed(Task task) {
+    Moment start = task.progress().startedAt();
+    if (!task.progress().hasEndedByItself()) {
+      return task.progress().hasFailedChecks();
+    } else if (start == null) {
+      return true;
+    }
+    long ranMillis = task.stoppedMillis() - start.millis();
+    return hasSucceeded(task)
+        ? task.group().startsWith(SERVICE_GROUP) && ranMillis < BEGUN_MILLIS
+        : ranMillis < EARLY_MILLIS;
+  }
+
+  private static boolean hasSucceeded(Task task) {
+    List<Integer> codes =
+        task.progress().containers().stream()
+            .map(Container::exitCode)
+            .filter(Objects::nonNull)
+            .toList();
+    return codes.contains(0) && HARMLESS_CODES.containsAll(codes);
+  }
+
+  private List<Failure> of(String definition) {
+    return failures.getOrDefault(definition, List.of());
+  }
+
+  private RecentFailures drop(String definition, Predicate<Failure> which) {
+    return replace(definition, of(definition).stream().filter(which.negate()).toList());
+  }
+
+  private RecentFailures replace(String definition, List<Failure> next) {
+    return new RecentFailures(
+        next.isEmpty() ? failures.minus(definition) : failures.plus(definition, next));
+  }
+}
