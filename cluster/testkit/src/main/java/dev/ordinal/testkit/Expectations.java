@@ -82,7 +82,7 @@ record Expectations(SimulatedCluster cluster, Judge judge) {
         seen ->
             cluster.instances().stream()
                 .filter(SimulatedInstance::isRunning)
-                .flatMap(each -> differences.apply(judge.agreement(seen), each.engine()))
+                .flatMap(each -> differences.apply(new Agreement(seen), each.engine()))
                 .collect(Collectors.toCollection(TreeSet::new));
     Set<String> lasting = present.apply(cluster.catalog());
     // A lost answer strikes only at the next commit, so a fault can still begin.

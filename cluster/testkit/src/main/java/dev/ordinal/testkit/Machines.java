@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** The instances of a simulated cluster, and what their tasks do. */
 final class Machines {
@@ -83,6 +84,17 @@ final class Machines {
         .filter(each -> each.engine().instanceId().equals(Optional.of(id)))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no simulated instance has the ID " + id));
+  }
+
+  /**
+   * Tells the judge of a forced deregistration. The row of a task that was stopping does not show
+   * it.
+   */
+  void beforeCall(String operation, JsonNode request) {
+    if (operation.equals("DeregisterContainerInstance") && request.path("force").asBoolean(false)) {
+      String instance = request.path("containerInstance").asString("");
+      judge.giveUp(instance.substring(instance.lastIndexOf('/') + 1));
+    }
   }
 
   void behave(Function<Task, TaskBehavior> next) {

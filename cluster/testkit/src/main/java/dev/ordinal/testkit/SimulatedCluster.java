@@ -270,7 +270,9 @@ public final class SimulatedCluster implements AutoCloseable {
    *     minutes
    */
   public JsonNode call(String operation, String json) {
-    return managers.call(operation, JsonMapper.shared().readTree(json));
+    JsonNode request = JsonMapper.shared().readTree(json);
+    machines.beforeCall(operation, request);
+    return managers.call(operation, request);
   }
 
   /** The same with maps, lists, strings and numbers. */

@@ -96,13 +96,16 @@ class HalfAliveAgentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"connected", "cut off", "crashed"})
+  @ValueSource(strings = {"connected", "cut off", "crashed", "stopping one"})
   void aForcedDeregistrationEndsTheTasksOfAnAgentThatIs(String state) {
-    run();
+    String task = run();
     if (state.equals("cut off")) {
       instance.disconnect(Duration.ofMinutes(1));
     } else if (state.equals("crashed")) {
       instance.crashAgent();
+    } else if (state.equals("stopping one")) {
+      instance.slowStops(Duration.ofSeconds(5));
+      cluster.call("StopTask", Map.of("task", task));
     }
     cluster.call(
         "DeregisterContainerInstance", Map.of("containerInstance", instance.id(), "force", true));

@@ -3,11 +3,6 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.client.Counter;
-import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.Operation;
-import dev.ordinal.client.Row;
-import dev.ordinal.client.Transaction;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.testkit.InstanceSpec;
@@ -17,7 +12,6 @@ import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +23,7 @@ class RewoundStoreTest {
   private final SimulatedCluster cluster =
       SimulatedCluster.builder().shippedSchedulers(false).audit(false).start();
 
-  private final List<Row> empty = backUp();
+  private final SimulatedBackup empty = SimulatedBackup.of(cluster);
   private final SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(1_024, 1_024));
 
   private String run() {
@@ -42,34 +36,6 @@ class RewoundStoreTest {
     return Realm.name(Realm.Kind.TASK, arn);
   }
 
-  private List<Row> backUp() {
-    return cluster
-        .client()
-        .snapshot()
-        .scan(KeyRange.prefix("ecs/"))
-        .filter(row -> !row.key().text().matches("ecs/(agents|managers)/.*"))
-        .toList();
-  }
-
-  private void restore(List<Row> backup) {
-    cluster.managers().getFirst().crash();
-    commit(backUp().stream().map(row -> Operation.delete(row.key())));
-    commit(
-        backup.stream()
-            .map(row ->
-                row.content() instanceof Counter counter
-                    ? Operation.createCounter(row.key(), counter)
-                    : Operation.put(row.key(), row.value())));
-    cluster.managers().getFirst().restart();
-    cluster.advance(Duration.ofSeconds(15));
-  }
-
-  private void commit(Stream<Operation> writes) {
-    Transaction.Builder all = Transaction.blind();
-    writes.forEach(write -> all.operation(write.asBlind()));
-    assertThat(cluster.client().commit(all.build()).isCommitted()).isTrue();
-  }
-
   private List<String> unknown() {
     return cluster.catalog().instance(cluster.name(), instance.id()).orElseThrow().unknownTasks();
   }
@@ -79,13 +45,13 @@ class RewoundStoreTest {
   void anAgentReportsAgain(boolean hasEnded) {
     cluster.taskBehavior(_ -> TaskBehavior.endless().startsIn(Duration.ofSeconds(2)));
     String task = run();
-    List<Row> pending = backUp();
+    SimulatedBackup pending = SimulatedBackup.of(cluster);
     cluster.advance(Duration.ofSeconds(2));
     if (hasEnded) {
       cluster.exit(task, 0);
       cluster.advance(Duration.ofSeconds(1));
     }
-    restore(pending);
+    pending.restore();
     assertThat(cluster.tasks().getFirst().progress().lastStatus())
         .isEqualTo(hasEnded ? TaskStatus.STOPPED : TaskStatus.RUNNING);
   }
@@ -93,13 +59,13 @@ class RewoundStoreTest {
   @ParameterizedTest
   @ValueSource(strings = {"tasks", "instance", "agent"})
   void unknownTasksAreShownAndRunUntilTheyAreStopped(String lost) {
-    List<Row> backup = lost.equals("instance") ? empty : backUp();
+    SimulatedBackup backup = lost.equals("instance") ? empty : SimulatedBackup.of(cluster);
     String first = run();
     String second = run();
     if (lost.equals("agent")) {
       instance.restartAgent();
     }
-    restore(backup);
+    backup.restore();
     assertThat(unknown()).hasSize(2);
     assertThatThrownBy(() -> stop("other")).hasMessageContaining("No instance has");
     stop(first);

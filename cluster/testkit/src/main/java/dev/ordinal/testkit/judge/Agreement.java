@@ -12,11 +12,9 @@ import java.util.stream.Stream;
 public final class Agreement {
 
   private final Catalog catalog;
-  private final Evidence seen;
 
-  Agreement(Catalog catalog, Evidence seen) {
+  public Agreement(Catalog catalog) {
     this.catalog = catalog;
-    this.seen = seen;
   }
 
   /** Names an agent that should be connected, and is not. */
@@ -60,10 +58,10 @@ public final class Agreement {
                 .isPresent());
   }
 
-  private Optional<String> difference(Task task, SimulatedEngine engine) {
+  private static Optional<String> difference(Task task, SimulatedEngine engine) {
     boolean runs =
-        seen.runs(task.id()).stream()
-            .anyMatch(each -> each.definition().essential() && !each.hasExited());
+        engine.running().stream()
+            .anyMatch(each -> each.definition().essential() && each.taskId().equals(task.id()));
     if (task.progress().isToStop()) {
       return Optional.of(runs ? "should stop, but runs" : "does not run, but is not STOPPED");
     }

@@ -22,6 +22,9 @@ final class Evidence {
   /** The instances that the store has registered now, by ID. */
   private final Set<String> registered = new HashSet<>();
 
+  /** The IDs of the instances whose deregistration by force was requested. */
+  private final Set<String> givenUp = new HashSet<>();
+
   Evidence(StoredTasks stored) {
     this.stored = stored;
   }
@@ -33,6 +36,10 @@ final class Evidence {
     if (key.length > 3 && key[1].equals("free")) {
       boolean _ = change.isDeletion() ? registered.remove(key[3]) : registered.add(key[3]);
     }
+  }
+
+  void giveUp(String instance) {
+    givenUp.add(instance);
   }
 
   void started(SimulatedContainer container) {
@@ -55,12 +62,9 @@ final class Evidence {
   boolean isOrphan(SimulatedContainer container) {
     // The manager gives the tasks up first, and the instance in a later transaction.
     return task(container)
-            .filter(task -> Task.DEREGISTERED.equals(task.progress().stoppedReason()))
-            .isPresent()
-        || task(container)
-            .map(Task::instanceId)
-            .or(container.engine()::instanceId)
-            .filter(registered::contains)
-            .isEmpty();
+        .map(Task::instanceId)
+        .or(container.engine()::instanceId)
+        .filter(id -> registered.contains(id) && !givenUp.contains(id))
+        .isEmpty();
   }
 }

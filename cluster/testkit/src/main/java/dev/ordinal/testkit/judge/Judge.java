@@ -3,7 +3,6 @@ package dev.ordinal.testkit.judge;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.manager.audit.ClusterAudit;
-import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.machine.ContainerEvent;
@@ -75,9 +74,9 @@ public final class Judge {
     }
   }
 
-  /** Compares {@code catalog} with the machines. */
-  public Agreement agreement(Catalog catalog) {
-    return new Agreement(catalog, evidence);
+  /** Notes that the instance with this ID is about to be deregistered by force. */
+  public void giveUp(String instance) {
+    evidence.giveUp(instance);
   }
 
   private void check(Function<MachineRule, Optional<String>> verdict) {

@@ -1,5 +1,7 @@
 package dev.ordinal.testkit.sweep;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -28,7 +31,7 @@ public final class SeededRun implements LongFunction<String> {
   private static final int PAUSE_MILLIS_MAX = 10_000;
 
   /** A service whose tasks have failed often pauses for 15 minutes. */
-  private static final Duration RECOVERY_MAX = Duration.ofMinutes(30);
+  static final Duration RECOVERY_MAX = Duration.ofMinutes(30);
 
   /** What a seed has done. */
   record Summary(String digest, long transactions, int tasks, int faults, Duration time) {}
@@ -70,7 +73,11 @@ public final class SeededRun implements LongFunction<String> {
             Duration.ofMillis(random.nextInt(random.nextBoolean() ? PAUSE_MILLIS_MAX : 10)));
       }
       cluster.taskBehavior(task -> behavior(task, random));
+      if (random.nextInt(4) == 0) {
+        deregister(cluster, some(cluster.instances(), 1, random).getFirst().id());
+      }
       cluster.recover();
+      registerAgain(cluster);
       cluster.instances().forEach(SimulatedInstance::activate);
       works.forEach(work -> cluster.eventually(work.rule(), RECOVERY_MAX, work::assertDone));
       cluster.recover();
@@ -81,6 +88,32 @@ public final class SeededRun implements LongFunction<String> {
           cluster.tasks().size(),
           faults.size(),
           start.until(cluster.now()));
+    }
+  }
+
+  static void deregister(SimulatedCluster cluster, String id) {
+    cluster.loop().announce("instance " + id + " is deregistered by force");
+    try {
+      cluster.call("DeregisterContainerInstance", Map.of("containerInstance", id, "force", true));
+    } catch (EcsException failure) {
+      // A call that is repeated after a lost answer finds no instance.
+      if (cluster.catalog().registered(cluster.name(), id).isPresent()) {
+        throw failure;
+      }
+    }
+  }
+
+  /** Restarts the agents of deregistered instances, as their log advises. */
+  static void registerAgain(SimulatedCluster cluster) {
+    for (SimulatedInstance each : cluster.instances()) {
+      if (cluster.catalog().registered(cluster.name(), each.id()).isEmpty()) {
+        each.restartAgent();
+        cluster.eventually(
+            "CONNECTED",
+            RECOVERY_MAX,
+            seen ->
+                assertThat(seen.registered(cluster.name(), each.id())).as("%s", each).isPresent());
+      }
     }
   }
 
@@ -109,7 +142,7 @@ public final class SeededRun implements LongFunction<String> {
   }
 
   /** A request fails while the store has no leader. It may have taken effect or not. */
-  private static void request(Work work) {
+  static void request(Work work) {
     try {
       work.step();
     } catch (EcsException failure) {
@@ -119,7 +152,7 @@ public final class SeededRun implements LongFunction<String> {
     }
   }
 
-  private static TaskBehavior behavior(Task task, RandomGenerator random) {
+  static TaskBehavior behavior(Task task, RandomGenerator random) {
     boolean isKept = task.group().startsWith("service:") || Environment.isDaemon(task.group());
     return (isKept ? TaskBehavior.endless() : TaskBehavior.exitsAfter(upTo(30, random)))
         .startsIn(upTo(3, random))
