@@ -74,6 +74,10 @@ tests:
       - {series: 'ordinal_service_restarts_total{cluster="good",service="web"}', values: 9+0x40}
       - {series: 'ordinal_service_deployment_seconds{cluster="good",service="web"}', values: 0+0x40}
       - {series: 'ordinal_instance_draining_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_manager_metrics_withheld{cluster="bad"}', values: 1+0x40}
+      - {series: 'ordinal_manager_metrics_withheld{cluster="good"}', values: 0+0x40}
+      - {series: 'ordinal_tasks_container_restarts_total{cluster="bad",service="web"}', values: 0+1x40}
+      - {series: 'ordinal_tasks_container_restarts_total{cluster="good",service="web"}', values: 9+0x40}
       - {series: 'ordinal_instance_impaired{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_disconnected{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_unknown_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
@@ -82,4 +86,4 @@ tests:
       - expr: count by (cluster) (ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples:
-          - {labels: '{cluster="bad"}', value: 8}
+          - {labels: '{cluster="bad"}', value: 10}

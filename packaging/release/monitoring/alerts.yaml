@@ -119,6 +119,13 @@ groups:
         annotations:
           summary: "The cluster manager {{ $labels.instance }} is down."
           manual: ../containers/cluster-manager.md
+      - alert: OrdinalMetricsWithheld
+        expr: ordinal_manager_metrics_withheld > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scrape of {{ $labels.instance }} has no access key, so no alert on services or instances can fire."
+          manual: monitoring.md
       - alert: OrdinalServiceBelowCount
         expr: max by (cluster, service) (ordinal_service_desired_tasks - ordinal_service_running_tasks + ordinal_service_unhealthy_tasks) > 0
         for: 5m
@@ -133,6 +140,13 @@ groups:
         annotations:
           summary: "Service {{ $labels.service }} of {{ $labels.cluster }} keeps losing tasks."
           manual: ../containers/diagnosis.md
+      - alert: OrdinalContainersKeepRestarting
+        expr: sum by (cluster, service) (increase(ordinal_tasks_container_restarts_total[1h])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Containers keep restarting in {{ $labels.cluster }} {{ $labels.service }}."
+          manual: ../containers/logs.md
       - alert: OrdinalDeploymentStuck
         expr: max by (cluster, service) (ordinal_service_deployment_seconds) > 1800
         for: 1m

@@ -244,7 +244,9 @@ final class TaskRun {
   }
 
   private void begin(String name, RunningContainer running, Consumer<LifeEvent> observer) {
-    started.put(name, running);
+    if (started.put(name, running) != null) {
+      meter.countRestart();
+    }
     observer.accept(new LifeEvent.Started(name, running.start()));
   }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -24,6 +25,7 @@ final class UsageMeter {
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
+  private final AtomicInteger restarts = new AtomicInteger();
   private volatile @Nullable Sample last;
 
   UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox) {
@@ -66,6 +68,10 @@ final class UsageMeter {
     }
   }
 
+  void countRestart() {
+    restarts.incrementAndGet();
+  }
+
   /** Empty if no container runs. */
   Optional<TaskUsage> measure() throws InterruptedException {
     Sample before = last;
@@ -86,7 +92,10 @@ final class UsageMeter {
     last = now;
     return Optional.of(
         new TaskUsage(
-            Realm.name(Realm.Kind.TASK, task.arn()), now.cpuSince(before), now.memoryBytes()));
+            Realm.name(Realm.Kind.TASK, task.arn()),
+            now.cpuSince(before),
+            now.memoryBytes(),
+            restarts.get()));
   }
 
   private Sample sample() throws InterruptedException {

@@ -172,8 +172,8 @@ class BatchCommandsIT {
 
     assertThatThrownBy(() -> jobs.prepare(file))
         .hasMessageContainingAll("It has 1, and cannot take 200000 more", "batch clean");
-    await().until(this::metrics, text -> text.contains("\nordinal_manager_jobs 1.0\n"));
-    await().until(this::metrics, text -> text.contains("\nordinal_manager_submissions 0.0\n"));
+    await().until(this::metrics, text -> text.contains("\nordinal_manager_jobs 1\n"));
+    await().until(this::metrics, text -> text.contains("\nordinal_manager_submissions 0\n"));
   }
 
   private String metrics() throws IOException {

@@ -15,8 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param task its ID
  * @param cpu units, 1,024 a core; the mean since the measurement before
+ * @param restarts how often its present agent has restarted its containers
  */
-public record TaskUsage(String task, long cpu, long memoryBytes) {
+public record TaskUsage(String task, long cpu, long memoryBytes, int restarts) {
   /** The kind of channel, at managers and agents. An agent answers for all its tasks. */
   public static final String KIND = "usage";
 

@@ -3,9 +3,7 @@ package dev.ordinal.manager.http;
 import static dev.ordinal.http.HttpListener.send;
 import static dev.ordinal.http.HttpListener.text;
 
-import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
-import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.model.EcsException;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -38,7 +36,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final AgentHandler agents;
   private final EventHandler events;
   private final ChannelGate channels;
-  private final ManagerMetrics metrics;
+  private final MetricsHandler metrics;
   private final Executor workers;
 
   HttpHandler(
@@ -46,7 +44,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       AgentHandler agents,
       EventHandler events,
       ChannelGate channels,
-      ManagerMetrics metrics,
+      MetricsHandler metrics,
       Executor workers) {
     this.metrics = metrics;
     this.channels = channels;
@@ -79,7 +77,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
       workers.execute(() -> channels.open(context, kept, request));
     } else if (request.uri().equals("/metrics")) {
-      workers.execute(() -> send(context, HttpListener.metrics(metrics.scrape()), keepAlive));
+      workers.execute(() -> send(context, metrics.answer(request), keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);
     }

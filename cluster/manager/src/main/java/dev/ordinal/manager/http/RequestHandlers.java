@@ -37,8 +37,10 @@ public final class RequestHandlers {
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");
     EventHandler events = new EventHandler(site, lines, authorizer);
     ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
-    ManagerMetrics metrics =
-        new ManagerMetrics(site.store(), services.agents(), channels::writeMetrics);
+    MetricsHandler metrics =
+        new MetricsHandler(
+            new ManagerMetrics(site.store(), services.agents(), channels::writeMetrics),
+            authorizer);
     return HttpListener.start(
         address, workers -> () -> new HttpHandler(api, agents, events, channels, metrics, workers));
   }

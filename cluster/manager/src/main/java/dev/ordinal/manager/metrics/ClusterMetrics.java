@@ -3,6 +3,7 @@ package dev.ordinal.manager.metrics;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
@@ -17,6 +18,7 @@ import dev.ordinal.manager.model.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The metrics that follow from the store, and so are the same at every manager. For one thread. */
@@ -75,6 +77,8 @@ final class ClusterMetrics {
             .filter(task -> !task.progress().isToStop())
             .toList();
     ServiceStanding standing = inspector.standing(service, live);
+    Set<String> lost = ServiceRecords.lostInstances(inspector.catalog(), service);
+    List<Task> counted = live.stream().filter(task -> !lost.contains(task.instanceId())).toList();
     ServiceDeployment latest = standing.managed().latest();
     page.gauge("service_desired_tasks", standing.desired(), "Tasks that should run.");
     page.gauge(
@@ -85,13 +89,13 @@ final class ClusterMetrics {
         "service_pending_tasks", standing.pending(), "Tasks that are placed, and do not run yet.");
     page.gauge(
         "service_unhealthy_tasks",
-        live.stream()
+        counted.stream()
             .filter(task -> task.progress().healthStatus() == HealthStatus.UNHEALTHY)
             .count(),
         "Tasks that fail their health checks.");
     page.gauge(
         "service_pending_seconds",
-        live.stream()
+        counted.stream()
             .filter(task -> !task.isRunning())
             .mapToLong(task -> age(task.createdAt(), inspector))
             .max()

@@ -9,6 +9,7 @@ import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,13 +21,17 @@ public final class ManagerMetrics {
   private static final String SERVICE_GROUP = "service:";
   private static final double UNITS_A_CORE = 1_024;
 
-  /** Anybody may scrape. So a costly part is reused for this many times the time that it took. */
+  /** A costly part is reused for this many times the time that it took. */
   private static final int REST_FACTOR = 10;
 
   private final ClusterStore store;
   private final AgentChannels agents;
   private final Consumer<MetricPage> more;
   private final Reused clusters;
+
+  /** Guarded by {@link #usage}. */
+  private final Map<Owner, RestartCounter> restarts = new HashMap<>();
+
   private final Reused usage = new Reused(this::writeUsage);
 
   /** {@code more} adds the values of the caller. */
@@ -62,7 +67,23 @@ public final class ManagerMetrics {
 
   /** In the text format of Prometheus. It waits for agents. */
   public String scrape() {
-    return MetricPage.text(more.andThen(this::writeOwn)) + clusters.text() + usage.text();
+    return own(false) + clusters.text() + usage.text();
+  }
+
+  /** Only the metrics that name no cluster, service or instance. */
+  public String scrapeWithoutNames() {
+    return own(true);
+  }
+
+  private String own(boolean withholds) {
+    return MetricPage.text(page -> {
+      more.accept(page);
+      writeOwn(page);
+      page.gauge(
+          "manager_metrics_withheld",
+          withholds ? 1 : 0,
+          "1 if this scrape lacks the metrics of clusters, because it has no access key.");
+    });
   }
 
   private void writeOwn(MetricPage page) {
@@ -102,17 +123,29 @@ public final class ManagerMetrics {
     List<Task> tasks = agents.sessions().tasks();
     try {
       Map<String, TaskUsage> used = new UsageService(store, agents).measure(tasks);
-      tasks.stream()
-          .filter(task -> used.containsKey(task.taskArn()))
-          .collect(Collectors.groupingBy(Owner::of))
-          .forEach((owner, own) ->
-              writeSums(
-                  own,
-                  own.stream().map(Task::taskArn).map(used::get).toList(),
-                  page.with("cluster", owner.cluster()).with("service", owner.service())));
+      Map<Owner, List<Task>> byOwner = tasks.stream().collect(Collectors.groupingBy(Owner::of));
+      restarts.keySet().retainAll(byOwner.keySet());
+      byOwner.forEach((owner, own) -> writeUsage(owner, own, used, page));
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void writeUsage(
+      Owner owner, List<Task> tasks, Map<String, TaskUsage> used, MetricPage page) {
+    List<Task> measured = tasks.stream().filter(task -> used.containsKey(task.taskArn())).toList();
+    if (measured.isEmpty()) {
+      return;
+    }
+    List<TaskUsage> values = measured.stream().map(Task::taskArn).map(used::get).toList();
+    MetricPage own = page.with("cluster", owner.cluster()).with("service", owner.service());
+    writeSums(measured, values, own);
+    own.counter(
+        "tasks_container_restarts",
+        restarts
+            .computeIfAbsent(owner, _ -> new RestartCounter())
+            .count(tasks.stream().map(Task::id).collect(Collectors.toSet()), values),
+        "Restarts of containers by their restartPolicy.");
   }
 
   private static void writeSums(List<Task> tasks, List<TaskUsage> used, MetricPage page) {

@@ -5,10 +5,15 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.math.BigDecimal;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The values of one scrape. Each has a new registry, so a series ends with its subject. */
 public final class MetricPage {
+  /** Micrometer writes {@code 1.0} and {@code 1.0E7}. Scripts expect the integers of 0.3.0. */
+  private static final Pattern VALUE = Pattern.compile("(?md)(?<= )\\d+\\.\\d+(E\\d+)?$");
+
   private final PrometheusMeterRegistry registry;
   private final Tags tags;
 
@@ -22,7 +27,9 @@ public final class MetricPage {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try {
       writer.accept(new MetricPage(registry, Tags.empty()));
-      return registry.scrape();
+      return VALUE
+          .matcher(registry.scrape())
+          .replaceAll(value -> new BigDecimal(value.group()).stripTrailingZeros().toPlainString());
     } finally {
       registry.close();
     }

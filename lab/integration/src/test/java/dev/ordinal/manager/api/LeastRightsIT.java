@@ -40,11 +40,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,6 +190,29 @@ class LeastRightsIT {
     String body = "{'cluster': 'staging', 'name': '@', 'task': '@', 'tasks': ['@']}";
     assertThat(call("staging", operation, body.replace("@", task)).toString())
         .containsAnyOf(DENIED, "is for cluster prod");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 200, withheld 1",
+    "reader:secret, 200, withheld 0",
+    "reader:wrong, 403, password",
+    "reader, 403, password",
+    "staging:secret, 403, --read ecs/",
+    "thief:secret, 403, --read ecs/"
+  })
+  void metricsNameClustersOnlyToAReaderOfAll(String login, int status, String text)
+      throws Exception {
+    HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve("/metrics"));
+    if (!login.isEmpty()) {
+      request.header(
+          "Authorization",
+          "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+    }
+    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    assertThat(answer.statusCode()).isEqualTo(status);
+    assertThat(answer.body()).contains(text);
+    assertThat(answer.body().contains("prod")).isEqualTo(login.equals("reader:secret"));
   }
 
   @Test

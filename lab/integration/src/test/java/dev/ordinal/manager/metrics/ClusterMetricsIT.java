@@ -32,14 +32,14 @@ class ClusterMetricsIT {
     ecs.call("CreateService", "{'serviceName': 'web', 'taskDefinition': 'web', 'desiredCount': 3}");
     assertThat(scrapeLater(cluster))
         .contains(
-            "ordinal_service_desired_tasks" + WEB + "3.0",
-            "ordinal_service_running_tasks" + WEB + "2.0",
-            "ordinal_service_unhealthy_tasks" + WEB + "0.0",
-            "ordinal_service_deployment_seconds" + WEB + "45.0")
+            "ordinal_service_desired_tasks" + WEB + "3\n",
+            "ordinal_service_running_tasks" + WEB + "2\n",
+            "ordinal_service_unhealthy_tasks" + WEB + "0\n",
+            "ordinal_service_deployment_seconds" + WEB + "45\n")
         .doesNotContain("ordinal_instance_");
 
     cluster.exit(instance.runningTasks().getFirst(), 1);
-    String once = "ordinal_service_restarts_total" + WEB + "1.0";
+    String once = "ordinal_service_restarts_total" + WEB + "1\n";
     assertThat(scrapeLater(cluster)).contains(once);
     instance.drain();
     instance.crashAgent();
@@ -48,5 +48,21 @@ class ClusterMetricsIT {
 
     ecs.call("DeleteService", "{'service': 'web', 'force': true}");
     assertThat(scrapeLater(cluster)).doesNotContain(WEB);
+  }
+
+  @Test
+  void aLostTaskDoesNotCountAsWaiting(SimulatedCluster cluster) {
+    SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(200, 200));
+    cluster.addInstance(InstanceSpec.of(10, 10));
+    cluster.define("web", 100, 100);
+    instance.hangStarts(Duration.ofMinutes(3));
+    new SimulatedEcs(cluster)
+        .call(
+            "CreateService", "{'serviceName': 'web', 'taskDefinition': 'web', 'desiredCount': 1}");
+    String none = "ordinal_service_pending_seconds" + WEB + "0\n";
+    assertThat(scrapeLater(cluster)).doesNotContain(none);
+    instance.crashAgent();
+    cluster.advance(Duration.ofSeconds(30));
+    assertThat(scrapeLater(cluster)).contains(none);
   }
 }
