@@ -31,6 +31,7 @@ final class FileOptions {
       names = "--skip",
       paramLabel = "DURATION",
       converter = Durations.Converter.class,
+      defaultValue = "0s",
       description = "Leave out the tasks that arrive in this first part, such as 110d.")
   private Duration skip = Duration.ZERO;
 

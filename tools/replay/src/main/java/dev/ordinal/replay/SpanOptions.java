@@ -27,6 +27,7 @@ final class SpanOptions {
       names = "--until",
       paramLabel = "MOMENT",
       converter = MomentArgument.Converter.class,
+      defaultValue = "latest",
       description = "The end of the span. Default: the last transaction.")
   private MomentArgument until = new MomentArgument.Latest();
 
