@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The tasks that are on a machine, although the store does not have them there.
@@ -19,6 +20,9 @@ import java.util.Set;
  * @param unknown the ARNs of those that the store lacks; they run until an operator stops them
  */
 record TaskInventory(List<String> disowned, List<String> unknown) {
+  private static final Pattern TASK_ARN =
+      Pattern.compile("arn:[^/]{0,200}:task(/[^/]{1,255}){1,2}");
+
   static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog seen) {
     List<String> toStop =
         seen.instance(name.cluster(), name.instance())
@@ -28,7 +32,7 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
     List<String> disowned = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (String arn : Iterables.concat(status.running(), status.leftovers())) {
-      if (!isIn(name.cluster(), arn)) {
+      if (!isIn(name.cluster(), arn, seen)) {
         continue;
       }
       Optional<Task> task =
@@ -46,9 +50,17 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
   }
 
   /** The ARN of a leftover is a label in the engine, so it can be any text. */
-  private static boolean isIn(String cluster, String arn) {
-    return Realm.kind(arn).equals(Optional.of(Realm.Kind.TASK))
-        && Realm.mayBeIn(cluster, Realm.Kind.TASK, arn);
+  private static boolean isIn(String cluster, String arn, Catalog seen) {
+    return TASK_ARN.matcher(arn).matches()
+        && Realm.cluster(Realm.Kind.TASK, arn)
+            .map(cluster::equals)
+            .orElseGet(() -> !isElsewhere(cluster, Realm.name(Realm.Kind.TASK, arn), seen));
+  }
+
+  /** A short ARN names no cluster, and the agents of several clusters can share an engine. */
+  private static boolean isElsewhere(String cluster, String id, Catalog seen) {
+    return seen.task(cluster, id).isEmpty()
+        && seen.clusters().stream().anyMatch(each -> seen.task(each.clusterName(), id).isPresent());
   }
 
   private static boolean mustStop(Task task, boolean isRun, AgentSession.Name name, Catalog seen) {
