@@ -73,6 +73,13 @@ class CloudWatchLogsIT {
   }
 
   @Test
+  void aGroupIsCreatedBeforeItsStreams() throws Exception {
+    JsonNode stream = call("DescribeLogStreams", "'logGroupName': 'app'").at("/logStreams/0");
+    assertThat(call("DescribeLogGroups", "").at("/logGroups/0/creationTime").asLong())
+        .isBetween(1L, stream.path("creationTime").asLong());
+  }
+
+  @Test
   void aLogGroupIsNotAmongTheFieldsWithoutEffect() {
     String task = "{'tasks': ['%s']}".formatted(first.replace("p/main/", ""));
     assertThat(cluster.ecs().call("DescribeTasks", task).at("/tasks/0/attributes").toString())

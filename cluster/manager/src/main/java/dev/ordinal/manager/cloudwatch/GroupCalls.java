@@ -37,6 +37,7 @@ record GroupCalls(LogGroups groups, long nowMillis) {
       String arn,
       String logGroupArn,
       String logGroupClass,
+      long creationTime,
       int metricFilterCount) {}
 
   record Groups(List<Group> logGroups, @Nullable String nextToken) {}
@@ -48,14 +49,18 @@ record GroupCalls(LogGroups groups, long nowMillis) {
     int limit = LogRequests.limit(request.limit(), ITEMS_MAX);
     String after = Objects.requireNonNullElse(request.nextToken(), "");
     List<Group> found =
-        groups.names().stream()
-            .filter(name -> request.matches(name) && name.compareTo(after) > 0)
+        groups.creationMillis().entrySet().stream()
+            .filter(each -> request.matches(each.getKey()) && each.getKey().compareTo(after) > 0)
             .limit(limit + 1L)
-            .map(name -> new Group(name, groups.arn(name) + ":*", groups.arn(name), STANDARD, 0))
+            .map(each -> group(each.getKey(), each.getValue()))
             .toList();
     return found.size() > limit
         ? new Groups(found.subList(0, limit), found.get(limit - 1).logGroupName())
         : new Groups(found, null);
+  }
+
+  private Group group(String name, long creationMillis) {
+    return new Group(name, groups.arn(name) + ":*", groups.arn(name), STANDARD, creationMillis, 0);
   }
 
   record StreamsRequest(

@@ -12,6 +12,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.output.ContainerRef;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,8 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
     }
   }
 
-  SortedSet<String> names() {
+  /** When the oldest definition that names each group was registered; 0: that is not known. */
+  SortedMap<String, Long> creationMillis() {
     Supplier<Set<String>> inUse =
         Suppliers.memoize(() -> tasks().map(Task::taskDefinitionArn).collect(Collectors.toSet()));
     return catalog
@@ -58,9 +60,15 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
         .filter(each ->
             rights.has(ClusterRight.READ_FAMILY, each.family())
                 || inUse.get().contains(each.taskDefinitionArn()))
-        .flatMap(definition -> definition.containerDefinitions().stream())
+        .flatMap(LogGroups::namedBy)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::min, TreeMap::new));
+  }
+
+  private static Stream<Map.Entry<String, Long>> namedBy(TaskDefinition definition) {
+    Moment registered = definition.registeredAt();
+    return definition.containerDefinitions().stream()
         .flatMap(container -> option(container, "awslogs-group").stream())
-        .collect(Collectors.toCollection(TreeSet::new));
+        .map(group -> Map.entry(group, registered == null ? 0 : registered.millis()));
   }
 
   /** The name in the ARN of a group, or the name itself. */
@@ -75,7 +83,7 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
       throw EcsException.invalid("Give either logGroupName or logGroupIdentifier.");
     }
     String group = name == null ? name(Objects.requireNonNull(identifier)) : name;
-    if (!names().contains(group)) {
+    if (!creationMillis().containsKey(group)) {
       throw new EcsException(
           EcsException.Kind.RESOURCE_NOT_FOUND,
           "The specified log group does not exist: no task definition has the awslogs-group %s.",
