@@ -81,6 +81,19 @@ class HalfAliveAgentTest {
     assertThat(connection()).isPresent().isNotEqualTo(before);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void heartbeatsAndRepeatedStatusesWriteNothing(boolean isImpaired) {
+    run();
+    if (isImpaired) {
+      instance.fillDisk(LONG);
+    }
+    cluster.advance(Duration.ofSeconds(15));
+    long before = cluster.catalog().order();
+    cluster.advance(Duration.ofSeconds(130));
+    assertThat(cluster.catalog().order()).isEqualTo(before);
+  }
+
   @Test
   void aStartThatHangsFails() {
     instance.hangStarts(LONG);
