@@ -24,6 +24,10 @@ final class InstanceRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceRegistration.class);
   static final String OPERATION = "RegisterContainerInstance";
 
+  /** Null outside a jar. It is not the {@code agentVersion}, which constraints compare. */
+  private static final @Nullable String RELEASE =
+      Agent.class.getPackage().getImplementationVersion();
+
   /** Longer than a manager of any release keeps the connection of a dead agent. */
   private static final Duration CONTEST_MAX = Duration.ofMinutes(2);
 
@@ -143,7 +147,8 @@ final class InstanceRegistration {
             Resource.taken(Resource.PORTS_UDP, List.of())),
         List.copyOf(attributes.values()),
         devices.isEmpty() ? null : devices,
-        new ContainerInstance.VersionInfo("ordinal", null, runtime.engineVersion().orElse(null)));
+        new ContainerInstance.VersionInfo(
+            "ordinal", RELEASE, runtime.engineVersion().orElse(null)));
   }
 
   /** Notes what a registration was answered; returns the instance. */

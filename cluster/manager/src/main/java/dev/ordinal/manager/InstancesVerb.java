@@ -42,7 +42,8 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   @Override
   Table table(Summaries<InstanceSummary> found, RemoteCluster cluster) {
     Table table =
-        new Table("instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone");
+        new Table(
+            "instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone", "host");
     for (InstanceSummary row : found.rows()) {
       table.row(
           fullIds ? row.id() : Phrases.shortId(row.id()),
@@ -52,7 +53,8 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
           row.cpu().free() + "/" + row.cpu().total(),
           row.memory().free() + "/" + row.memory().total(),
           Objects.requireNonNullElse(row.type(), "-"),
-          Objects.requireNonNullElse(row.zone(), "-"));
+          Objects.requireNonNullElse(row.zone(), "-"),
+          Objects.requireNonNullElse(row.host(), "-"));
     }
     return table;
   }

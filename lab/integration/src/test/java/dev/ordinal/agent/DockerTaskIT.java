@@ -94,6 +94,18 @@ class DockerTaskIT {
 
   /** The task of the talks from 2015: a web server, and a container that writes what it shows. */
   @Test
+  void anInstanceNamesItsHostAndItsEngine() {
+    JsonNode row = ecs.call("ListInstanceSummaries", "{}").at("/rows/0");
+    JsonNode version =
+        ecs.call(
+                "DescribeContainerInstances",
+                "{'containerInstances': [%s]}".formatted(row.path("id")))
+            .at("/containerInstances/0/versionInfo/dockerVersion");
+    assertThat(TestEngine.docker("info", "--format", "{{.Name}} {{.ServerVersion}}"))
+        .contains(row.path("host").asString() + " " + version.asString());
+  }
+
+  @Test
   void twoContainersShareAVolumeSurviveTheirAgentAndAreStopped() {
     ecs.call(
         "RegisterTaskDefinition",

@@ -81,7 +81,9 @@ public final class DockerRuntime implements ContainerRuntime {
     for (JsonNode plugin : info().path("Plugins").path("Volume")) {
       capabilities.add(Attribute.of(Capabilities.volumeDriver(driver(plugin.asString())), null));
     }
-    return Platform.of(info().path("OSType").asString("linux"), architecture(), capabilities);
+    return Platform.withHost(
+        info().path("Name").asString(""),
+        Platform.of(info().path("OSType").asString("linux"), architecture(), capabilities));
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -38,11 +39,14 @@ final class Engine implements AutoCloseable {
   static final int NOT_IMPLEMENTED = 501;
 
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
-  private static final int ERROR_MIN = 400;
+  private static final int BAD_REQUEST = 400;
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);
 
   private final DefaultDockerClientConfig config;
   private final DockerHttpClient http;
+
+  /** Names the version of the API in each path; null: the engine was not asked yet. */
+  private volatile @Nullable String prefix;
 
   Engine() {
     this(DefaultDockerClientConfig.createDefaultConfigBuilder().build());
@@ -138,8 +142,8 @@ final class Engine implements AutoCloseable {
   }
 
   /** Sends a request once, and takes over its connection. */
-  EngineStream upgrade(String path, JsonNode body) throws IOException {
-    return EngineStream.open(config.getDockerHost(), config.getSSLConfig(), path, body);
+  EngineStream upgrade(String path, JsonNode body) throws IOException, InterruptedException {
+    return EngineStream.open(config.getDockerHost(), config.getSSLConfig(), prefix() + path, body);
   }
 
   /** Deletes an object, if it exists and is not in use. */
@@ -200,9 +204,43 @@ final class Engine implements AutoCloseable {
 
   private <T> T sendOnce(Request request, Answer<T> answer)
       throws IOException, Refused, InterruptedException {
+    String used = prefix();
+    try {
+      return exchange(under(used, request), answer);
+    } catch (Refused refused) {
+      // An engine that was upgraded meanwhile may have dropped that version.
+      if (!refused.is(BAD_REQUEST) || negotiate().equals(used)) {
+        throw refused;
+      }
+      return exchange(under(prefix(), request), answer);
+    }
+  }
+
+  private static Request under(String prefix, Request request) {
+    return Request.builder().from(request).path(prefix + request.path()).build();
+  }
+
+  private String prefix() throws IOException, InterruptedException {
+    String known = prefix;
+    return known == null ? negotiate() : known;
+  }
+
+  private String negotiate() throws IOException, InterruptedException {
+    Request request = Request.builder().method(Method.GET).path("/version").build();
+    try {
+      String chosen = EngineVersions.prefix(exchange(request, Engine::json));
+      prefix = chosen;
+      return chosen;
+    } catch (Refused refused) {
+      throw new IOException("DOCKER_HOST refuses /version: " + refused.getMessage(), refused);
+    }
+  }
+
+  private <T> T exchange(Request request, Answer<T> answer)
+      throws IOException, Refused, InterruptedException {
     // Only the response is closed: closing its body would read an endless stream to the end.
     try (DockerHttpClient.Response response = http.execute(request)) {
-      if (response.getStatusCode() >= ERROR_MIN) {
+      if (response.getStatusCode() >= BAD_REQUEST) {
         throw new Refused(response.getStatusCode(), json(response).path("message").asString(""));
       }
       return answer.read(response);

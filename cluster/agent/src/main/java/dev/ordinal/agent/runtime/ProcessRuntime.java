@@ -60,7 +60,7 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   @Override
   public List<Attribute> capabilities() {
-    return Platform.ofThisMachine(Capabilities.ofProcesses());
+    return Platform.withThisHost(Platform.ofThisMachine(Capabilities.ofProcesses()));
   }
 
   @Override

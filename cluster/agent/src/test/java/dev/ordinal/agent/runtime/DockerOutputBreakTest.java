@@ -44,11 +44,12 @@ class DockerOutputBreakTest {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
-        "/containers/id/json",
+        "/v1.41/containers/id/json",
         call -> answer(call, "{\"State\": {\"Running\": %b}}".formatted(left.size() > 1)));
     server.createContext(
-        "/containers/id/logs",
+        "/v1.41/containers/id/logs",
         call -> answer(call, left.size() > 1 ? left.remove() : left.element()));
+    server.createContext("/version", call -> answer(call, "{\"ApiVersion\": \"1.41\"}"));
     server.start();
     DefaultDockerClientConfig config =
         new DefaultDockerClientConfig.Builder()

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Images and checks, against an engine that has three images and can pull none. */
 class FailingEngineTest {
@@ -35,22 +37,26 @@ class FailingEngineTest {
   @TempDir private Path folder;
   private HttpServer server;
   private Engine engine;
+  private volatile String versions = "{'MinAPIVersion': '1.12', 'ApiVersion': '1.41'}";
 
   @BeforeEach
   void start() throws IOException {
     Files.write(folder.resolve("images"), List.of("a a", "b b", "used used", "b@0"));
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/containers/json", call -> answer(call, 200, "[{'ImageID': 'used'}]"));
-    server.createContext("/images/json", call -> answer(call, 200, "[]"));
-    server.createContext("/images/create", call -> answer(call, 500, "{'message': 'denied'}"));
     server.createContext(
-        "/images/",
+        "/v1.41/containers/json", call -> answer(call, 200, "[{'ImageID': 'used'}]"));
+    server.createContext("/v1.41/images/json", call -> answer(call, 200, "[]"));
+    server.createContext(
+        "/v1.41/images/create", call -> answer(call, 500, "{'message': 'denied'}"));
+    server.createContext(
+        "/v1.41/images/",
         call -> {
-          String id = call.getRequestURI().getPath().split("/", -1)[2];
+          String id = call.getRequestURI().getPath().split("/", -1)[3];
           boolean isThere =
               call.getRequestMethod().equals("DELETE") ? present.remove(id) : present.contains(id);
           answer(call, isThere ? 200 : 404, "{'Id': '%s'}".formatted(id));
         });
+    server.createContext("/version", call -> answer(call, 200, versions));
     server.start();
     engine =
         new Engine(
@@ -86,6 +92,17 @@ class FailingEngineTest {
     assertThat(engine.attempt(Method.GET, "/containers/json")).isEmpty();
     assertThat(engine.attempt(Method.GET, "/images/create").orElseThrow())
         .endsWith("fails: denied");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.44, 1.52, 1.50", "1.55, 1.60, 1.55", "1.12, 1.40, 1.40"})
+  void callsFollowTheVersionsOfAReplacedEngine(String oldest, String newest, String chosen)
+      throws Exception {
+    server.createContext("/v1.41/info", call -> answer(call, 400, "{'message': 'unsupported'}"));
+    assertThat(engine.attempt(Method.GET, "/info").orElseThrow()).endsWith("unsupported");
+    versions = "{'MinAPIVersion': '%s', 'ApiVersion': '%s'}".formatted(oldest, newest);
+    server.createContext("/v" + chosen + "/info", call -> answer(call, 200, "{}"));
+    assertThat(engine.attempt(Method.GET, "/info")).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.placement.PlacementRules;
@@ -30,6 +31,7 @@ public record InstanceSummary(
     Capacity memory,
     @Nullable String type,
     @Nullable String zone,
+    @Nullable String host,
     @Nullable String impairment,
     @Nullable List<String> unknownTasks) {
   public static final String OPERATION = "ListInstanceSummaries";
@@ -77,6 +79,7 @@ public record InstanceSummary(
         new Capacity(state.free().memory(), state.instance().registered(Resource.MEMORY)),
         instance.attribute("ecs.instance-type"),
         instance.attribute("ecs.availability-zone"),
+        instance.attribute(Capabilities.HOSTNAME),
         state.instance().impairment(),
         unknown.isEmpty() ? null : unknown);
   }

@@ -40,6 +40,9 @@ public final class Capabilities {
   /** The {@link DockerLabels} that give a container names, and its ports addresses. */
   public static final String NETWORK_LABELS = NEW + "ordinal.network-labels";
 
+  /** The attribute with the name of the machine that runs the tasks. */
+  public static final String HOSTNAME = "ecs.ordinal.hostname";
+
   /** Marks the instances of {@code cloud up}. */
   public static final String CLOUD_UP = "ecs.ordinal.cloud-up";
 
