@@ -81,6 +81,17 @@ class RewoundStoreTest {
   }
 
   @Test
+  void aMachineWhoseCloneTookOverAfterACrashRemovesItsTasks() {
+    run();
+    instance.crashAgent();
+    cluster.addClone(instance);
+    cluster.advance(Duration.ofSeconds(10));
+    instance.restartAgent();
+    cluster.advance(Duration.ofMinutes(3));
+    assertThat(instance.runningTasks()).isEmpty();
+  }
+
+  @Test
   void aMachineWhoseCloneTookOverInAPartitionStopsItsTasks() {
     run();
     instance.disconnect(Duration.ofSeconds(60));

@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.InstanceCondition;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentStatus;
 import java.util.List;
@@ -99,8 +100,10 @@ final class AgentRecords {
     } else if (status.impairment() != null) {
       withdraw();
     }
-    TaskInventory local = TaskInventory.of(status, name, store.latest());
-    TaskInventory tasks = local.isEmpty() ? local : TaskInventory.of(status, name, store.current());
+    Moment now = new Moment(store.host().clock().millis());
+    TaskInventory local = TaskInventory.of(status, name, store.latest(), now);
+    TaskInventory tasks =
+        local.isEmpty() ? local : TaskInventory.of(status, name, store.current(), now);
     if (changed(store.latest(), status, tasks).isPresent()) {
       try {
         store.update(draft ->

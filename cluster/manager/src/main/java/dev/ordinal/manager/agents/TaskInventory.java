@@ -3,9 +3,11 @@ package dev.ordinal.manager.agents;
 import com.google.common.collect.Iterables;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.AgentStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +25,10 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
   private static final Pattern TASK_ARN =
       Pattern.compile("arn:[^/]{0,200}:task(/[^/]{1,255}){1,2}");
 
-  static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog seen) {
+  /** Twice the time after which an agent removes its own stopped task. */
+  private static final Duration REMOVAL_MAX = Duration.ofMinutes(2);
+
+  static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog seen, Moment now) {
     List<String> toStop =
         seen.instance(name.cluster(), name.instance())
             .map(each -> each.condition().toStop())
@@ -42,7 +47,7 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
       }
       if (task.isEmpty()
           ? toStop.contains(arn)
-          : mustStop(task.get(), running.contains(arn), name, seen)) {
+          : mustStop(task.get(), running.contains(arn), name, seen, now)) {
         disowned.add(arn);
       }
     }
@@ -63,12 +68,15 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
         && seen.clusters().stream().anyMatch(each -> seen.task(each.clusterName(), id).isPresent());
   }
 
-  private static boolean mustStop(Task task, boolean isRun, AgentSession.Name name, Catalog seen) {
+  private static boolean mustStop(
+      Task task, boolean isRun, AgentSession.Name name, Catalog seen, Moment now) {
     if (task.instanceId().equals(name.instance())) {
       return task.progress().isStopped();
     }
-    // Another agent on the same engine removes its own tasks.
+    // Another agent on the same engine removes its own tasks. A clone has another engine.
+    Moment stopped = task.progress().stoppedAt();
     return isRun
+        || (stopped != null && now.millis() - stopped.millis() > REMOVAL_MAX.toMillis())
         || (task.progress().isStopped() && !seen.isConnected(name.cluster(), task.instanceId()));
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.manager.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -22,7 +23,8 @@ class TaskInventoryTest {
     return TaskInventory.of(
             new AgentStatus(null, List.of(), List.of(leftovers)),
             new AgentSession.Name("other", "instance"),
-            cluster.catalog())
+            cluster.catalog(),
+            new Moment(0))
         .unknown();
   }
 
