@@ -201,7 +201,7 @@ final class CompareOptions {
         .filter(row -> rows.isEmpty() ? row != BenchRow.PUT_10M : rows.contains(row.id()))
         .sorted(
             Comparator.comparing((BenchRow row) -> row == BenchRow.PLACEMENTS)
-                .thenComparingInt(row -> row.keys(keys)))
+                .thenComparingInt(row -> row.isSteady() ? 0 : row.keys(keys)))
         .toList();
   }
 
@@ -226,6 +226,10 @@ final class CompareOptions {
   /** What a store holds during {@code row}. */
   RandomRows randomRows(BenchRow row) {
     return new RandomRows(row.keys(keys), valueBytes, SEED + row.id().hashCode());
+  }
+
+  RandomRows steadyRows() {
+    return RandomRows.steady(SEED);
   }
 
   RandomRows largeRows() {

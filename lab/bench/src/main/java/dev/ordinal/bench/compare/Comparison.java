@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class Comparison implements AutoCloseable {
   private static final Duration REST_LOOK = Duration.ofMillis(100);
+  private static final int COLD_SECONDS = 60;
   private static final int REST_LOOKS_MAX = 30;
 
   /** Replicas that together use less than half a processor are at rest. */
@@ -63,18 +66,29 @@ final class Comparison implements AutoCloseable {
 
   /** How long the rows put load on the systems; creating keys and connecting adds to it. */
   private Duration loadTime() {
-    Duration all = Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(contenders.size());
-    for (BenchRow row : options.rows()) {
-      Duration trial = Course.TRIAL_RAMP.plusSeconds(options.trialSeconds());
-      Duration course =
-          Course.RAMP
-              .plusSeconds(options.seconds())
-              .multipliedBy(options.windows())
-              .plusSeconds(options.rowWarmUpSeconds())
-              .plus(trial.multipliedBy(options.trials(row).size()));
-      all = all.plus(course.multipliedBy(contenders(row).size()));
+    int warmed = fullRows().isEmpty() ? 0 : contenders.size();
+    return options.rows().stream()
+        .map(this::loadTime)
+        .reduce(Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmed), Duration::plus);
+  }
+
+  private Duration loadTime(BenchRow row) {
+    int systems = contenders(row).size();
+    if (row == BenchRow.STEADY_COLD) {
+      return Course.RAMP.plusSeconds(COLD_SECONDS).multipliedBy(systems);
     }
-    return all;
+    Duration trial = Course.TRIAL_RAMP.plusSeconds(options.trialSeconds());
+    return Course.RAMP
+        .plusSeconds(options.seconds())
+        .multipliedBy(options.windows())
+        .plus(trial.multipliedBy(options.trials(row).size()))
+        .multipliedBy(systems)
+        .plusSeconds(options.rowWarmUpSeconds() * (row.isSteady() ? 1L : systems));
+  }
+
+  /** The rows that follow a warm-up at full load. */
+  private List<BenchRow> fullRows() {
+    return options.rows().stream().filter(row -> !row.isSteady()).toList();
   }
 
   private List<Contender> contenders(BenchRow row) {
@@ -82,17 +96,14 @@ final class Comparison implements AutoCloseable {
   }
 
   ComparisonReport measure() throws InterruptedException {
-    RandomRows fewest = options.randomRows(options.rows().getFirst());
-    for (Contender contender : contenders) {
-      contender.growTo(fewest);
-      contender.warmUp(
-          fewest,
-          options.connections(BenchRow.PUT),
-          options.warmUpSeconds(),
-          options.priorCommits());
-    }
     List<RowResult> results = new ArrayList<>();
-    for (BenchRow row : options.rows()) {
+    if (options.rows().stream().anyMatch(BenchRow::isSteady)) {
+      results.addAll(measureSteadyRows());
+    }
+    if (!fullRows().isEmpty()) {
+      warmUp(options.randomRows(fullRows().getFirst()));
+    }
+    for (BenchRow row : fullRows()) {
       results.addAll(measure(row));
     }
     Map<String, String> versions = new LinkedHashMap<>();
@@ -106,6 +117,61 @@ final class Comparison implements AutoCloseable {
     List<Ratio> ratios =
         options.rows().stream().flatMap(row -> Ratio.of(row, results).stream()).toList();
     return new ComparisonReport(versions, options.conditions(), results, ratios, endings, notes);
+  }
+
+  private void warmUp(RandomRows rows) throws InterruptedException {
+    for (Contender contender : contenders) {
+      contender.growTo(rows);
+      contender.warmUp(
+          rows, options.connections(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
+    }
+  }
+
+  /** The cold row needs the warm-up too, so that its clients are warm for every system. */
+  private List<RowResult> measureSteadyRows() throws InterruptedException {
+    RandomRows rows = options.steadyRows();
+    List<Course> courses = new ArrayList<>();
+    for (Contender contender : contenders(BenchRow.STEADY)) {
+      contender.add(rows);
+      courses.add(new Course(contender, BenchRow.STEADY, rows, 1));
+    }
+    warmUpTogether(courses);
+    List<RowResult> results = new ArrayList<>();
+    if (options.rows().contains(BenchRow.STEADY)) {
+      measureInTurn(courses);
+      courses.forEach(course -> results.add(course.result(rows.keys())));
+    }
+    if (options.rows().contains(BenchRow.STEADY_COLD)) {
+      for (Contender contender : contenders(BenchRow.STEADY_COLD)) {
+        results.add(measureCold(contender, rows));
+      }
+    }
+    return results;
+  }
+
+  /** At a fixed rate, each system does the same work beside the others as alone. */
+  private void warmUpTogether(List<Course> courses) {
+    say("steady: all systems warm up for %d s".formatted(options.rowWarmUpSeconds()));
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Course course : courses) {
+        var _ =
+            threads.submit(() -> {
+              course.warmUp(options.rowWarmUpSeconds());
+              return course;
+            });
+      }
+    }
+  }
+
+  private RowResult measureCold(Contender warm, RandomRows rows) throws InterruptedException {
+    say("%s: starting new replicas".formatted(warm.name()));
+    Contender cold = warm.startAnother(options);
+    try (RunningSystem _ = cold.system()) {
+      cold.add(rows);
+      Course course = new Course(cold, BenchRow.STEADY_COLD, rows, 1);
+      say(course.measure(1, 1, COLD_SECONDS));
+      return course.result(rows.keys());
+    }
   }
 
   private List<RowResult> measure(BenchRow row) throws InterruptedException {
@@ -140,6 +206,10 @@ final class Comparison implements AutoCloseable {
         say(course.chooseConnections(options.trials(row), options.trialSeconds()));
       }
     }
+    measureInTurn(courses);
+  }
+
+  private void measureInTurn(List<Course> courses) throws InterruptedException {
     for (int window = 1; window <= options.windows(); window++) {
       for (Course course : courses) {
         awaitRest();

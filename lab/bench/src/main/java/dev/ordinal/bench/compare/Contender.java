@@ -37,6 +37,11 @@ final class Contender {
     return system;
   }
 
+  /** Starts new replicas of the same system. The caller closes them. */
+  Contender startAnother(CompareOptions options) throws InterruptedException {
+    return new Contender(tested, tested.start(options.setup(tested.workloads())), progress);
+  }
+
   boolean does(BenchRow row) {
     return tested.workloads().contains(row);
   }

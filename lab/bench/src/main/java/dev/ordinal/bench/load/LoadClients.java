@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 /** The clients of one workload on one system, and the load that they are. */
 public final class LoadClients implements AutoCloseable {
+  private static final int STEADY_PER_SECOND = 300;
   private static final Key COUNTER = Key.of("bench-counter");
   private static final Key HOT_KEY = RandomRows.key(0);
 
@@ -51,6 +52,9 @@ public final class LoadClients implements AutoCloseable {
     }
     List<Driver> clients =
         IntStream.range(0, connections).mapToObj(_ -> connect(workload)).toList();
+    if (workload.isSteady()) {
+      return FixedRate.start(STEADY_PER_SECOND, lane(clients.getFirst(), 0, 1));
+    }
     if (workload == BenchRow.SUBSCRIBERS) {
       return Publisher.start(connect(BenchRow.PUT), clients, rows);
     }
@@ -78,7 +82,7 @@ public final class LoadClients implements AutoCloseable {
 
   private Lanes.Lane lane(Driver driver, int lane, int lanes) {
     return switch (workload) {
-      case PUT, PUT_UNARY, PUT_ONE, PUT_100K, PUT_4K, PUT_1M, PUT_10M ->
+      case STEADY, STEADY_COLD, PUT, PUT_UNARY, PUT_ONE, PUT_100K, PUT_4K, PUT_1M, PUT_10M ->
           () -> driver.put(rows.key(), rows.value());
       case READ -> () -> driver.read(rows.key());
       case HOT_KEY -> () -> driver.update(HOT_KEY, rows.value());

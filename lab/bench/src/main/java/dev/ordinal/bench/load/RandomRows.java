@@ -17,6 +17,9 @@ public final class RandomRows {
   private static final int LARGE_KEYS = 10_000;
   private static final int LARGE_VALUE_BYTES = 4 << 10;
 
+  private static final int STEADY_KEYS = 2_000;
+  private static final int STEADY_VALUE_BYTES = 2 << 10;
+
   private final int first;
   private final int keys;
   private final int valueBytes;
@@ -34,9 +37,15 @@ public final class RandomRows {
     this.random = random;
   }
 
-  /** The rows with values of 4 KiB. Their keys follow those of every other set. */
+  /** The rows with values of 4 KiB. Their keys are in no other set. */
   public static RandomRows large(long seed) {
     return new RandomRows(KEYS_MAX, LARGE_KEYS, LARGE_VALUE_BYTES, new SplittableRandom(seed));
+  }
+
+  /** The rows with values of 2 KiB. Their keys are in no other set. */
+  public static RandomRows steady(long seed) {
+    return new RandomRows(
+        KEYS_MAX + LARGE_KEYS, STEADY_KEYS, STEADY_VALUE_BYTES, new SplittableRandom(seed));
   }
 
   /** The number of the first key. */

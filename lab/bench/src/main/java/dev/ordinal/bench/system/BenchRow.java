@@ -5,6 +5,10 @@ import java.util.Set;
 
 /** What the clients of a system do: a row of the comparison. */
 public enum BenchRow {
+  /** 300 blind puts of 2 KiB a second, to replicas that have never had more load. */
+  STEADY("steady", 1, 0, Figure.LATENCY),
+  /** The same, in the first minute of new replicas. */
+  STEADY_COLD("steady-cold", 1, 0, Figure.LATENCY),
   /** Blind puts; a client may send many together. */
   PUT("put", 1, 256, Figure.RATE),
   /** Blind puts, one call each. */
@@ -103,6 +107,11 @@ public enum BenchRow {
   /** Whether one client does the work, and can spread it over several connections. */
   public boolean spreadsOverConnections() {
     return clients == 1 && inFlight > 1;
+  }
+
+  /** Whether it has the everyday load, on keys of its own. */
+  public boolean isSteady() {
+    return this == STEADY || this == STEADY_COLD;
   }
 
   /** The keys in the store: this row's own number, or else {@code chosen}. */

@@ -17,7 +17,8 @@ class CompareOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--rows, 'put,get', '--rows must be one of put, put-unary, put-one, txn, hot-key,"
+    "--rows, 'put,get', '--rows must be one of steady, steady-cold,"
+        + " put, put-unary, put-one, txn, hot-key,"
         + " hot-key-plain, counter, read, subscribers, deliveries, put-100k, txn-100k, pages,"
         + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",

@@ -1,0 +1,77 @@
+package dev.ordinal.bench.load;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+
+/**
+ * An open loop: operations start at a fixed rate, whether or not earlier ones are answered. So a
+ * pause of the system counts once for each operation that it delays.
+ */
+final class FixedRate implements RowLoad {
+  private static final int UNDER_WAY_MAX = 10_000;
+  private static final int DIGITS = 3;
+
+  private final Recorder nanos = new Recorder(DIGITS);
+  private final Map<String, Long> failures = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+
+  /** The start times of the operations without an answer. */
+  private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
+
+  private FixedRate() {}
+
+  static FixedRate start(int perSecond, Lanes.Lane operations) {
+    FixedRate load = new FixedRate();
+    long period = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
+    var _ =
+        load.clock.scheduleAtFixedRate(() -> load.run(operations), 0, period, TimeUnit.NANOSECONDS);
+    return load;
+  }
+
+  private void run(Lanes.Lane operations) {
+    if (underWay.size() >= UNDER_WAY_MAX) {
+      failures.merge("the system does not keep up with the rate", 1L, Long::sum);
+      return;
+    }
+    long started = System.nanoTime();
+    underWay.add(started);
+    var _ =
+        operations
+            .next()
+            .whenComplete((_, failure) -> {
+              underWay.remove(started);
+              if (failure == null) {
+                nanos.recordValue(System.nanoTime() - started);
+              } else {
+                failures.merge(Lanes.reason(failure), 1L, Long::sum);
+              }
+            });
+  }
+
+  /** An operation without an answer adds its present age to the latencies. */
+  @Override
+  public Interval take() {
+    Histogram latencies = nanos.getIntervalHistogram();
+    long answered = latencies.getTotalCount();
+    underWay.forEach(started -> latencies.recordValue(System.nanoTime() - started));
+    return new Interval(answered, latencies);
+  }
+
+  @Override
+  public Map<String, Long> failures() {
+    return new TreeMap<>(failures);
+  }
+
+  @Override
+  public void stop() {
+    clock.close();
+  }
+}
