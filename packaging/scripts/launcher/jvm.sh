@@ -125,7 +125,7 @@ contradicts() {
   subject_of "$2"
   case "$ours/$subject" in
     Unlock*) false ;;
-    first-heap/largest-heap | GCTimeRatio/largest-heap | AlwaysPreTouch/largest-heap) true ;;
+    first-heap/largest-heap | GCTimeRatio/largest-heap) true ;;
     largest-heap/first-heap) bytes_of "$1" && limit=$bytes && bytes_of "$2" && [ "$bytes" -gt "$limit" ] ;;
     G1*/collector | InitiatingHeap*/collector | MaxGCPause*/collector | MaxTenuring*/collector | GCTimeRatio/collector) [ "$2" != -XX:+UseG1GC ] ;;
     *) [ "$ours" = "$subject" ] ;;

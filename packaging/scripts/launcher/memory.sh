@@ -8,12 +8,17 @@ add_memory_flags() {
   if [[ " $1 ${2:-} " == *" server "* || $1 == unsafe-recover ]]; then mib=$(memory_mib "$@"); fi
   flags+=("-Dordinal.memory.mib=$mib")
   mib=$((mib < 4096 ? mib : 4096))
-  flags+=("-Xms$((mib * 3 / 8))m" "-Xmx$((mib * 5 / 8))m" "-XX:MaxDirectMemorySize=$((mib / 16 > 48 ? mib / 16 : 48))m")
-  # The heap grows beyond its first size only for live data, such as leases, sessions and connections at their limits.
-  flags+=(-XX:GCTimeRatio=1)
-  # Page faults would double a pause. So the heap is touched at the start, and keeps room for survivors instead of growing
-  # during a pause. The smallest replicas, as in `up`, have no memory to spare for that.
-  if ((mib > 512)); then flags+=(-XX:+AlwaysPreTouch -XX:G1ReservePercent=25); fi
+  flags+=("-Xmx$((mib * 5 / 8))m" "-XX:MaxDirectMemorySize=$((mib / 16 > 48 ? mib / 16 : 48))m")
+  read_given
+  case "${given[*]-}" in
+    *+AlwaysPreTouch*)
+      flags+=("-Xms$((mib * 3 / 8))m")
+      add_flags jvm/replica-reserved-heap
+      ;;
+    # The operator has rules of their own for the size of the heap.
+    *HeapFreeRatio* | *G1PeriodicGC* | *GCTimeRatio* | *ExplicitGC*) flags+=("-Xms$((mib * 3 / 8))m") ;;
+    *) add_flags jvm/replica-elastic-heap ;;
+  esac
 }
 
 # Prints the memory for these arguments, in MiB. The server refuses a size that is malformed or too small.

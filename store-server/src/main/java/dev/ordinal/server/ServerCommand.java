@@ -17,6 +17,7 @@ import dev.ordinal.server.config.ServerConfig.Consensus;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.LastAddresses;
 import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.memory.ElasticHeap;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.wiring.ServerExit;
@@ -73,7 +74,7 @@ final class ServerCommand implements Callable<Integer> {
       names = "--memory",
       paramLabel = "SIZE",
       description =
-          "The memory for heap, buffers and caches together, such as 512m or 8g. By default, a"
+          "The most memory for heap, buffers and caches, such as 512m or 8g. By default, a"
               + " quarter of the machine or half of the container, whichever is less; with"
               + " --profile, that of the profile.")
   private @Nullable String memory;
@@ -277,6 +278,7 @@ final class ServerCommand implements Callable<Integer> {
     ServerConfig given = config(JvmMemory.ofThisProcess());
     LOG.info("plans for {} MiB of memory", given.memory().totalMib());
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
+    ElasticHeap.start(given.memory().heapMib() << 20);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
     Thread.sleep(Long.MAX_VALUE);
     return ServerExit.OK.code();

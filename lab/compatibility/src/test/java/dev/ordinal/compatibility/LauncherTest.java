@@ -127,13 +127,15 @@ class LauncherTest {
   }
 
   @Test
-  void onlyAReplicaAboveTheLeastMemoryTouchesItsHeapAtTheStart() throws Exception {
-    assertThat(shell("bash ordinal server --memory 2g")).contains("+AlwaysPreTouch");
-    assertThat(shell("bash ordinal server --memory 512m")).doesNotContain("PreTouch");
-    assertThat(shell("JAVA_TOOL_OPTIONS=-Xmx8g bash ordinal server --memory 2g"))
+  void aReplicaStartsWithASmallHeapUnlessTheOperatorHasItTouched() throws Exception {
+    assertThat(shell("bash ordinal server --memory 2g"))
+        .contains("-Xms64m", "heap.elastic")
         .doesNotContain("PreTouch");
-    assertThat(shell("JAVA_TOOL_OPTIONS=-XX:-AlwaysPreTouch bash ordinal server --memory 2g"))
-        .doesNotContain("+AlwaysPreTouch");
+    assertThat(shell("ORDINAL_JAVA_OPTS=-XX:+AlwaysPreTouch bash ordinal server --memory 2g"))
+        .contains("-Xms768m", "+AlwaysPreTouch")
+        .doesNotContain("-Xms64m", "heap.elastic");
+    assertThat(shell("JAVA_TOOL_OPTIONS=-XX:MaxHeapFreeRatio=80 bash ordinal server"))
+        .doesNotContain("heap.elastic");
   }
 
   private static long number(String flags, String flag) {
@@ -144,9 +146,9 @@ class LauncherTest {
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "ORDINAL_JAVA_OPTS"})
   void theOptionsOfAnOperatorAreNotOverridden(String variable) throws Exception {
     String with = variable + "='%s' bash ordinal %s --memory 512m";
-    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("192m", "320m");
+    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("-Xms64m", "320m");
     assertThat(shell(with.formatted("-XX:MaxRAMPercentage=75", "get"))).doesNotContain("-Xmx1g");
-    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("192m", "320m");
+    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("-Xms64m", "320m");
     assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx320m");
     assertThat(shell(with.formatted("-XX:+UseZGC", "server"))).doesNotContain("G1", "Tenuring");
     assertThat(shell(with.formatted("-XX:+UseG1GC", "server"))).contains("G1HeapRegionSize");

@@ -6,7 +6,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Divides the memory of a replica. No verdict depends on it, so the replicas of a store may differ.
- * The launcher gives the JVM {@link #heapMib} to {@link #heapMaxMib}, and {@link #directMib}.
+ * The launcher gives the JVM a heap of up to {@link #heapMaxMib}, and {@link #directMib}.
  *
  * @param totalMib the resident size that the replica plans for
  */
@@ -23,7 +23,8 @@ public record MemoryPlan(long totalMib) {
     return new MemoryPlan(profile.memoryMib());
   }
 
-  long heapMib() {
+  /** The size of the heap under full load. */
+  public long heapMib() {
     return Math.min(totalMib, JVM_GROWS_UNTIL_MIB) * 3 / 8;
   }
 

@@ -1,0 +1,59 @@
+package dev.ordinal.server.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class HeapSizingTest {
+  private final HeapSizing sizing = new HeapSizing(64, 1_000);
+
+  private List<Long> resizes(int seconds, long committed, long retained, long allocated) {
+    return Stream.generate(() -> sizing.next(new HeapSizing.Use(committed, retained, allocated)))
+        .limit(seconds)
+        .flatMap(size -> size.stream().boxed())
+        .toList();
+  }
+
+  @Test
+  void lightLoadCausesNoCollections() {
+    assertThat(resizes(600, 64, 30, 10)).isEmpty();
+    assertThat(sizing.isCleaning()).isFalse();
+  }
+
+  @Test
+  void lastingLoadGrowsTheHeapUpToThePlan() {
+    assertThat(resizes(1, 64, 30, 100)).isEmpty();
+    assertThat(resizes(1, 64, 30, 100)).containsExactly(300L);
+    assertThat(resizes(2, 400, 30, 5_000)).containsExactly(1_000L);
+    assertThat(resizes(600, 1_000, 30, 5_000)).isEmpty();
+  }
+
+  @Test
+  void theHeapShrinksToItsDataButNotBetweenBursts() {
+    assertThat(resizes(9, 1_000, 100, 0)).isEmpty();
+    assertThat(resizes(1, 1_000, 100, 300)).isEmpty();
+    assertThat(resizes(9, 1_000, 100, 0)).isEmpty();
+    assertThat(resizes(1, 1_000, 100, 0)).containsExactly(200L);
+  }
+
+  @Test
+  void liveDataMayKeepTheHeapAboveThePlan() {
+    assertThat(resizes(600, 1_600, 900, 0)).isEmpty();
+  }
+
+  @Test
+  void aHeapThatDoesNotShrinkIsCollectedMoreAndMoreRarely() {
+    assertThat(resizes(3_600, 1_000, 30, 0)).hasSize(8);
+  }
+
+  @Test
+  void cleaningEndsAMinuteAfterTheLoad() {
+    resizes(2, 1_000, 500, 300);
+    resizes(59, 1_000, 500, 0);
+    assertThat(sizing.isCleaning()).isTrue();
+    resizes(1, 1_000, 500, 0);
+    assertThat(sizing.isCleaning()).isFalse();
+  }
+}
