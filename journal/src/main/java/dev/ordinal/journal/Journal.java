@@ -48,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * Applying is deterministic, so the results are the same.
  */
 public final class Journal implements AutoCloseable {
+  /** Each key may cost a lookup on the disk, if the index lacks it. */
+  private static final int QUICK_KEYS_MAX = 64;
+
   private final StateStore store;
   private final StateMachine machine;
   private final SnapshotReader reader;
@@ -63,6 +66,11 @@ public final class Journal implements AutoCloseable {
   private volatile PendingTimers timers;
   private volatile HeapUse heapUse;
   private volatile Runnable reload = () -> {};
+
+  /** The leader asks for it every second, and the record may be large. */
+  private volatile @Nullable KnownMark oldestMark;
+
+  private record KnownMark(long order, Mark mark) {}
 
   private Journal(StateStore store, FlushPolicy policy, Consumer<RuntimeException> failed) {
     this.store = store;
@@ -137,6 +145,18 @@ public final class Journal implements AutoCloseable {
     upkeep.applied(bytes, System.nanoTime() - began);
     feed.published(applied.changes().records());
     return applied.outcomes();
+  }
+
+  /** Whether {@link #apply} would now touch few keys, and not wait for a save. */
+  public boolean isQuick(List<Command> commands) {
+    int keys = 0;
+    for (Command command : commands) {
+      keys += command.namedKeys();
+      if (keys > QUICK_KEYS_MAX || command.canAmplify()) {
+        return false;
+      }
+    }
+    return store.hasRoom();
   }
 
   /**
@@ -350,8 +370,17 @@ public final class Journal implements AutoCloseable {
   }
 
   private Mark mark(long order) {
+    KnownMark known = oldestMark;
+    boolean isOldest = order == store.head().retention().floor() + 1;
+    if (isOldest && known != null && known.order() == order) {
+      return known.mark();
+    }
     JournalRecord found = store.recordsAfter(order - 1, 1).getFirst();
-    return new Mark(found.bytesBefore(), found.origin().clockMillis());
+    Mark mark = new Mark(found.bytesBefore(), found.origin().clockMillis());
+    if (isOldest) {
+      oldestMark = new KnownMark(order, mark);
+    }
+    return mark;
   }
 
   /** Returns statistics of the garbage collection below the floor. */

@@ -1,7 +1,5 @@
 package dev.ordinal.consensus.core;
 
-import java.util.Comparator;
-
 /**
  * A Paxos ballot, the equivalent of a Raft term. Ballots are ordered by configuration, round and
  * node, so no two nodes share one (Lamport, "Paxos Made Simple", §2.2).
@@ -10,14 +8,14 @@ public record Ballot(long configuration, long round, int node) implements Compar
   /** Below every ballot that a node can lead. */
   public static final Ballot NONE = new Ballot(0, 0, 0);
 
-  private static final Comparator<Ballot> ORDER =
-      Comparator.comparingLong(Ballot::configuration)
-          .thenComparingLong(Ballot::round)
-          .thenComparingInt(Ballot::node);
-
   @Override
   public int compareTo(Ballot other) {
-    return ORDER.compare(this, other);
+    if (configuration != other.configuration) {
+      return Long.compare(configuration, other.configuration);
+    }
+    return round != other.round
+        ? Long.compare(round, other.round)
+        : Integer.compare(node, other.node);
   }
 
   @Override

@@ -60,6 +60,10 @@ final class Election {
     return ticks.now() >= deadline && !abstains();
   }
 
+  long ticksUntilDue() {
+    return deadline - ticks.now();
+  }
+
   /** The round to campaign in: above all that were seen, and above {@code promised}. */
   long nextRound(Ballot promised) {
     return Math.max(roundSeen, promised.round()) + 1;

@@ -52,14 +52,23 @@ final class NonVoters {
 
   /** The non-voters that get heartbeats, ascending. */
   List<Integer> learners() {
-    return nodes.keySet().stream().filter(node -> !configuration.isVoter(node)).toList();
+    return hasOnlyVoters()
+        ? List.of()
+        : nodes.keySet().stream().filter(node -> !configuration.isVoter(node)).toList();
+  }
+
+  private boolean hasOnlyVoters() {
+    return nodes.size() == configuration.quorums().members();
   }
 
   List<ReplicaView.Peer> views() {
-    return configuration.nodes().stream()
-        .filter(node -> !configuration.isVoter(node) && node != local.self())
-        .map(this::view)
-        .toList();
+    List<ReplicaView.Peer> views = new ArrayList<>();
+    for (int node : learners()) {
+      if (configuration.member(node) != null && node != local.self()) {
+        views.add(view(node));
+      }
+    }
+    return views;
   }
 
   List<ReplicaView.Guest> guests() {

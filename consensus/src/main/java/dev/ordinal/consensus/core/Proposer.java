@@ -167,6 +167,12 @@ final class Proposer {
     return null;
   }
 
+  /** See {@link Replica#ticksUntilDue}. */
+  long ticksUntilDue() {
+    boolean waits = isChanging() || !queue.isEmpty() || !reads.isEmpty();
+    return waits ? 1 : heartbeatTick + local.timing().heartbeatTicks() - local.ticks().now();
+  }
+
   private void abortTransfer(int target) {
     endTransfer(new RequestAnswer.NotTransferred(target));
     noTransferUntil =
@@ -462,25 +468,13 @@ final class Proposer {
    * leader was elected.
    */
   private long quorumValue(ToLongFunction<Peer> measure, long own) {
-    List<Long> values = new ArrayList<>();
-    values.add(own);
-    peers.values().forEach(peer -> values.add(measure.applyAsLong(peer)));
-    values.sort(null);
-    for (long value : values.reversed()) {
-      TreeSet<Integer> reached = new TreeSet<>();
-      for (Peer peer : peers.values()) {
-        if (measure.applyAsLong(peer) >= value) {
-          reached.add(peer.member());
-        }
-      }
-      if (own >= value) {
-        reached.add(local.self());
-      }
-      if (configuration.quorums().decides(reached)) {
-        return value;
-      }
+    long[] values = new long[peers.size() + 1];
+    int next = 0;
+    for (Peer peer : peers.values()) {
+      values[next++] = measure.applyAsLong(peer);
     }
-    throw new InvariantViolation("all members together are a quorum", values);
+    values[next] = own;
+    return configuration.quorums().reachedByDeciding(values);
   }
 
   private Peer peer(int member) {

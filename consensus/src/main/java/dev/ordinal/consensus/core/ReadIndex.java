@@ -34,6 +34,10 @@ final class ReadIndex {
     this.own = own;
   }
 
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
   long startedRound() {
     return startedRound;
   }

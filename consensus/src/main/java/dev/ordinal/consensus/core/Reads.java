@@ -33,6 +33,10 @@ final class Reads {
     this.boot = boot;
   }
 
+  boolean isEmpty() {
+    return waiting.isEmpty();
+  }
+
   void onRequested(Event.ReadRequested read) {
     if (waiting.size() >= local.settings().queue().countMax()) {
       local.outbox().answer(read.ticket(), new RequestAnswer.Overloaded(waiting.size()));

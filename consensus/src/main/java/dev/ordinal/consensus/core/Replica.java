@@ -86,6 +86,24 @@ public final class Replica {
     return outbox.take();
   }
 
+  /**
+   * How many ticks may come together in the next step, if no other event comes first; at least 1.
+   * An idle replica so wakes only for heartbeats.
+   */
+  public int ticksUntilDue() {
+    if (!reads.isEmpty() || learner.isBacklogged()) {
+      return 1;
+    }
+    long ticks =
+        switch (roles.now()) {
+          case Role.Leading(Proposer proposer) -> proposer.ticksUntilDue();
+          case Role.Following _ -> election.ticksUntilDue();
+          case Role.PreVoting _, Role.Campaigning _, Role.Starting _ -> 1;
+        };
+    // One more than a heartbeat, so that the heartbeat wakes a follower before its timer does.
+    return Math.clamp(ticks, 1, local.timing().heartbeatTicks() + 1);
+  }
+
   /** A snapshot of this replica's state. */
   public ReplicaView view() {
     return new ReplicaView(

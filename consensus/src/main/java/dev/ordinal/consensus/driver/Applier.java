@@ -1,6 +1,5 @@
 package dev.ordinal.consensus.driver;
 
-import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import java.util.List;
@@ -25,10 +24,10 @@ public interface Applier {
   void apply(LoggedEntry logged, List<Long> tickets);
 
   /**
-   * Whether applying the small {@code entry} is sure to be quick. Only then may the consensus
-   * thread apply it, since that thread sends no heartbeat meanwhile.
+   * As {@link #apply}, but only if that is sure to be quick; returns whether it was applied. The
+   * consensus thread calls it for small entries, and sends no heartbeat meanwhile.
    */
-  default boolean isQuick(Entry entry) {
+  default boolean applyIfQuick(LoggedEntry logged, List<Long> tickets) {
     return false;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.consensus.driver;
 
 import dev.ordinal.consensus.core.Action;
+import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.RecoveredState;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
@@ -14,11 +15,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The thread {@code consensus-apply} applies entries. There is one exception, if consensus runs
  * on an event loop ({@link StepLoop}; the server's {@code --threads peer_fused}): while the apply
- * thread is idle, the consensus thread applies a small, quick entry itself, which is faster than
+ * thread is idle, the consensus thread applies small, quick entries itself, which is faster than
  * waking it. All methods are called on the consensus thread.
  */
 final class ApplyRunner {
-  private static final int SMALL_BYTES_MAX = 1_024;
+  /** The most that the consensus thread applies in one go. */
+  private static final Quota SMALL = new Quota(8, 16 << 10);
 
   private final Applier applier;
   private final Inbox inbox;
@@ -29,10 +31,12 @@ final class ApplyRunner {
   private long dispatched;
 
   /**
-   * An entry to apply on the consensus thread: when the step ends, or after the write if no caller
+   * Entries to apply on the consensus thread: when the step ends, or after the write if no caller
    * waits.
    */
-  private Action.@Nullable Apply small;
+  private final ArrayDeque<Action.Apply> small = new ArrayDeque<>();
+
+  private long smallBytes;
 
   private volatile long applied;
 
@@ -83,21 +87,24 @@ final class ApplyRunner {
   }
 
   private void dispatch(Action.Apply apply) {
-    boolean alone = slotsBehind() == 0;
+    boolean workerIsIdle = slotsBehind() == small.size();
     dispatched = apply.logged().slot();
-    if (alone
-        && consensusThread != null
-        && apply.logged().entry().payload().length() <= SMALL_BYTES_MAX
-        && applier.isQuick(apply.logged().entry())) {
-      small = apply;
-      return;
+    small.addLast(apply);
+    smallBytes += apply.logged().entry().payload().length();
+    if (consensusThread == null || !workerIsIdle || !SMALL.admit(small.size(), smallBytes)) {
+      passToWorker();
     }
-    Action.Apply before = small;
-    if (before != null) {
-      small = null;
-      worker.execute(() -> run(before));
+  }
+
+  private void passToWorker() {
+    while (!small.isEmpty()) {
+      Action.Apply apply = small.removeFirst();
+      worker.execute(() -> {
+        applier.apply(apply.logged(), apply.tickets());
+        report(apply);
+      });
     }
-    worker.execute(() -> run(apply));
+    smallBytes = 0;
   }
 
   /**
@@ -107,8 +114,8 @@ final class ApplyRunner {
    * @param writing whether the consensus thread is about to write to the log
    */
   void stepEnded(boolean writing) {
-    if (small != null && consensusThread != null) {
-      if (!small.tickets().isEmpty()) {
+    if (!small.isEmpty() && consensusThread != null) {
+      if (!small.getLast().tickets().isEmpty()) {
         runSmall();
       } else if (!writing) {
         consensusThread.execute(this::runSmall);
@@ -117,15 +124,14 @@ final class ApplyRunner {
   }
 
   private void runSmall() {
-    Action.Apply apply = small;
-    if (apply != null) {
-      small = null;
-      run(apply);
+    while (!small.isEmpty()
+        && applier.applyIfQuick(small.getFirst().logged(), small.getFirst().tickets())) {
+      report(small.removeFirst());
     }
+    passToWorker();
   }
 
-  private void run(Action.Apply apply) {
-    applier.apply(apply.logged(), apply.tickets());
+  private void report(Action.Apply apply) {
     inbox.applied(apply.logged().slot());
     applied = apply.logged().slot(); // from now on another thread may apply the next one
   }

@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
  * delay, and the order is preserved.
  *
  * <ul>
- *   <li>A {@link Message.Commit} is delayed, because an {@link Message.Accept} usually follows and
- *       carries the same commit index.
+ *   <li>A {@link Message.Commit} waits for the next {@link Message.Accept}, which carries the same
+ *       commit index. It waits twice the last gap between entries, and not at all after an entry
+ *       that came alone.
  *   <li>Small entries in quick succession are batched if the peer was outside the last quorum. It
  *       then wakes and syncs once for several. If a faster peer fails, one commit takes {@link
  *       #ACCEPT_NANOS_MAX} longer, and this peer joins the quorum.
  * </ul>
  */
 final class Coalescer {
-  static final long COMMIT_NANOS_MAX = 1_000_000;
+  static final long COMMIT_NANOS_MIN = 1_000_000;
   static final long ACCEPT_NANOS_MAX = 8_000_000;
 
   /** A larger entry is worth a sync of its own. */
@@ -31,8 +32,12 @@ final class Coalescer {
   /** Comes after {@link #accepts}. */
   private Message.@Nullable Commit commit;
 
-  private long dueNanos;
+  private long heldSinceNanos;
   private long lastAcceptNanos;
+
+  /** The time between the last two entries. */
+  private long gapNanos;
+
   private long acknowledged;
   private long decided;
 
@@ -63,10 +68,7 @@ final class Coalescer {
   void send(Message message, long nowNanos) {
     if (message instanceof Message.Commit next) {
       decided(next.leaderDecided());
-      if (isEmpty()) {
-        dueNanos = nowNanos + COMMIT_NANOS_MAX;
-      }
-      commit = next;
+      sendCommit(next, nowNanos);
     } else if (message instanceof Message.Accept accept) {
       decided(accept.leaderDecided());
       sendAccept(accept, nowNanos);
@@ -83,19 +85,33 @@ final class Coalescer {
     }
   }
 
+  private void sendCommit(Message.Commit next, long nowNanos) {
+    if (isEmpty()) {
+      heldSinceNanos = nowNanos;
+    }
+    commit = next;
+    if (cameAlone()) {
+      flush();
+    }
+  }
+
+  private boolean cameAlone() {
+    return gapNanos >= ACCEPT_NANOS_MAX;
+  }
+
   private void sendAccept(Message.Accept accept, long nowNanos) {
     if (commit != null && !repeats(accept, commit)) {
       flush();
     }
-    commit = null;
-    if (accepts.isEmpty()) {
-      dueNanos = nowNanos + ACCEPT_NANOS_MAX;
+    if (isEmpty()) {
+      heldSinceNanos = nowNanos;
     }
+    commit = null;
     accepts.add(accept);
-    boolean close = nowNanos - lastAcceptNanos < ACCEPT_NANOS_MAX;
+    gapNanos = nowNanos - lastAcceptNanos;
     lastAcceptNanos = nowNanos;
     boolean small = accept.logged().entry().payload().length() <= SMALL_BYTES_MAX;
-    if (!spare || !close || !small) {
+    if (!spare || cameAlone() || !small) {
       flush();
     }
   }
@@ -111,7 +127,11 @@ final class Coalescer {
 
   /** The time until the delayed messages must be {@linkplain #flush sent}. */
   long nanosUntilDue(long nowNanos) {
-    return isEmpty() ? Long.MAX_VALUE : Math.max(0, dueNanos - nowNanos);
+    long delay =
+        accepts.isEmpty()
+            ? Math.clamp(2 * gapNanos, COMMIT_NANOS_MIN, ACCEPT_NANOS_MAX)
+            : ACCEPT_NANOS_MAX;
+    return isEmpty() ? Long.MAX_VALUE : Math.max(0, heldSinceNanos + delay - nowNanos);
   }
 
   void flush() {

@@ -12,6 +12,7 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -199,7 +200,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
   }
 
-  /** The replica's state, refreshed with every tick and every observation. */
+  /** The replica's state, refreshed with every observation, and at least once a heartbeat. */
   public ReplicaView view() {
     return view;
   }
@@ -220,8 +221,9 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
         return false;
       }
       outbox.sendOverdue();
-      if (ticker.due()) {
-        taken.add(new Event.Tick());
+      int ticks = ticker.take();
+      if (ticks > 0) {
+        taken.addAll(Collections.nCopies(ticks, new Event.Tick()));
         taken.add(new Event.DeadlinesCame(nanosSinceStart()));
         noteCompactable();
       }
@@ -244,7 +246,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
 
     @Override
     public long nanosUntilDue() {
-      return Math.min(ticker.nanosUntilDue(), outbox.nanosUntilDue());
+      return Math.min(ticker.planSleep(replica.ticksUntilDue()), outbox.nanosUntilDue());
     }
 
     @Override
@@ -282,7 +284,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);
     applying.stepEnded(writer.isWritingInline());
     inbox.awaitApplied(applying.slotsBehind() > APPLY_BEHIND_SLOTS);
-    if (ticked && seconds.due()) {
+    if (ticked && seconds.take() > 0) {
       writer.syncMetadata();
     }
     stepsTaken.lazySet(stepsTaken.get() + 1);

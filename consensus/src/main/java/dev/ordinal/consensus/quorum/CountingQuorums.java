@@ -1,5 +1,6 @@
 package dev.ordinal.consensus.quorum;
 
+import java.util.Arrays;
 import java.util.Set;
 
 /**
@@ -26,6 +27,20 @@ public record CountingQuorums(int members, int electing, int deciding) implement
   /** More than half of {@code members}, for both purposes. */
   public static CountingQuorums majorities(int members) {
     return new CountingQuorums(members, members / 2 + 1, members / 2 + 1);
+  }
+
+  /**
+   * The highest value that a deciding quorum has reached.
+   *
+   * @param values one for each member; they are sorted in place
+   */
+  public long reachedByDeciding(long... values) {
+    if (values.length != members) {
+      throw new IllegalArgumentException(
+          "%d values for %d members".formatted(values.length, members));
+    }
+    Arrays.sort(values);
+    return values[members - deciding];
   }
 
   @Override

@@ -67,6 +67,28 @@ class CoalescerTest {
   }
 
   @Test
+  void aSteadyStreamOfEntriesNeedsNoCommitMessages() {
+    long gap = Coalescer.ACCEPT_NANOS_MAX / 2;
+    for (long slot = 1; slot <= 10; slot++) {
+      accept(slot, 1, slot * gap);
+      peer.acknowledged(slot, false);
+      peer.send(new Message.Commit(Ballot.NONE, slot), slot * gap);
+      assertThat(peer.nanosUntilDue(slot * gap)).isEqualTo(2 * gap);
+    }
+
+    assertThat(sent).hasSize(10).hasOnlyElementsOfType(Message.Accept.class);
+  }
+
+  @Test
+  void theCommitOfALoneEntryNeedsNoTimer() {
+    Message alone = accept(1, 1, Coalescer.ACCEPT_NANOS_MAX);
+    Message commit = new Message.Commit(Ballot.NONE, 1);
+    peer.send(commit, Coalescer.ACCEPT_NANOS_MAX);
+
+    assertThat(sent).containsExactly(alone, commit);
+  }
+
+  @Test
   void noOtherMessageWaitsOrOvertakes() {
     Message first = accept(2, 1, 0);
     Message transfer = new Message.Transfer(Ballot.NONE, 2);

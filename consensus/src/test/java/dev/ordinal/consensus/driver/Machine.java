@@ -34,8 +34,12 @@ final class Machine implements Applier {
   }
 
   @Override
-  public boolean isQuick(Entry entry) {
-    return !entry.equals(SLOW);
+  public boolean applyIfQuick(LoggedEntry logged, List<Long> tickets) {
+    if (logged.entry().equals(SLOW)) {
+      return false;
+    }
+    apply(logged, tickets);
+    return true;
   }
 
   synchronized List<Payload> commands() {

@@ -164,16 +164,63 @@ class PartsTest {
   void missedTicksAreNotMadeUpFor() {
     AtomicLong now = new AtomicLong();
     Ticker ticker = new Ticker(Duration.ofNanos(10), now::get);
-    assertThat(ticker.due()).isFalse();
-    assertThat(ticker.nanosUntilDue()).isEqualTo(10);
+    assertThat(ticker.take()).isZero();
+    assertThat(ticker.planSleep(1)).isEqualTo(10);
 
     now.set(55);
-    assertThat(ticker.due()).isTrue();
-    assertThat(ticker.due()).isFalse();
-    assertThat(ticker.nanosUntilDue()).isEqualTo(10);
+    assertThat(ticker.take()).isOne();
+    assertThat(ticker.take()).isZero();
+    assertThat(ticker.planSleep(1)).isEqualTo(10);
     now.set(67);
-    assertThat(ticker.due()).isTrue();
-    assertThat(ticker.nanosUntilDue()).isEqualTo(8);
+    assertThat(ticker.take()).isOne();
+    assertThat(ticker.planSleep(1)).isEqualTo(8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 0", "35, 3", "50, 5", "1000, 5"})
+  void aSleepYieldsTheTicksThatPassedButNoMoreThanPlanned(long wakesAt, int ticks) {
+    AtomicLong now = new AtomicLong();
+    Ticker ticker = new Ticker(Duration.ofNanos(10), now::get);
+    assertThat(ticker.planSleep(5)).isEqualTo(50);
+
+    now.set(wakesAt);
+    assertThat(ticker.take()).isEqualTo(ticks);
+    assertThat(ticker.take()).isZero();
+  }
+
+  /** A heartbeat may arrive at the end of the pause. Earlier ticks would shorten its lease. */
+  @Test
+  void aPauseDuringAStepDoesNotCountAsSleep() {
+    AtomicLong now = new AtomicLong();
+    Ticker ticker = new Ticker(Duration.ofNanos(10), now::get);
+    ticker.planSleep(5);
+    ticker.take();
+
+    now.set(45);
+    assertThat(ticker.planSleep(5)).isZero();
+    assertThat(ticker.take()).isOne();
+  }
+
+  @Test
+  void smallEntriesNeedNoOtherThreadUntilOneIsSlowAndKeepTheirOrder() throws Exception {
+    List<Boolean> inline = new ArrayList<>();
+    Thread consensus = Thread.currentThread();
+    Machine machine = new Machine(_ -> inline.add(Thread.currentThread().equals(consensus)));
+    Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 0, 0, () -> {});
+    ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, Runnable::run, _ -> {});
+    LoggedEntry slow = LoggedEntry.after(EntryHash.START, 3, Machine.SLOW);
+
+    applying.submit(apply(1, Action.NO_WRITE));
+    applying.submit(apply(2, Action.NO_WRITE));
+    applying.submit(new Action.Apply(slow, List.of(1L), Action.NO_WRITE));
+    applying.submit(apply(4, Action.NO_WRITE));
+    applying.stepEnded(false);
+    applying.submit(apply(5, Action.NO_WRITE));
+    applying.stepEnded(false);
+    applying.start();
+    applying.close();
+
+    assertThat(inline).containsExactly(true, true, false, false, false);
   }
 
   @Test

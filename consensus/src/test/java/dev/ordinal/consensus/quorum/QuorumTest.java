@@ -9,6 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class QuorumTest {
   @Test
+  void aValueCountsOnceADecidingQuorumHasReachedIt() {
+    assertThat(CountingQuorums.majorities(1).reachedByDeciding(7)).isEqualTo(7);
+    assertThat(CountingQuorums.majorities(4).reachedByDeciding(9, 3, 7, -1)).isEqualTo(3);
+    assertThat(new CountingQuorums(4, 3, 2).reachedByDeciding(9, 3, 7, -1)).isEqualTo(7);
+  }
+
+  @Test
   void moreThanHalfIsAMajority() {
     int[] majorities = {1, 2, 2, 3, 3, 4, 4};
     for (int members = 1; members <= Configuration.VOTERS_MAX; members++) {

@@ -155,6 +155,11 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   }
 
   @Override
+  public boolean hasRoom() {
+    return writer.hasRoom();
+  }
+
+  @Override
   public boolean loadIndex() {
     return loader.step();
   }

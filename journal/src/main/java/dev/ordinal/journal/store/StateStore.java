@@ -32,6 +32,11 @@ public interface StateStore extends StateView, AutoCloseable {
    */
   void write(Changes changes);
 
+  /** Whether the next {@link #write} will not wait for a save. */
+  default boolean hasRoom() {
+    return true;
+  }
+
   /** The version of {@code key} in the state at {@code order}; null if it did not exist then. */
   @Nullable Version get(Key key, long order);
 

@@ -149,7 +149,7 @@ final class StateWriter {
    */
   void write(Changes changes, Runnable addVersions) {
     GapCheck.require(head, changes);
-    if (policy.needsBackpressure(unsaved.bytes())) {
+    if (!hasRoom()) {
       long began = System.nanoTime();
       makeRoom();
       longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - began);
@@ -163,9 +163,13 @@ final class StateWriter {
     }
   }
 
+  boolean hasRoom() {
+    return !policy.needsBackpressure(unsaved.bytes());
+  }
+
   /** Writes back, unless the thread that holds the lock makes room first. It saves as it goes. */
   private void makeRoom() {
-    while (policy.needsBackpressure(unsaved.bytes())) {
+    while (!hasRoom()) {
       if (writeLock.tryLock()) {
         try {
           change(() -> sealAndWrite(Trigger.BACKPRESSURE));

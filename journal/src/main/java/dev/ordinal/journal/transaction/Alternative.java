@@ -1,11 +1,21 @@
 package dev.ordinal.journal.transaction;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /** One branch of a group. It is taken if its guards hold and its operations succeed. */
 public record Alternative(List<Guard> guards, List<Operation> operations) {
   public Alternative {
     guards = List.copyOf(guards);
     operations = List.copyOf(operations);
+  }
+
+  boolean hasOperation(Predicate<Operation> wanted) {
+    for (Operation operation : operations) {
+      if (wanted.test(operation)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

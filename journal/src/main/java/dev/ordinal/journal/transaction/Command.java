@@ -19,6 +19,26 @@ public sealed interface Command {
     };
   }
 
+  /** How many keys it writes or tests at most, unless it {@linkplain #canAmplify can amplify}. */
+  default int namedKeys() {
+    return switch (this) {
+      case Submit submit -> submit.transaction().namedKeys();
+      case Judged judged -> judged.command().namedKeys();
+      case Stamped stamped -> stamped.command().namedKeys();
+      case RevokeLease _,
+          Tick _,
+          Retain _,
+          Configure _,
+          OpenSession _,
+          CloseSession _,
+          GrantLease _,
+          KeepAlive _,
+          Barrier _,
+          Malformed _ ->
+          0;
+    };
+  }
+
   /**
    * A transaction. The groups that its policy accepts commit atomically.
    *

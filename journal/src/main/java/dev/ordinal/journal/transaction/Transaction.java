@@ -111,12 +111,37 @@ public record Transaction(
 
   /** Whether it can cost much more than its size: by a range, or by a value that it reads. */
   public boolean canAmplify() {
-    return hasOperation(Operation.DeleteRange.class::isInstance)
-        || keptValues() > 0
-        || conditions()
-            .anyMatch(each ->
-                each.scope() instanceof Condition.EveryKey
-                    || each.operand() instanceof Condition.Content);
+    if (!isConditional()) {
+      return hasOperation(Operation.DeleteRange.class::isInstance);
+    }
+    return Step.all(steps).stream().anyMatch(Transaction::amplifies);
+  }
+
+  private static boolean amplifies(Step step) {
+    return switch (step) {
+      case Operation operation -> operation instanceof Operation.DeleteRange;
+      case Step.Update update -> update.value() == null;
+      case Step.Branch branch ->
+          branch.conditions().stream()
+              .anyMatch(each ->
+                  each.scope() instanceof Condition.EveryKey
+                      || each.operand() instanceof Condition.Content);
+    };
+  }
+
+  /** The number of its operations, guards and conditions. */
+  int namedKeys() {
+    int keys = 0;
+    for (Step step : Step.all(steps)) {
+      keys += step instanceof Step.Branch branch ? branch.conditions().size() : 1;
+    }
+    for (Group group : groups) {
+      keys += group.guards().size();
+      for (Alternative alternative : group.alternatives()) {
+        keys += alternative.guards().size() + alternative.operations().size();
+      }
+    }
+    return keys;
   }
 
   /** The conditions of all its branches. */
@@ -142,9 +167,13 @@ public record Transaction(
     if (isConditional()) {
       return stepOperations().anyMatch(wanted);
     }
-    return groups.stream()
-        .flatMap(group -> group.alternatives().stream())
-        .flatMap(alternative -> alternative.operations().stream())
-        .anyMatch(wanted);
+    for (Group group : groups) {
+      for (Alternative alternative : group.alternatives()) {
+        if (alternative.hasOperation(wanted)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,18 +63,25 @@ final class JournalApplier implements Applier {
   }
 
   @Override
-  public boolean isQuick(Entry entry) {
-    return commands(entry, List.of()).stream().noneMatch(Command::canAmplify);
+  public boolean applyIfQuick(LoggedEntry logged, List<Long> from) {
+    return applyIf(journal::isQuick, logged, from);
   }
 
   @Override
   public void apply(LoggedEntry logged, List<Long> from) {
+    applyIf(_ -> true, logged, from);
+  }
+
+  private boolean applyIf(Predicate<List<Command>> wanted, LoggedEntry logged, List<Long> from) {
     long began = System.nanoTime();
-    List<Submitted> own = redeemed(from);
+    List<Submitted> own = submitted(from);
+    List<Command> commands = commands(logged.entry(), own);
+    if (!wanted.test(commands)) {
+      return false;
+    }
+    from.forEach(tickets::redeem);
     Digest hash = Digest.wrap(logged.hash().toByteArray());
-    Entry entry = logged.entry();
-    List<Command> commands = commands(entry, own);
-    int bytes = entry.payload().length();
+    int bytes = logged.entry().payload().length();
     List<Outcome> outcomes = journal.apply(logged.slot(), hash, commands, bytes);
     Head head = journal.head();
     long order = head.order().order();
@@ -88,12 +96,13 @@ final class JournalApplier implements Applier {
     watch.accept(new AppliedSlot(head.slot(), commands.size(), bytes, now - began, waited));
     answer(own, outcomes);
     counts.spent(CommitCounters.Stage.ANSWER, now);
+    return true;
   }
 
-  private List<Submitted> redeemed(List<Long> from) {
+  private List<Submitted> submitted(List<Long> from) {
     List<Submitted> own = new ArrayList<>(from.size());
     for (long ticket : from) {
-      if (!(tickets.redeem(ticket) instanceof Submitted submitted)) {
+      if (!(tickets.find(ticket) instanceof Submitted submitted)) {
         throw new IllegalStateException("ticket %d is in the log, and unknown".formatted(ticket));
       }
       own.add(submitted);

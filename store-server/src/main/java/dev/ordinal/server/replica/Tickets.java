@@ -61,6 +61,11 @@ final class Tickets {
     return ticket;
   }
 
+  /** As {@link #redeem}, but the request stays pending. */
+  @Nullable Pending find(long ticket) {
+    return pending.get(ticket);
+  }
+
   /** Null if the ticket was answered already. */
   @Nullable Pending redeem(long ticket) {
     Pending redeemed = pending.remove(ticket);
