@@ -30,6 +30,9 @@ public final class DiskMonitor {
   /** A warning is repeated after this many polls: ten minutes. */
   private static final int WARNING_POLLS = 3000;
 
+  /** An unchanged report is repeated after this many polls, so that it stays fresh. */
+  private static final int REPEAT_POLLS = 5;
+
   private final DataFolder folder;
   private final DiskReports reports;
   private final Consumer<DiskReport> peers;
@@ -40,6 +43,7 @@ public final class DiskMonitor {
   private DiskSpace.Level announced = DiskSpace.Level.OK;
   private boolean wasShort;
   private long looks;
+  private @Nullable DiskReport reported;
 
   private @Nullable MemberDisk measured;
 
@@ -65,10 +69,17 @@ public final class DiskMonitor {
     MemberDisk own = measure();
     gate.follow(disks(own));
     DiskSpace space = gate.space();
-    peers.accept(DiskReports.toReport(own, space.level() == DiskSpace.Level.FULL));
+    report(DiskReports.toReport(own, space.level() == DiskSpace.Level.FULL));
     folder.state().limitGenerations(space.quotaBytes());
     announce(space, own);
     relieve(space, own);
+  }
+
+  private void report(DiskReport report) {
+    if (!report.equals(reported) || looks % REPEAT_POLLS == 0) {
+      reported = report;
+      peers.accept(report);
+    }
   }
 
   /** Reads the unflushed bytes first, so a concurrent flush is counted twice and not missed. */

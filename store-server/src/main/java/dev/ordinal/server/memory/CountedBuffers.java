@@ -28,10 +28,10 @@ final class CountedBuffers implements ByteBufAllocator {
     this.shared = shared;
   }
 
-  /** Allocates for socket reads. */
+  /** For socket reads. It is empty until {@link CountedChannel} knows how much has arrived. */
   @Override
   public ByteBuf ioBuffer(int initialCapacity) {
-    return new Counted(initialCapacity);
+    return new Counted(0);
   }
 
   /** Allocates for partly read frames, and for decrypted TLS data. */

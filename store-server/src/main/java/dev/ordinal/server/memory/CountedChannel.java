@@ -4,19 +4,24 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.ssl.SslHandler;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 
 /** A connection that reports its buffers and calls to its account. */
 final class CountedChannel extends NioSocketChannel {
-  /** Smaller buffers are not worth trimming. */
-  private static final int TRIMMED_BYTES_MIN = 4 << 10;
+  private static final int READ_BYTES_MAX = 64 << 10;
+
+  /** Each event loop reads into one buffer, which stays in the processor's cache. */
+  private static final ThreadLocal<ByteBuffer> ARRIVED =
+      ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(READ_BYTES_MAX));
 
   private final Account account;
 
@@ -28,16 +33,19 @@ final class CountedChannel extends NioSocketChannel {
     pipeline().addLast(new Reporter(account, evicted));
   }
 
-  /** A buffer may be kept until its request is complete, so its unused part is returned. */
+  /** A buffer may be kept until its request is complete, so it gets no unused part. */
   @Override
+  @SuppressWarnings("deprecation") // Netty's own channels use this type too.
   protected int doReadBytes(ByteBuf buffer) throws Exception {
     if (!account.mayRead()) {
       return 0;
     }
-    int bytes = super.doReadBytes(buffer);
-    int capacity = buffer.capacity();
-    if (bytes > 0 && capacity >= TRIMMED_BYTES_MIN && bytes < capacity / 4 * 3) {
-      buffer.capacity(buffer.writerIndex());
+    RecvByteBufAllocator.Handle sizes = unsafe().recvBufAllocHandle();
+    ByteBuffer arrived = ARRIVED.get().clear().limit(Math.min(sizes.guess(), READ_BYTES_MAX));
+    sizes.attemptedBytesRead(arrived.limit());
+    int bytes = javaChannel().read(arrived);
+    if (bytes > 0) {
+      buffer.capacity(bytes).writeBytes(arrived.flip());
     }
     return bytes;
   }
