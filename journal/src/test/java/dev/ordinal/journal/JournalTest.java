@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -67,6 +68,17 @@ class JournalTest {
 
   private Journal open(FlushPolicy policy) {
     return Journal.open(RocksStateStore.open(dir, OWNER, StateMemory.SMALL), policy, failure::set);
+  }
+
+  @Test
+  void commandsAreQuickOnlyIfTheyTouchFewKeys() {
+    Command one =
+        new Command.Submit(Transaction.blind(List.of(new Operation.Delete(Key.of("a"), true))));
+    try (Journal journal = open(NEVER)) {
+      assertThat(journal.isQuick(Collections.nCopies(64, one))).isTrue();
+      assertThat(journal.isQuick(Collections.nCopies(65, one))).isFalse();
+      assertThat(journal.isQuick(List.of(one, new Command.RevokeLease(1)))).isFalse();
+    }
   }
 
   @Test

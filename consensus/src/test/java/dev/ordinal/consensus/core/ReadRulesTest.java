@@ -19,6 +19,30 @@ class ReadRulesTest {
   private static final int RETRY = Subject.PATIENT.retryTicks();
 
   @Test
+  void aFollowerSleepsUntilAHeartbeatUnlessAReadWaitsOrItsLeaderIsLost() {
+    Subject subject = following();
+    assertThat(subject.replica.ticksUntilDue()).isGreaterThan(Subject.PATIENT.heartbeatTicks());
+
+    subject.step(read(1));
+    assertThat(subject.replica.ticksUntilDue()).isOne();
+
+    subject.receive(2, answer(nonce(1), 7));
+    subject.step(new Event.PeerLost(2));
+    assertThat(subject.tick(subject.replica.ticksUntilDue() - 1)).isEmpty();
+    assertThat(subject.tick(1)).isNotEmpty();
+  }
+
+  @Test
+  void aLeaderSleepsExactlyUntilItsNextHeartbeatUnlessAReadWaits() {
+    Subject subject = Subject.leading(Subject.SETTINGS, Subject.empty());
+    assertThat(subject.tick(subject.replica.ticksUntilDue() - 1)).isEmpty();
+    assertThat(subject.tick(1)).isNotEmpty();
+
+    subject.receive(2, new Message.ReadQuestion(nonce(1)));
+    assertThat(subject.replica.ticksUntilDue()).isOne();
+  }
+
+  @Test
   void oneQuestionStandsForAllReadsThatWait() {
     Subject subject = following();
     assertThat(subject.step(read(1), read(2))).containsExactly(question(2, 1));

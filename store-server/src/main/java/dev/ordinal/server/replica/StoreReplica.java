@@ -110,7 +110,7 @@ public final class StoreReplica implements AutoCloseable {
     return counts;
   }
 
-  /** The local view of consensus; it may be a few milliseconds old. */
+  /** The local view of consensus; it may be as old as a heartbeat. */
   public ReplicaView consensus() {
     return driver.view();
   }

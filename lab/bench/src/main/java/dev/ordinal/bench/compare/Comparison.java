@@ -149,7 +149,7 @@ final class Comparison implements AutoCloseable {
     return results;
   }
 
-  /** At a fixed rate, each system does the same work beside the others as alone. */
+  /** At a fixed rate, each system gets as many puts beside the others as alone. */
   private void warmUpTogether(List<Course> courses) {
     say("steady: all systems warm up for %d s".formatted(options.rowWarmUpSeconds()));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

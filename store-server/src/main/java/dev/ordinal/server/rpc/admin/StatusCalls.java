@@ -61,7 +61,7 @@ public final class StatusCalls {
             .setRole(role(view.role()))
             .setLeader(leaders.hint(view.leader()))
             .setBallot(view.promised().toString())
-            .setLogLength(view.length())
+            .setLogLength(Math.max(view.length(), head.slot().slot()))
             .setLogBase(facts.folder().log().base().slot())
             .setLogDiskBytes(facts.folder().log().bytes())
             .setDecidedSlot(Math.max(view.decided(), head.slot().slot()))
