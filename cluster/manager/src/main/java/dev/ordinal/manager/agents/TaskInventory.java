@@ -2,7 +2,6 @@ package dev.ordinal.manager.agents;
 
 import com.google.common.collect.Iterables;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The tasks that are on a machine, although the store does not have them there.
@@ -40,9 +40,11 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
       if (!isIn(name.cluster(), arn, seen)) {
         continue;
       }
-      Optional<Task> task =
-          seen.task(name.cluster(), Realm.name(Realm.Kind.TASK, arn)).map(Versioned::value);
-      if (task.isEmpty()) {
+      String id = Realm.name(Realm.Kind.TASK, arn);
+      Optional<Task> task = seen.tasks(name.cluster(), Stream.of(id)).findFirst();
+      if (task.isEmpty() && seen.hasTask(name.cluster(), id)) {
+        continue; // Its row is unreadable, and may be corrected.
+      } else if (task.isEmpty()) {
         unknown.add(arn);
       }
       if (task.isEmpty()
@@ -64,8 +66,8 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
 
   /** A short ARN names no cluster, and the agents of several clusters can share an engine. */
   private static boolean isElsewhere(String cluster, String id, Catalog seen) {
-    return seen.task(cluster, id).isEmpty()
-        && seen.clusters().stream().anyMatch(each -> seen.task(each.clusterName(), id).isPresent());
+    return !seen.hasTask(cluster, id)
+        && seen.clusters().stream().anyMatch(each -> seen.hasTask(each.clusterName(), id));
   }
 
   private static boolean mustStop(
