@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
@@ -82,8 +80,8 @@ final class Comparison implements AutoCloseable {
         .plusSeconds(options.seconds())
         .multipliedBy(options.windows())
         .plus(trial.multipliedBy(options.trials(row).size()))
-        .multipliedBy(systems)
-        .plusSeconds(options.rowWarmUpSeconds() * (row.isSteady() ? 1L : systems));
+        .plusSeconds(options.rowWarmUpSeconds())
+        .multipliedBy(systems);
   }
 
   /** The rows that follow a warm-up at full load. */
@@ -134,8 +132,12 @@ final class Comparison implements AutoCloseable {
     for (Contender contender : contenders(BenchRow.STEADY)) {
       contender.add(rows);
       courses.add(new Course(contender, BenchRow.STEADY, rows, 1));
+      say(
+          "steady, %s: warming up for %d s"
+              .formatted(contender.name(), options.rowWarmUpSeconds()));
+      courses.getLast().warmUp(options.rowWarmUpSeconds());
     }
-    warmUpTogether(courses);
+    say("steady: the warm-up is over");
     List<RowResult> results = new ArrayList<>();
     if (options.rows().contains(BenchRow.STEADY)) {
       measureInTurn(courses);
@@ -147,20 +149,6 @@ final class Comparison implements AutoCloseable {
       }
     }
     return results;
-  }
-
-  /** At a fixed rate, each system gets as many puts beside the others as alone. */
-  private void warmUpTogether(List<Course> courses) {
-    say("steady: all systems warm up for %d s".formatted(options.rowWarmUpSeconds()));
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Course course : courses) {
-        var _ =
-            threads.submit(() -> {
-              course.warmUp(options.rowWarmUpSeconds());
-              return course;
-            });
-      }
-    }
   }
 
   private RowResult measureCold(Contender warm, RandomRows rows) throws InterruptedException {
