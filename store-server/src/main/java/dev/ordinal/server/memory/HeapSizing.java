@@ -24,6 +24,9 @@ final class HeapSizing {
   private int oversizedSeconds;
   private int cleaningSecondsLeft;
 
+  /** The least that was retained since cleaning last began. */
+  private long retainedLow;
+
   /** It doubles while shrinking has no effect. */
   private int patienceSeconds = PATIENCE_SECONDS_MIN;
 
@@ -39,6 +42,7 @@ final class HeapSizing {
   /** Load alone grows the heap from {@code leastBytes} up to {@code plannedBytes}. */
   HeapSizing(long leastBytes, long plannedBytes) {
     this.leastBytes = leastBytes;
+    this.retainedLow = leastBytes;
     this.plannedBytes = Math.max(leastBytes, plannedBytes);
   }
 
@@ -47,8 +51,7 @@ final class HeapSizing {
     // A single busy second is no load.
     long forLoad = sizeFor(Math.min(use.allocated(), allocatedBefore));
     allocatedBefore = use.allocated();
-    boolean isBusy = forLoad > leastBytes * TOLERANCE;
-    cleaningSecondsLeft = isBusy ? CLEANING_SECONDS : Math.max(0, cleaningSecondsLeft - 1);
+    noteGarbage(use, forLoad > leastBytes * TOLERANCE);
     long wanted = Math.max(sizeFor(use.allocated()), 2 * use.retained());
     if (use.committed() <= wanted * TOLERANCE) {
       oversizedSeconds = 0;
@@ -63,6 +66,17 @@ final class HeapSizing {
     oversizedSeconds = 0;
     patienceSeconds = Math.min(2 * patienceSeconds, PATIENCE_SECONDS_MAX);
     return OptionalLong.of(wanted);
+  }
+
+  /** A backlog fills the heap even at a low rate of allocation. */
+  private void noteGarbage(Use use, boolean isBusy) {
+    if (isBusy || use.retained() > retainedLow + leastBytes / 2) {
+      cleaningSecondsLeft = CLEANING_SECONDS;
+      retainedLow = use.retained();
+    } else {
+      cleaningSecondsLeft = Math.max(0, cleaningSecondsLeft - 1);
+      retainedLow = Math.min(retainedLow, use.retained());
+    }
   }
 
   private long sizeFor(long bytesPerSecond) {

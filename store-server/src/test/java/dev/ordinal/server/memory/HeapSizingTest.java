@@ -49,6 +49,15 @@ class HeapSizingTest {
   }
 
   @Test
+  void whatABacklogLeftIsCleanedOnce() {
+    resizes(1, 64, 30, 10);
+    resizes(1, 250, 120, 10);
+    assertThat(sizing.isCleaning()).isTrue();
+    resizes(60, 250, 120, 0);
+    assertThat(sizing.isCleaning()).isFalse();
+  }
+
+  @Test
   void cleaningEndsAMinuteAfterTheLoad() {
     resizes(2, 1_000, 500, 300);
     resizes(59, 1_000, 500, 0);
