@@ -49,7 +49,18 @@ final class LostInstances {
             : look(cluster, roster, now);
     known.put(cluster, result);
     return new Situation(
-        roster.instances(), result.givenUp(), result.lost(), health, new TreeSet<>(), _ -> false);
+        roster.instances(),
+        result.givenUp(),
+        result.lost(),
+        id -> isImpaired(roster, id),
+        health,
+        new TreeSet<>(),
+        _ -> false);
+  }
+
+  private static boolean isImpaired(InstanceRoster roster, String id) {
+    InstanceState state = roster.unavailable().get(id);
+    return state != null && state.instance().impairment() != null;
   }
 
   private Known look(String cluster, InstanceRoster roster, long now) {
@@ -59,7 +70,7 @@ final class LostInstances {
     SortedSet<String> givenUp = new TreeSet<>();
     SortedSet<String> lost = new TreeSet<>();
     for (InstanceState state : roster.unavailable().values()) {
-      if (!state.agentConnected() && (isManaged || state.instance().impairment() != null)) {
+      if (!state.agentConnected() && (isManaged || isImpaired(roster, state.id()))) {
         since.put(state.id(), before.getOrDefault(state.id(), now));
       }
       boolean isLost = now - since.getOrDefault(state.id(), now) > PATIENCE_MILLIS;

@@ -162,6 +162,26 @@ class ServiceBoundsIT {
     assertThat(web.described().path("runningCount").asInt()).isEqualTo(3);
   }
 
+  @Test
+  void tasksOnFullDisksAreServedUntilAnotherIsReady() {
+    web.create("'desiredCount': 3" + APART);
+    List<String> all = web.running();
+    cluster.instances().forEach(each -> each.fillDisk(Duration.ofMinutes(5)));
+    cluster.advance(Duration.ofMinutes(2));
+    assertThat(web.served()).hasSize(3).hasSameElementsAs(all);
+
+    web.addInstances(1);
+    web.within(60, () -> assertThat(web.served()).hasSize(1).doesNotContainAnyElementsOf(all));
+  }
+
+  @Test
+  void aReplacedTaskSaysThatItsInstanceIsLost() {
+    web.create("'desiredCount': 3" + APART);
+    cluster.instances().getFirst().crashAgent();
+    web.addInstances(1);
+    web.within(180, () -> assertThat(cluster.tasks()).anySatisfy(task -> assertThat(task.progress().stoppedReason()).endsWith("its instance is lost")));
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {100, 200})
   void aStuckDrainIsNamed(int maximum) {

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param instances by ID; the map is not copied, and must not change
  * @param givenUp the IDs of drained, deregistered or lost instances, whose tasks must be replaced
  * @param lost those of them whose agent has been away for too long
+ * @param isImpaired whether the instance with an ID is impaired
  * @param health judges the health of tasks
  * @param busy the IDs of draining instances that still run other tasks than daemons
  * @param hasProtection whether a task is protected from scale-in
@@ -27,6 +28,7 @@ public record Situation(
     SortedMap<String, Instance> instances,
     SortedSet<String> givenUp,
     SortedSet<String> lost,
+    Predicate<String> isImpaired,
     Health health,
     SortedSet<String> busy,
     Predicate<Task> hasProtection) {
@@ -43,12 +45,12 @@ public record Situation(
   /** Without lost or busy instances, and without protected tasks. */
   public Situation(
       SortedMap<String, Instance> instances, SortedSet<String> givenUp, Health health) {
-    this(instances, givenUp, new TreeSet<>(), health, new TreeSet<>(), _ -> false);
+    this(instances, givenUp, new TreeSet<>(), _ -> false, health, new TreeSet<>(), _ -> false);
   }
 
   /** The same with busy instances and protected tasks. */
   public Situation with(SortedSet<String> busyInstances, Predicate<Task> protection) {
-    return new Situation(instances, givenUp, lost, health, busyInstances, protection);
+    return new Situation(instances, givenUp, lost, isImpaired, health, busyInstances, protection);
   }
 
   /** The same with further lost instances. */
@@ -56,14 +58,20 @@ public record Situation(
     return lost.containsAll(ids)
         ? this
         : new Situation(
-            instances, union(givenUp, ids), union(lost, ids), health, busy, hasProtection);
+            instances,
+            union(givenUp, ids),
+            union(lost, ids),
+            isImpaired,
+            health,
+            busy,
+            hasProtection);
   }
 
   private static SortedSet<String> union(SortedSet<String> some, Set<String> more) {
     return ImmutableSortedSet.copyOf(Sets.union(some, more));
   }
 
-  /** Whether nobody knows any more if {@code task} runs. It neither counts nor gets requests. */
+  /** Whether nobody knows any more if {@code task} runs. */
   public boolean isLost(Task task) {
     return !task.progress().isStopped() && lost.contains(task.instanceId());
   }

@@ -108,7 +108,7 @@ public final class Traffic {
       Target target = gone.remove(task.id());
       boolean leaves = leaving.contains(task.id());
       if (situation.isLost(task)) {
-        if (target != null) {
+        if (target != null && (leaves || !isLastResort(target, task, situation))) {
           gone.put(task.id(), target);
         }
         if (leaves) {
@@ -137,6 +137,13 @@ public final class Traffic {
         && !task.progress().isToStop()
         && !situation.isLost(task)
         && situation.health().isReady(task);
+  }
+
+  /** A task on a full disk may still answer. So it stays a target until another one is ready. */
+  private boolean isLastResort(Target target, Task lost, Situation situation) {
+    return !hasReadyTarget
+        && target.isRegistered()
+        && situation.isImpaired().test(lost.instanceId());
   }
 
   /** If all checks fail, the tasks may still answer some requests. Without targets, none would. */
@@ -181,7 +188,7 @@ public final class Traffic {
       stops.add(new Stop(task, Health.FAILED_CONTAINER_CHECKS));
     } else if (!isKept(task, situation)) {
       String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
-      stops.add(new Stop(task, reason));
+      stops.add(new Stop(task, situation.isLost(task) ? reason + ": its instance is lost" : reason));
     }
   }
 
