@@ -39,6 +39,7 @@
     <module>store-embedded</module>
     <module>cluster/testkit</module>
     <module>tools/console</module>
+    <module>tools/node</module>
     <module>tools/cloud</module>
     <module>tools/ecs-cli</module>
     <module>tools/backup</module>
@@ -305,6 +306,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-replay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -191,6 +191,10 @@
       <dependencies>
         <dependency>
           <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-node</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
           <artifactId>ordinal-cloud</artifactId>
         </dependency>
         <dependency>

@@ -39,6 +39,7 @@ public final class Commands {
     PROGRAMS.put("etcd", "dev.ordinal.backup.EtcdMain");
     PROGRAMS.put("console", "dev.ordinal.console.ConsoleMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
+    PROGRAMS.put("node", "dev.ordinal.node.NodeMain");
     PROGRAMS.put("manager", "dev.ordinal.manager.ManagerMain");
     PROGRAMS.put("agent", "dev.ordinal.agent.AgentMain");
     PROGRAMS.put("scheduler", "dev.ordinal.services.SchedulerMain");

@@ -28,6 +28,7 @@ record OtherProgram(String name) implements Runnable {
           "batch",
           "blox",
           "ecs-cli",
+          "node",
           "run",
           "replay",
           "chaos",
