@@ -44,7 +44,10 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-console</artifactId>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-node</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -1,6 +1,5 @@
 package dev.ordinal.local;
 
-import java.net.URI;
 import java.util.List;
 import java.util.ServiceLoader;
 
@@ -19,20 +18,19 @@ public interface LocalConsole extends AutoCloseable {
    * Starts a console on loopback without a login.
    *
    * @param port it takes any free one if this is 0 or in use
-   * @param managers the URLs of cluster managers that need no access key
    */
-  static LocalConsole start(List<String> store, int port, URI... managers) {
+  static LocalConsole start(List<String> store, int port) {
     return ServiceLoader.load(Provider.class)
         .findFirst()
         .orElseThrow(() ->
             new IllegalStateException(
                 "ordinal-console is not on the class path; run './ordinal build'"))
-        .start(store, port, managers);
+        .start(store, port);
   }
 
   /** The service that the console module provides. */
   interface Provider {
     /** Implements {@link LocalConsole#start}. */
-    LocalConsole start(List<String> store, int port, URI... managers);
+    LocalConsole start(List<String> store, int port);
   }
 }

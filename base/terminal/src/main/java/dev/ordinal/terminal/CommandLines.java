@@ -2,8 +2,11 @@ package dev.ordinal.terminal;
 
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
@@ -58,6 +61,15 @@ public final class CommandLines {
     } catch (Error error) {
       return failures.fault(error, parsed.commandSpec().commandLine());
     }
+  }
+
+  /**
+   * Fills and checks the options of an object that is no verb, or throws {@link
+   * ParameterException}.
+   */
+  public static void parse(Object options, List<String> words) {
+    Numbers.checkRanges(
+        of(options, _ -> OptionalInt.empty()).parseArgs(words.toArray(String[]::new)));
   }
 
   /** Reads a whole number as every option does, for a converter that also takes words. */

@@ -3,8 +3,10 @@ package dev.ordinal.manager;
 import com.google.common.net.HostAndPort;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.common.Internal;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +30,19 @@ import org.slf4j.LoggerFactory;
 public final class Manager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Manager.class);
 
-  private final OrdinalClient client;
+  /** Empty if it shares the client of other programs. */
+  private final Optional<OrdinalClient> ownClient;
+
   private final ManagerCore core;
   private final HttpListener server;
   private final WebhookDeliveries webhooks;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private Manager(Settings settings) {
-    this.client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
-    this.core = new ManagerCore(client, settings, new SecureRandom());
+  private Manager(Settings settings, OrdinalClient client, Optional<ClusterStore> shared) {
+    this.ownClient = shared.isEmpty() ? Optional.of(client) : Optional.empty();
+    Supplier<ClusterStore> clusters =
+        () -> shared.map(ClusterStore::share).orElseGet(() -> new ClusterStore(client));
+    this.core = new ManagerCore(client, clusters, settings, new SecureRandom());
     this.server = core.handlers().listen(settings.address());
     core.start(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
@@ -142,7 +149,8 @@ public final class Manager implements AutoCloseable {
    * @throws EcsException if the store does not answer
    */
   public static Manager start(Settings settings) {
-    Manager manager = new Manager(settings);
+    OrdinalClient client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
+    Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
       return manager;
@@ -150,6 +158,12 @@ public final class Manager implements AutoCloseable {
       manager.close();
       throw unreachable;
     }
+  }
+
+  /** Begins on the client and the mirror of {@code shared}, which it leaves open. */
+  @Internal
+  public static Manager on(ClusterStore shared, Settings settings) {
+    return new Manager(settings, shared.client(), Optional.of(shared));
   }
 
   /** The port that it listens on. */
@@ -166,6 +180,6 @@ public final class Manager implements AutoCloseable {
     webhooks.close();
     server.close();
     core.close();
-    client.close();
+    ownClient.ifPresent(OrdinalClient::close);
   }
 }

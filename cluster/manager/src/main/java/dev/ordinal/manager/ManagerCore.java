@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,10 +56,19 @@ public final class ManagerCore implements AutoCloseable {
    * @param entropy for the key by which other managers know this one
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
+    this(client, () -> new ClusterStore(client), settings, entropy);
+  }
+
+  /** The same on the store that {@code clusters} opens, which it closes. */
+  ManagerCore(
+      OrdinalClient client,
+      Supplier<ClusterStore> clusters,
+      Manager.Settings settings,
+      SecureRandom entropy) {
     this.host = client.host();
     AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
     this.stoppedKept = settings.stoppedKept();
-    this.store = new ClusterStore(client);
+    this.store = clusters.get();
     store.preferLeader();
     this.presence = new Presence(client);
     this.peers = new PeerManagers(store, presence, entropy);

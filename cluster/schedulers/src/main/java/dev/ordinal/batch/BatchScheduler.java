@@ -31,6 +31,11 @@ public final class BatchScheduler implements AutoCloseable {
     return new BatchScheduler(ClusterStore.connectScheduler(addresses, "batch-scheduler"), realm);
   }
 
+  /** Begins on the mirror of {@code shared}, which it leaves open. */
+  public static BatchScheduler on(ClusterStore shared, Realm realm) {
+    return new BatchScheduler(shared.share(), realm);
+  }
+
   /** Stops after the current pass. Tasks keep running. */
   @Override
   public void close() {

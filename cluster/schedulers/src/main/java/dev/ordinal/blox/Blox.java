@@ -6,10 +6,12 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.services.plan.Health;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One copy of Blox: the scheduler of daemons and the APIs of both services. All its state is in the
@@ -18,11 +20,11 @@ import java.util.List;
 public final class Blox implements AutoCloseable {
   private final ClusterStore store;
   private final ReconcileLoop scheduler;
-  private final HttpListener server;
+  private final Optional<HttpListener> server;
 
-  private Blox(ApiContext site, InetSocketAddress address, Duration healthyAfter) {
+  private Blox(ApiContext site, Optional<InetSocketAddress> address, Duration healthyAfter) {
     this.store = site.store();
-    this.server = BloxHandler.listen(address, site);
+    this.server = address.map(each -> BloxHandler.listen(each, site));
     this.scheduler =
         new ReconcileLoop(
             site.store(),
@@ -45,23 +47,37 @@ public final class Blox implements AutoCloseable {
     ClusterStore store = ClusterStore.connectScheduler(addresses, "blox");
     try {
       return new Blox(
-          new ApiContext(store, realm, InstantSource.system(), 0), address, healthyAfter);
+          new ApiContext(store, realm, InstantSource.system(), 0),
+          Optional.of(address),
+          healthyAfter);
     } catch (RuntimeException failure) {
       store.close();
       throw failure;
     }
   }
 
-  /** The port that it listens on. */
+  /**
+   * Begins on the mirror of {@code shared}, which it leaves open.
+   *
+   * @param address of the APIs; empty: only the scheduler runs
+   */
+  public static Blox on(ClusterStore shared, Optional<InetSocketAddress> address, Realm realm) {
+    return new Blox(
+        new ApiContext(shared.share(), realm, InstantSource.system(), 0),
+        address,
+        Health.HEALTHY_AFTER);
+  }
+
+  /** The port of the APIs, which it must serve. */
   public int port() {
-    return server.port();
+    return server.orElseThrow().port();
   }
 
   /** Answers the requests already received, then stops. Daemons keep running. */
   @Override
   public void close() {
     scheduler.close();
-    server.close();
+    server.ifPresent(HttpListener::close);
     store.close();
   }
 }

@@ -59,7 +59,7 @@ public final class SchedulerMain extends Verb {
       names = "--domain",
       paramLabel = "DOMAIN",
       description = "The domain of these names (default: ${DEFAULT-VALUE}).")
-  private String domain = "ordinal.internal";
+  private String domain = DnsServer.DOMAIN;
 
   private SchedulerMain() {}
 

@@ -47,6 +47,11 @@ public final class ServiceScheduler implements AutoCloseable {
         ClusterStore.connectScheduler(addresses, "service-scheduler"), realm, pace);
   }
 
+  /** Begins on the mirror of {@code shared}, which it leaves open. */
+  public static ServiceScheduler on(ClusterStore shared, Realm realm, Pace pace) {
+    return new ServiceScheduler(shared.share(), realm, pace);
+  }
+
   /** The local copy of all clusters, without asking the store. */
   public Catalog latest() {
     return store.latest();

@@ -29,6 +29,7 @@ class ImportDirectionTest {
             "blox",
             "batch",
             "ecscli",
+            "node",
             "replay",
             "backup",
             "console",

@@ -1,6 +1,5 @@
 package dev.ordinal.browser;
 
-import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.OrdinalClient;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** {@code ordinal cloud up} on free ports, with a scheduler of jobs beside it. */
+/** {@code ordinal cloud up} on free ports. */
 final class RunningCloud implements AutoCloseable {
   static final Realm REALM = new Realm("us-east-1", "000000000000");
 
@@ -34,7 +33,6 @@ final class RunningCloud implements AutoCloseable {
   private final URI manager;
   private final OrdinalClient client;
   private final ClusterStore clusters;
-  private final BatchScheduler jobs;
 
   RunningCloud(Path folder) throws IOException {
     this.data = folder.resolve("data");
@@ -61,7 +59,6 @@ final class RunningCloud implements AutoCloseable {
           Ports.from(store, REPLICAS).stream().map(port -> "127.0.0.1:" + port).toList();
       this.client = OrdinalClient.connect(addresses);
       this.clusters = new ClusterStore(client);
-      this.jobs = BatchScheduler.start(addresses, REALM);
     } catch (RuntimeException | AssertionError failure) {
       process.close();
       throw failure;
@@ -105,8 +102,7 @@ final class RunningCloud implements AutoCloseable {
   public void close() {
     try (process;
         client;
-        clusters;
-        jobs) {
+        clusters) {
       http.shutdownNow();
     }
   }

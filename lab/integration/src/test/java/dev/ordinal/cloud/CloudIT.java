@@ -3,8 +3,12 @@ package dev.ordinal.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.JournalRange;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretStore;
 import dev.ordinal.manager.testing.EcsClient;
@@ -12,7 +16,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +64,57 @@ class CloudIT {
               .at("/containerInstances/0/registeredResources");
       assertThat(size.valueStream().limit(2).map(each -> each.path("integerValue").asInt()))
           .containsExactly(4_096, 8_192);
+    }
+  }
+
+  @Test
+  void schedulersOnOneMirrorCommitAndCountUnderTheirOwnNames() throws Exception {
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1);
+        Cloud cloud = new Cloud(store.addresses(), 0, 0, Optional.empty());
+        ClusterStore clusters = ClusterStore.connect(store.addresses(), "test")) {
+      cloud.add("t2.micro", LocalMachine.USUAL, folder, Optional.empty());
+      cloud.awaitReady();
+      EcsClient ecs = new EcsClient(URI.create(cloud.endpoint()).getPort());
+      ecs.call(
+          "RegisterTaskDefinition",
+          "{'family': 'a', 'containerDefinitions': [{'name': 'a', 'image': 'any', 'memory': 8}]}");
+      ecs.call("RunTask", "{'taskDefinition': 'a'}");
+      assertThat(committers(clusters)).isEmpty();
+      ecs.call("CreateService", "{'serviceName': 'a', 'taskDefinition': 'a', 'desiredCount': 2}");
+
+      await()
+          .untilAsserted(() ->
+              assertThat(clusters.latest().schedulers())
+                  .extracting(each -> each.tasks().placed())
+                  .containsExactlyInAnyOrder(2L, 0L, 0L));
+      assertThat(committers(clusters)).containsOnly(Service.SCHEDULER);
+    }
+  }
+
+  private static List<String> committers(ClusterStore clusters) {
+    List<String> names = new ArrayList<>();
+    new JournalRange(OrderId.NONE, OrderId.of(clusters.current().order()), List.of())
+        .forEach(
+            clusters.client(),
+            Duration.ofMinutes(1),
+            (record, _) ->
+                Optional.ofNullable(record.labels().get(ClusterStore.SCHEDULER_LABEL))
+                    .ifPresent(names::add));
+    return names;
+  }
+
+  @Test
+  void aProgramThatLeavesASharedMirrorTakesOnlyItsListenersAlong() throws Exception {
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 1);
+        ClusterStore clusters = ClusterStore.connect(store.addresses(), "test")) {
+      AtomicInteger events = new AtomicInteger();
+      try (ClusterStore shared = clusters.share()) {
+        shared.listen(events::incrementAndGet);
+      }
+      new Cloud(store.addresses(), 0, 0, Optional.empty()).close();
+
+      assertThat(clusters.current().clusters()).hasSize(1);
+      assertThat(events).as("only the first load").hasValue(1);
     }
   }
 

@@ -137,7 +137,7 @@ class LoginIT {
 
   /** Every request that reads, so that a new one is tested without a change here. */
   private static List<String> allRequests() {
-    try (Sources sources = new Sources(store.addresses(), false)) {
+    try (Sources sources = new Sources(store.addresses(), false, Optional.empty())) {
       return Stream.concat(
               new PageTable(sources, new ClusterActions(sources)).names().stream(),
               Stream.of("logs", "usage"))

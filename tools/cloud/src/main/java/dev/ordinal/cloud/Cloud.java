@@ -5,15 +5,14 @@ import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
-import dev.ordinal.blox.Blox;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.services.ServiceScheduler;
-import dev.ordinal.services.plan.Health;
+import dev.ordinal.node.programs.ControlPlane;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -33,9 +32,8 @@ final class Cloud implements AutoCloseable {
   private static final String CLUSTER = "default";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final Manager manager;
-  private final ServiceScheduler services;
-  private final Blox daemons;
+  private final List<String> store;
+  private final ControlPlane programs;
   private final HttpClient http = HttpTls.client();
   private final ManagerClient calls;
   private final List<Agent> agents = new ArrayList<>();
@@ -48,8 +46,9 @@ final class Cloud implements AutoCloseable {
    */
   Cloud(List<String> store, int managerPort, int bloxPort, Optional<Path> secretKey)
       throws InterruptedException {
-    this.manager =
-        Manager.start(
+    this.store = store;
+    this.programs =
+        new ControlPlane(
             new Manager.Settings(
                 store,
                 loopback(managerPort),
@@ -57,9 +56,8 @@ final class Cloud implements AutoCloseable {
                 Map.of(),
                 Manager.Settings.INSTANCES_MAX,
                 Manager.Settings.STOPPED_KEPT,
-                secretKey));
-    this.services = ServiceScheduler.start(store, REALM, ServiceScheduler.Pace.USUAL);
-    this.daemons = Blox.start(store, loopback(bloxPort), REALM, Health.HEALTHY_AFTER);
+                secretKey),
+            Optional.of(loopback(bloxPort)));
     this.calls = new ManagerClient(http, List.of(URI.create(endpoint())));
     var _ = calls.call("CreateCluster", Map.of("clusterName", CLUSTER));
   }
@@ -85,6 +83,11 @@ final class Cloud implements AutoCloseable {
     agents.getLast().start();
   }
 
+  /** Serves the console, at any free port if {@code port} is in use, and returns its URL. */
+  String serveConsole(int port) {
+    return Console.local(programs::serveConsole, store, port, URI.create(endpoint())).url();
+  }
+
   /** Waits until every instance can take tasks. */
   void awaitReady() throws InterruptedException {
     for (Agent agent : agents) {
@@ -96,12 +99,12 @@ final class Cloud implements AutoCloseable {
 
   /** The URL for {@code --endpoint-url}. */
   String endpoint() {
-    return endpoint(manager.port());
+    return endpoint(programs.managerPort());
   }
 
   /** The URL of Blox. */
   String daemonsEndpoint() {
-    return endpoint(daemons.port());
+    return endpoint(programs.bloxPort());
   }
 
   private static String endpoint(int port) {
@@ -115,10 +118,8 @@ final class Cloud implements AutoCloseable {
   public void close() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       agents.forEach(agent -> threads.execute(agent::close));
-      threads.execute(daemons::close);
-      threads.execute(services::close);
     }
-    manager.close();
+    programs.close();
     http.shutdownNow();
   }
 }

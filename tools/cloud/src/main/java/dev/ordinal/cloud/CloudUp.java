@@ -4,7 +4,6 @@ import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.local.ConsoleOptions;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
-import dev.ordinal.local.LocalConsole;
 import dev.ordinal.local.LocalTls;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.Supervisor;
@@ -14,7 +13,6 @@ import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,12 +135,10 @@ final class CloudUp extends Verb {
     for (int i = 0; i < agents; i++) {
       cloud.add(types.get(i % types.size()), size, folder.resolve("tasks"), images);
     }
-    Optional<LocalConsole> console =
-        consoleOptions.start(store.addresses(), URI.create(cloud.endpoint()));
+    Optional<String> console = consoleOptions.port().map(cloud::serveConsole);
     // The wait is long if Docker does not answer, so Ctrl-C must already stop everything.
     store.beforeStopping(() -> {
       supervisor.close();
-      console.ifPresent(LocalConsole::close);
       cloud.close();
     });
     cloud.awaitReady();
@@ -170,7 +166,7 @@ final class CloudUp extends Verb {
         .formatted(Phrases.count(instances, "container instance"));
   }
 
-  private String firstSteps(Cloud cloud, Optional<LocalConsole> console, Path certificates) {
+  private String firstSteps(Cloud cloud, Optional<String> console, Path certificates) {
     String trust = tls ? "%n  ".formatted() + LocalTls.forAws(certificates) : "";
     String identity = tls ? "%n  ".formatted() + LocalTls.forPrograms(certificates) : "";
     String manager = port == PORT_DEFAULT ? "" : " --manager " + cloud.endpoint();
@@ -203,6 +199,6 @@ final class CloudUp extends Verb {
             trust,
             identity,
             manager,
-            console.map(each -> "%nconsole: %s".formatted(each.url())).orElse(""));
+            console.map(url -> "%nconsole: %s".formatted(url)).orElse(""));
   }
 }

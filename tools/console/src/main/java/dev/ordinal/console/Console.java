@@ -14,6 +14,7 @@ import dev.ordinal.http.HttpLimits;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.http.OriginCheck;
 import dev.ordinal.local.LocalConsole;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.program.Signer;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A running console: the web server for one store. */
@@ -82,10 +84,10 @@ public final class Console implements LocalConsole {
     }
   }
 
-  private Console(Settings settings) {
+  private Console(Settings settings, Optional<ClusterStore> shared) {
     Optional<TlsCredentials> tls = settings.login().flatMap(Login::tls);
     OriginCheck origins = OriginCheck.forBrowsers(hosts(settings));
-    this.sources = new Sources(settings.store(), settings.keepsMirrors());
+    this.sources = new Sources(settings.store(), settings.keepsMirrors(), shared);
     this.logins = new Logins(settings.store(), mode(settings));
     ConsoleRoutes routes =
         new ConsoleRoutes(
@@ -115,7 +117,12 @@ public final class Console implements LocalConsole {
    * @throws ListenFailure if another program uses the port
    */
   public static Console start(Settings settings) {
-    return new Console(settings);
+    return new Console(settings, Optional.empty());
+  }
+
+  /** The same on the mirror of {@code shared}, which it leaves open. */
+  public static Console on(ClusterStore shared, Settings settings) {
+    return new Console(settings, Optional.of(shared));
   }
 
   /**
@@ -125,14 +132,20 @@ public final class Console implements LocalConsole {
    * @param managers the URLs of cluster managers that need no access key
    */
   public static Console local(List<String> store, int port, URI... managers) {
+    return local(Console::start, store, port, managers);
+  }
+
+  /** The same, by the given way to start a console. */
+  public static Console local(
+      Function<Settings, Console> start, List<String> store, int port, URI... managers) {
     Optional<Managers> channels =
         managers.length == 0
             ? Optional.empty()
             : Optional.of(new Managers(List.of(managers), Optional.empty()));
     try {
-      return start(new Settings(store, loopback(port), Optional.empty(), channels, false));
+      return start.apply(new Settings(store, loopback(port), Optional.empty(), channels, false));
     } catch (ListenFailure inUse) {
-      return start(new Settings(store, loopback(0), Optional.empty(), channels, false));
+      return start.apply(new Settings(store, loopback(0), Optional.empty(), channels, false));
     }
   }
 

@@ -1,10 +1,8 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Lease;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
@@ -16,7 +14,6 @@ import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
-import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
@@ -57,6 +54,8 @@ public final class ClusterStore implements AutoCloseable {
   private final CatalogIndex index;
   private final LaunchTally tally;
   private final TaskUpdates taskUpdates;
+  private final MirrorListeners listeners;
+  private final boolean closesMirror;
   private final boolean closesClient;
 
   /** The labels of its changes and launches. */
@@ -71,27 +70,41 @@ public final class ClusterStore implements AutoCloseable {
 
   private ClusterStore(OrdinalClient client, boolean closesClient) {
     this.client = client;
+    this.closesMirror = true;
     this.closesClient = closesClient;
     this.documents = new Documents(client.host().clock());
     this.tally = new LaunchTally(client.host().clock());
     this.mirror = client.mirror(List.of(Keys.ROOT));
     this.index = new CatalogIndex(documents, mirror.view());
     this.taskUpdates = new TaskUpdates(this, client);
+    this.listeners = new MirrorListeners(mirror, index);
     mirror.listen(index);
   }
 
   private ClusterStore(ClusterStore base, Map<String, String> labels) {
     this.client = base.client;
+    this.closesMirror = false;
     this.closesClient = false;
     this.documents = base.documents;
     this.tally = new LaunchTally(client.host().clock());
     this.mirror = base.mirror;
     this.index = base.index;
+    this.listeners = new MirrorListeners(mirror, index);
     this.taskUpdates = base.taskUpdates;
     this.labels = labels;
   }
 
-  /** The same clusters, whose changes get a label in the journal. Close only the original. */
+  /**
+   * The same clusters for another program of this process. It shares the client, the mirror and the
+   * indexes, and has its own labels, figures and listeners. Closing it removes only those
+   * listeners.
+   */
+  @Internal
+  public ClusterStore share() {
+    return new ClusterStore(this, Map.of());
+  }
+
+  /** The same clusters, whose changes get a label in the journal. The original must stay open. */
   public ClusterStore labelling(String name, String value) {
     return new ClusterStore(this, Map.of(name, value));
   }
@@ -224,7 +237,7 @@ public final class ClusterStore implements AutoCloseable {
   /** Passes on each event of the mirror, once {@link #latest} includes it. It must not block. */
   @Internal
   public void listenToRows(Consumer<MirrorEvent> listener) {
-    mirror.listen(listener);
+    listeners.add(listener);
   }
 
   /** Whether the store still has all changes after {@code order}. */
@@ -248,7 +261,7 @@ public final class ClusterStore implements AutoCloseable {
 
   /** Calls {@code listener} after every change. It must not block. */
   public void listen(Runnable listener) {
-    mirror.listen(_ -> listener.run());
+    listenToRows(_ -> listener.run());
   }
 
   /**
@@ -256,11 +269,7 @@ public final class ClusterStore implements AutoCloseable {
    * first call reports {@linkplain Touched#everything everything}. It must not block.
    */
   public void watch(Consumer<Touched> watcher) {
-    mirror.listen(event ->
-        watcher.accept(
-            event instanceof MirrorEvent.Loaded
-                ? Touched.all(event.view().order().value())
-                : index.touched()));
+    listeners.watch(watcher);
   }
 
   /**
@@ -281,14 +290,7 @@ public final class ClusterStore implements AutoCloseable {
 
   /** Calls {@code listener} from now on. It must not block; {@link #latest} includes the change. */
   public void listen(TaskListener listener) {
-    mirror.listen(event -> {
-      switch (event) {
-        case MirrorEvent.Loaded _ -> listener.anythingChanged();
-        case MirrorEvent.Changed(_, _, List<Change> changes) ->
-            Keys.instancesOf(changes.stream().map(Change::key).filter(Keys.PLACED::has))
-                .forEach(each -> listener.tasksChanged(each.cluster(), each.instance()));
-      }
-    });
+    listeners.watchTasks(listener);
   }
 
   /**
@@ -419,30 +421,17 @@ public final class ClusterStore implements AutoCloseable {
    */
   public boolean hold(
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
-    RoomReservation held = RoomReservation.of(seen, who.cluster(), who.group());
-    Transaction.Builder transaction =
-        Transaction.reading(seen.view()).read(Keys.on(who.shelf(), who.record()));
-    if (!held.isEmpty()) {
-      return isDone(client.commit(transaction.group(held.become(wanted, held.lease())).build()));
-    }
-    Lease lease = client.leaseFor(time);
-    boolean isHeld = false;
-    try {
-      isHeld = isDone(client.commit(transaction.group(held.become(wanted, lease.id())).build()));
-    } finally {
-      if (!isHeld) {
-        lease.close();
-      }
-    }
-    return isHeld;
+    return new RoomHolds(this, client).hold(seen, who, wanted, time);
   }
 
   /** Gives back the room held for {@code group}, unless it has changed. */
   public void giveBack(Catalog seen, String cluster, String group) {
-    RoomReservation held = RoomReservation.of(seen, cluster, group);
-    if (!held.isEmpty()) {
-      boolean _ = isDone(client.commit(Transaction.reading(seen.view()).group(held.end()).build()));
-    }
+    new RoomHolds(this, client).giveBack(seen, cluster, group);
+  }
+
+  @Internal
+  public OrdinalClient client() {
+    return client;
   }
 
   /** The clocks, randomness and threads of the program. */
@@ -488,7 +477,10 @@ public final class ClusterStore implements AutoCloseable {
 
   @Override
   public void close() {
-    mirror.close();
+    listeners.close();
+    if (closesMirror) {
+      mirror.close();
+    }
     if (closesClient) {
       client.close();
     }

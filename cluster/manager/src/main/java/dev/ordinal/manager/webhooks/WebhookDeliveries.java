@@ -3,6 +3,7 @@ package dev.ordinal.manager.webhooks;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Lock;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Realm;
@@ -20,7 +21,10 @@ import org.slf4j.LoggerFactory;
 public final class WebhookDeliveries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookDeliveries.class);
 
-  /** The time between two looks for changed webhooks, in the local copy. */
+  /**
+   * The time between two looks for changed webhooks, in the local copy. Without webhooks, only a
+   * change causes a look.
+   */
   private static final long LOOK_MILLIS = 200;
 
   /** After this time another manager continues if this one has died. */
@@ -32,6 +36,7 @@ public final class WebhookDeliveries implements AutoCloseable {
   private final ClusterStore store;
   private final Realm realm;
   private final ExecutorService thread = Delivery.threads("webhooks");
+  private final Mailbox<Boolean> changes;
 
   /**
    * Begins.
@@ -42,6 +47,8 @@ public final class WebhookDeliveries implements AutoCloseable {
     this.client = client;
     this.store = store;
     this.realm = realm;
+    this.changes = new Mailbox<>(client.host(), 1);
+    store.listen(() -> changes.offer(true));
     thread.execute(this::run);
   }
 
@@ -63,6 +70,7 @@ public final class WebhookDeliveries implements AutoCloseable {
   private void takeTurn() throws InterruptedException {
     while (store.latest().webhooks().isEmpty()) {
       Thread.sleep(LOOK_MILLIS);
+      boolean _ = changes.take();
     }
     try (Lease lease = client.lease(LEASE)) {
       Lock turn = client.lock(ClusterStore.DELIVERY, lease);

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /** Answers DNS queries for the targets of services, over UDP and TCP. */
 public final class DnsServer implements AutoCloseable {
+  /** The default domain of services. */
+  public static final String DOMAIN = "ordinal.internal";
+
   private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
   private static final int CONNECTIONS_MAX = 200;

@@ -14,6 +14,7 @@ import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.TaskLine;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.inspect.Inspector;
@@ -73,7 +74,7 @@ class SceneIT {
       addInstance();
     }
     client = OrdinalClient.connect(manager.storeAddresses());
-    mirror = new ClusterMirror(client, Long.MAX_VALUE);
+    mirror = new ClusterMirror(new ClusterStore(client), Long.MAX_VALUE);
   }
 
   @AfterEach
@@ -88,7 +89,7 @@ class SceneIT {
   @ValueSource(longs = {20_000, Long.MAX_VALUE})
   void derivedScenesAreExactWithinAndBeyondTheHistoryIndex(long historyBytes) {
     mirror.close();
-    mirror = new ClusterMirror(client, historyBytes);
+    mirror = new ClusterMirror(new ClusterStore(client), historyBytes);
     List<Catalog> history = new ArrayList<>();
     for (int step = 0; step < 60; step++) {
       change(live.isEmpty() ? 0 : chance.nextInt(10));
@@ -270,7 +271,7 @@ class SceneIT {
   @Test
   void anUnindexedMomentShowsAlthoughAnEarlierOneIsNoLongerRetained() {
     mirror.close();
-    mirror = new ClusterMirror(client, 0);
+    mirror = new ClusterMirror(new ClusterStore(client), 0);
     long oldest = present().catalog().order();
     launch("shop", 1);
     Scene atFloor = present();

@@ -1,6 +1,5 @@
 package dev.ordinal.console.source;
 
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.past.HistoryIndex;
 import dev.ordinal.console.view.TaskEntry;
 import dev.ordinal.manager.catalog.Catalog;
@@ -30,11 +29,12 @@ public final class ClusterMirror implements AutoCloseable {
   /**
    * Loads the clusters, or throws {@link EcsException}.
    *
+   * @param store is closed by this class
    * @param historyBytes the limit of the history index
    */
-  ClusterMirror(OrdinalClient client, long historyBytes) {
-    this.store = new ClusterStore(client);
-    this.history = HistoryIndex.start(client, store, TaskEntry.SUMMARIZER, historyBytes);
+  ClusterMirror(ClusterStore store, long historyBytes) {
+    this.store = store;
+    this.history = HistoryIndex.start(store.client(), store, TaskEntry.SUMMARIZER, historyBytes);
     this.past = new PastScenes(history);
     this.live = new LiveScene(store.latest());
     try {

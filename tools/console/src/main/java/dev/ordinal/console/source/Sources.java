@@ -7,6 +7,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.manager.catalog.ClusterStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,13 +70,16 @@ public final class Sources implements AutoCloseable {
 
   /**
    * @param keepsMirrors whether the mirrors are loaded at the start and kept without viewers
+   * @param shared the mirror of other programs in this process; empty: it loads its own
    */
-  public Sources(List<String> store, boolean keepsMirrors) {
+  public Sources(List<String> store, boolean keepsMirrors, Optional<ClusterStore> shared) {
     this.client = OrdinalClient.builder(store).name("console").mirrorDelay(MIRROR_DELAY).build();
     this.monitor = new StoreMonitor(store);
     this.authors = new Authors(client);
+    Supplier<ClusterStore> rows =
+        () -> shared.map(ClusterStore::share).orElseGet(() -> new ClusterStore(client));
     this.clusters =
-        new OnDemand<>(() -> new ClusterMirror(client, HISTORY_BYTES), ClusterMirror::close);
+        new OnDemand<>(() -> new ClusterMirror(rows.get(), HISTORY_BYTES), ClusterMirror::close);
     this.keepsMirrors = keepsMirrors;
     repeat(this::sample, _ -> TICK);
     repeat(this::survey, _ -> TICK);

@@ -1,0 +1,42 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Lease;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.manager.placement.Amount;
+import java.time.Duration;
+import java.util.SortedMap;
+
+/** Commits the changes of a {@link RoomReservation}, and gives a new one its lease. */
+record RoomHolds(ClusterStore store, OrdinalClient client) {
+  /** See {@link ClusterStore#hold}. */
+  boolean hold(
+      Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
+    RoomReservation held = RoomReservation.of(seen, who.cluster(), who.group());
+    Transaction.Builder transaction =
+        Transaction.reading(seen.view()).read(Keys.on(who.shelf(), who.record()));
+    if (!held.isEmpty()) {
+      return store.isDone(
+          client.commit(transaction.group(held.become(wanted, held.lease())).build()));
+    }
+    Lease lease = client.leaseFor(time);
+    boolean isHeld = false;
+    try {
+      isHeld =
+          store.isDone(client.commit(transaction.group(held.become(wanted, lease.id())).build()));
+    } finally {
+      if (!isHeld) {
+        lease.close();
+      }
+    }
+    return isHeld;
+  }
+
+  void giveBack(Catalog seen, String cluster, String group) {
+    RoomReservation held = RoomReservation.of(seen, cluster, group);
+    if (!held.isEmpty()) {
+      boolean _ =
+          store.isDone(client.commit(Transaction.reading(seen.view()).group(held.end()).build()));
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The programs of a cluster in one process. */
+@NullMarked
+package dev.ordinal.node.programs;
+
+import org.jspecify.annotations.NullMarked;
