@@ -145,6 +145,9 @@
       <data type="file" src="${basedir}/debian/ordinal-backup@.service">
         <mapper type="perm" prefix="usr/lib/systemd/system"/>
       </data>
+      <data type="file" src="${root}/tools/node/src/main/resources/dev/ordinal/node/service/ordinal-node.service">
+        <mapper type="perm" prefix="usr/lib/systemd/system"/>
+      </data>
       <data type="file" src="${basedir}/debian/example.backup">
         <mapper type="perm" prefix="usr/share/doc/ordinal"/>
       </data>

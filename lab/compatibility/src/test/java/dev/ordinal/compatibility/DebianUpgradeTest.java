@@ -35,6 +35,7 @@ class DebianUpgradeTest {
           *daemon-reload | try-restart*) ;;
           *--state=active*) printf 'ordinal@%s.service loaded\\n' a b c ;;
           *--state=failed*) cat failed 2>/dev/null ;;
+          is-active*ordinal-node*) [ -e node.runs ] ;;
           is-active*) [ ! -e "$3.ends" ] ;;
           *) exit 64 ;;
         esac
@@ -43,7 +44,7 @@ class DebianUpgradeTest {
     script(
         "ordinal",
         """
-        name=$(basename "$3" .conf)
+        if [ "$1" = node ]; then name=node; else name=$(basename "$3" .conf); fi
         [ -e "$name.asked" ] || { touch "$name.asked"; exit 1; }
         [ ! -e "$name.hangs" ] || { echo 'no leader is known'; exit 1; }
         echo "ready $name" >>events
@@ -71,6 +72,16 @@ class DebianUpgradeTest {
         .isEqualTo(
             "restart ordinal@a.service, ready a, restart ordinal@b.service, ready b,"
                 + " restart ordinal@c.service, ready c");
+  }
+
+  @Test
+  void aRunningNodeRestartsAndMustBecomeReady() throws Exception {
+    Files.createFile(folder.resolve("node.runs"));
+    upgrade(0);
+    assertThat(events()).endsWith("restart ordinal-node.service", "ready node");
+
+    Files.createFile(folder.resolve("node.hangs"));
+    assertThat(upgrade(1)).contains("ordinal-node.service is not ready", "no leader is known");
   }
 
   @Test

@@ -91,6 +91,7 @@ class PackagesIT {
     String deb = Program.built("ordinal_", ".deb").toString();
     assertThat(Program.run(0, Program.of(folder, "dpkg-deb", "--contents", deb)))
         .contains(" ./usr/lib/systemd/system/ordinal@.service")
+        .contains(" ./usr/lib/systemd/system/ordinal-node.service")
         .contains(" ./usr/lib/systemd/system/ordinal-backup@.service")
         .doesNotContain(" ./lib/");
   }

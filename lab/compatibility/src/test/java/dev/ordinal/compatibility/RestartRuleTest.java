@@ -63,6 +63,22 @@ class RestartRuleTest {
   }
 
   @Test
+  void aNodeRestartsItsReplicaAfterThem() throws Exception {
+    for (int signal : SIGNALS.values()) {
+      assertNodeRestarts(128 + signal, true);
+    }
+    for (ServerExit exit : ServerExit.values()) {
+      assertNodeRestarts(exit.code(), exit == ServerExit.OK || CODES.contains(exit.code()));
+    }
+  }
+
+  private void assertNodeRestarts(int code, boolean restarts) throws Exception {
+    String script = Page.PROJECT.resolve("packaging/scripts/launcher/node.sh").toString();
+    String call = "mkdir -p run; . \"$0\"; restarts_replica %d 30".formatted(code);
+    Program.run(restarts ? 0 : 1, Program.of(folder, "bash", "-c", call, script));
+  }
+
+  @Test
   void aRestartedContainerRemembersThatItsReplicaNeedsAPerson() throws Exception {
     assertThat(waits(74, 74, "halted")).isFalse();
     assertThat(waits(71, 71, "halted")).isTrue();

@@ -1,0 +1,133 @@
+package dev.ordinal.node.service;
+
+import dev.ordinal.local.Launcher;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Starts and stops the node of a folder: by systemd if that can run it, else in the background. */
+public final class NodeService {
+  private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
+  private static final Duration START_PATIENCE = Duration.ofSeconds(30);
+
+  /** The supervisor gives each of its two processes 30 s before it kills it. */
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(75);
+
+  private final Path dir;
+  private final RunFiles files;
+  private final SystemdUnit unit;
+  private final Supplier<Launcher> launcher;
+
+  public NodeService(Path dir) {
+    this(dir, new SystemdUnit(Path.of("/"), "systemctl"), Launcher::ofThisProgram);
+  }
+
+  NodeService(Path dir, SystemdUnit unit, Supplier<Launcher> launcher) {
+    this.dir = dir.toAbsolutePath().normalize();
+    this.files = new RunFiles(this.dir);
+    this.unit = unit;
+    this.launcher = launcher;
+  }
+
+  public boolean isRunning() {
+    return !files.all().isEmpty();
+  }
+
+  /** Starts the node unless it runs, and returns a sentence that says how it runs. */
+  public String start() throws IOException, InterruptedException {
+    if (files.replicaFailure().isPresent()) {
+      stop();
+    }
+    if (isRunning()) {
+      return "The node runs already.";
+    }
+    String how;
+    if (unit.manages(dir)) {
+      unit.enable(launcher.get());
+      how = "The node runs as %s, also after a reboot.".formatted(SystemdUnit.NAME);
+    } else {
+      detach();
+      how = "The node runs in the background. After a reboot, 'ordinal node start' starts it.";
+    }
+    if (!await(this::isRunning, START_PATIENCE)) {
+      throw new IOException(
+          "the node has not started; 'ordinal node run --dir %s' shows why".formatted(dir));
+    }
+    return how;
+  }
+
+  private void detach() throws IOException {
+    List<String> command = new ArrayList<>(List.of("setsid"));
+    command.addAll(launcher.get().command(List.of("node", "run", "--dir", dir.toString())));
+    new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .getOutputStream()
+        .close();
+  }
+
+  /**
+   * Waits until the programs serve, and the agent can take tasks.
+   *
+   * @throws IOException with the end of the logs, if the node fails or the time runs out
+   */
+  public void awaitReady(Duration patience) throws IOException, InterruptedException {
+    boolean _ =
+        await(
+            () -> files.isReady() || files.replicaFailure().isPresent() || !isRunning(), patience);
+    Optional<Long> code = files.replicaFailure();
+    if (code.isPresent()) {
+      throw new IOException(
+          "the replica ended with exit code %d; remove the cause, and run 'ordinal node start'%s"
+              .formatted(code.get(), files.tail(NodeProcess.REPLICA)));
+    }
+    if (!files.isReady()) {
+      String what =
+          isRunning()
+              ? "the node is not ready after %d s, and keeps trying".formatted(patience.toSeconds())
+              : "the node has ended";
+      throw new IOException(
+          what + files.tail(NodeProcess.REPLICA) + files.tail(NodeProcess.PROGRAMS));
+    }
+  }
+
+  /** Stops the node, also if its supervisor was killed, and waits until it has ended. */
+  public void stop() throws IOException, InterruptedException {
+    if (unit.manages(dir)) {
+      unit.stop();
+    }
+    for (ProcessHandle process : files.all()) {
+      boolean _ = process.destroy();
+      if (!await(() -> !files.holdsLock(process), STOP_PATIENCE)) {
+        throw new IOException(
+            "process %d of the node does not end; kill it".formatted(process.pid()));
+      }
+    }
+  }
+
+  /** Stops the node, and keeps it from starting at boot. */
+  public void disable() throws IOException, InterruptedException {
+    stop();
+    if (unit.manages(dir)) {
+      unit.disable();
+    }
+  }
+
+  private static boolean await(BooleanSupplier condition, Duration patience)
+      throws InterruptedException {
+    long begun = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - begun > patience.toNanos()) {
+        return false;
+      }
+      Thread.sleep(LOOK_PAUSE);
+    }
+    return true;
+  }
+}
