@@ -1,12 +1,12 @@
 package dev.ordinal.server.certificate;
 
 import dev.ordinal.client.tls.Pem;
+import dev.ordinal.server.files.Folders;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -51,20 +51,23 @@ public final class CertificateFolder {
     Path certificate = dir.resolve(AUTHORITY);
     Path key = dir.resolve(AUTHORITY_KEY);
     if (Files.exists(certificate) || Files.exists(key)) {
-      return existing(dir, Pem.read(certificate), Pem.read(key));
+      return existing(dir);
     }
     try {
       CertificateAuthority created = CertificateAuthority.create(AUTHORITY_VALIDITY);
       Files.createDirectories(dir);
-      writeSecret(key, pem(created.key()));
-      Files.writeString(certificate, pem(created.certificate()));
+      Folders.replaceSecret(key, pem(created.key()));
+      Folders.replace(certificate, pem(created.certificate()));
       return new CertificateFolder(dir, created, List.of(created.certificate()));
     } catch (IOException | GeneralSecurityException e) {
       throw failure(dir, e);
     }
   }
 
-  private static CertificateFolder existing(Path dir, Pem certificates, Pem key) {
+  /** As {@link #open}, but it never makes an authority. */
+  public static CertificateFolder existing(Path dir) {
+    Pem certificates = Pem.read(dir.resolve(AUTHORITY));
+    Pem key = Pem.read(dir.resolve(AUTHORITY_KEY));
     X509Certificate own = certificates.certificateOf(key);
     // Certificates of version 1 have no extensions.
     if (own.getVersion() > 1 && own.getBasicConstraints() < 0) {
@@ -83,14 +86,18 @@ public final class CertificateFolder {
 
   /** Makes the certificate of {@code holder}, in place of one that is there. */
   public X509Certificate issue(CertificateSubject holder, Duration validity) {
-    Path file = file(dir, holder);
+    return issue(holder, validity, file(dir, holder));
+  }
+
+  /** The same, into {@code file}. */
+  public X509Certificate issue(CertificateSubject holder, Duration validity, Path file) {
     try {
       CertificateAuthority.Issued issued = authority.issue(holder, validity);
       StringBuilder text = new StringBuilder(pem(issued.key()) + pem(issued.certificate()));
       for (X509Certificate each : authorities) {
         text.append(pem(each));
       }
-      writeSecret(file, text.toString());
+      Folders.replaceSecret(file, text.toString());
       return issued.certificate();
     } catch (IOException | GeneralSecurityException e) {
       throw failure(file, e);
@@ -101,13 +108,6 @@ public final class CertificateFolder {
     return cause instanceof IOException disk
         ? new UncheckedIOException("cannot write %s: %s".formatted(file, disk.getMessage()), disk)
         : new IllegalStateException("could not sign a certificate", cause);
-  }
-
-  /** Writes through a temporary file, which only its owner can read. */
-  private static void writeSecret(Path file, String text) throws IOException {
-    Path next = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", SUFFIX);
-    Files.writeString(next, text);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static String pem(Object part) throws IOException {

@@ -71,11 +71,24 @@ public final class Folders {
   }
 
   public static void replace(Path file, byte[] content) throws IOException {
-    Path draft = file.resolveSibling(file.getFileName() + ".new");
+    replace(file, content, file.resolveSibling(file.getFileName() + ".new"));
+  }
+
+  private static void replace(Path file, byte[] content, Path draft) throws IOException {
     Files.write(draft, content);
     sync(draft);
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     sync(file.resolveSibling("."));
+  }
+
+  /** As {@link #replace(Path, String)}, for a file that only its owner may read. */
+  public static void replaceSecret(Path file, String text) throws IOException {
+    Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", "");
+    try {
+      replace(file, text.getBytes(StandardCharsets.UTF_8), draft);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
   }
 
   /** A directory is synced like a file: that makes its names durable. */

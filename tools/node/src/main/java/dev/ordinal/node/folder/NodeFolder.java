@@ -1,0 +1,141 @@
+package dev.ordinal.node.folder;
+
+import dev.ordinal.server.certificate.CertificateFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The folder with all that one machine keeps. */
+public record NodeFolder(Path dir) {
+  public static final String USUAL = "/var/lib/ordinal-node";
+
+  public NodeFolder {
+    dir = dir.toAbsolutePath().normalize();
+  }
+
+  /** It is written last, so a folder that has it is complete. */
+  public Path settingsFile() {
+    return dir.resolve("node.conf");
+  }
+
+  public boolean isSetUp() {
+    return Files.exists(settingsFile());
+  }
+
+  /** Throws {@link IllegalArgumentException} if they are missing or not valid. */
+  public NodeSettings settings() {
+    if (Files.notExists(settingsFile())) {
+      throw new IllegalArgumentException(
+          "%s holds no node; run 'ordinal node init' or 'ordinal node join', or give --dir"
+              .formatted(dir));
+    }
+    try {
+      return SettingsText.parse(PrivateFiles.read(settingsFile()));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(settingsFile() + ": " + e.getMessage(), e);
+    }
+  }
+
+  public void save(NodeSettings settings) {
+    PrivateFiles.write(settingsFile(), SettingsText.format(settings));
+  }
+
+  /** The data directory of a server's replica. */
+  public Path replica() {
+    return dir.resolve("replica");
+  }
+
+  /** The file for {@code ordinal server --config}. */
+  public Path replicaConfig() {
+    return dir.resolve("replica.conf");
+  }
+
+  /** The data directory of the agent. */
+  public Path agent() {
+    return dir.resolve("agent");
+  }
+
+  /** The profile of a server's administrator. */
+  public Path admin() {
+    return dir.resolve("admin");
+  }
+
+  /** The folder of the keys and certificates. */
+  public Path keys() {
+    return dir.resolve("keys");
+  }
+
+  /** The certificate of the cluster's authority. */
+  public Path authority() {
+    return keys().resolve(CertificateFolder.AUTHORITY);
+  }
+
+  /** The key of the authority. Only servers have it. */
+  public Path authorityKey() {
+    return keys().resolve(CertificateFolder.AUTHORITY_KEY);
+  }
+
+  /** The key from which servers derive the secrets of tokens and access keys. */
+  public Path clusterKey() {
+    return keys().resolve("cluster.key");
+  }
+
+  /** A server's private key and certificate, and the certificate of the authority. */
+  public Path certificate() {
+    return keys().resolve("server.pem");
+  }
+
+  /** A server's key file for the secrets of tasks. */
+  public Path secretKey() {
+    return keys().resolve("secret.key");
+  }
+
+  /** The access keys that a server's manager accepts. The running node rewrites the file. */
+  public Path accessKeys() {
+    return keys().resolve("access.keys");
+  }
+
+  /** The random secret by which servers recognise this machine. */
+  public Path machineKey() {
+    return keys().resolve("machine.key");
+  }
+
+  /** The access key of the agent: its secret by its ID. */
+  public Map<String, String> agentKey() {
+    String[] sides = PrivateFiles.read(agentKeyFile()).strip().split("=", 2);
+    if (sides.length < 2) {
+      throw new IllegalArgumentException(agentKeyFile() + " is damaged: expected ID=SECRET");
+    }
+    return Map.of(sides[0], sides[1]);
+  }
+
+  public void saveAgentKey(String id, String secret) {
+    PrivateFiles.write(agentKeyFile(), id + "=" + secret + "\n");
+  }
+
+  private Path agentKeyFile() {
+    return keys().resolve("agent.key");
+  }
+
+  /** The servers that this machine has last heard of. */
+  public List<Endpoints> servers() {
+    try {
+      return List.of(
+          JsonMapper.shared().readValue(PrivateFiles.read(serversFile()), Endpoints[].class));
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          serversFile() + " is damaged; copy it from another machine", e);
+    }
+  }
+
+  public void saveServers(List<Endpoints> servers) {
+    PrivateFiles.write(serversFile(), JsonMapper.shared().writeValueAsString(servers) + "\n");
+  }
+
+  public Path serversFile() {
+    return dir.resolve("servers.json");
+  }
+}

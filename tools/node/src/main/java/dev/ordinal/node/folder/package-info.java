@@ -1,0 +1,5 @@
+/** The files and settings of one machine. */
+@NullMarked
+package dev.ordinal.node.folder;
+
+import org.jspecify.annotations.NullMarked;

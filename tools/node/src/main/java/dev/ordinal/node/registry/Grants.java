@@ -1,0 +1,47 @@
+package dev.ordinal.node.registry;
+
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.node.folder.Role;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The access rules of machines and profiles. Every change is safe to repeat. */
+public record Grants(OrdinalClient client) {
+  /** The store makes this role for its first administrator. */
+  private static final String ADMINISTRATORS = "administrators";
+
+  public void grant(Machine machine) {
+    String agents = "node-agents." + machine.cluster();
+    List<AccessRule> rules = new ArrayList<>();
+    rules.add(
+        new AccessRule.Grant(
+            agents, AccessRule.Right.WRITE, Key.of(ClusterRight.AGENT.prefix(machine.cluster()))));
+    rules.add(new AccessRule.Member(agents, MachineIdentity.AGENT.of(machine.name())));
+    if (machine.role() == Role.SERVER) {
+      rules.add(new AccessRule.Member(ADMINISTRATORS, MachineIdentity.SERVER.of(machine.name())));
+      rules.add(new AccessRule.Member(ADMINISTRATORS, MachineIdentity.ADMIN.of(machine.name())));
+    }
+    var _ = client.access().change(rules, List.of());
+  }
+
+  public void makeAdministrator(String identity) {
+    var _ =
+        client.access().change(List.of(new AccessRule.Member(ADMINISTRATORS, identity)), List.of());
+  }
+
+  /** Takes all roles from these identities, also those that were given by hand. */
+  public void revoke(String... identities) {
+    List<AccessRule> held =
+        client.access().rules().rules().stream()
+            .filter(rule ->
+                rule instanceof AccessRule.Member member
+                    && List.of(identities).contains(member.identity()))
+            .toList();
+    if (!held.isEmpty()) {
+      var _ = client.access().force(List.of(), held);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.ordinal.node.registry;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.TransactionView;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The machines of the cluster. */
+public record Machines(OrdinalClient client) {
+  /** The node number of the server that made the cluster. */
+  public static final int FOUNDER = 1;
+
+  private static final int SERVERS_MAX = 16;
+  private static final int WORKERS_MAX = 5_000;
+  private static final Rows<Machine> SERVERS = new Rows<>("server", Machine.class);
+  private static final Rows<Machine> WORKERS = new Rows<>("worker", Machine.class);
+  private static final Rows<Integer> LAST = new Rows<>("last", Integer.class);
+  private static final String REPLICA = "replica";
+
+  /** The servers, then the workers. */
+  public static List<Machine> all(ReadView view) {
+    return Stream.concat(SERVERS.all(view).stream(), WORKERS.all(view).stream()).toList();
+  }
+
+  public static Optional<Machine> named(ReadView view, String name) {
+    return SERVERS.get(view, name).or(() -> WORKERS.get(view, name));
+  }
+
+  /** The servers that have finished joining. */
+  public static List<Endpoints> serving(ReadView view) {
+    return SERVERS.all(view).stream()
+        .filter(each -> !each.joining())
+        .map(Machine::endpoints)
+        .toList();
+  }
+
+  /** The node numbers of the servers. */
+  public static Set<Integer> replicas(ReadView view) {
+    return SERVERS.all(view).stream().map(Machine::replica).collect(Collectors.toSet());
+  }
+
+  /** Whether any server was ever added. */
+  public static boolean isFounded(ReadView view) {
+    return LAST.get(view, REPLICA).isPresent();
+  }
+
+  /**
+   * Adds a machine. A server gets an unused node number, at least the wanted one. A repeat returns
+   * the same machine.
+   */
+  public Machine add(Machine wanted) {
+    // A count inside the transaction would make all concurrent joins conflict.
+    long others =
+        rows(wanted).all(client.snapshot()).stream()
+            .filter(each -> !each.name().equals(wanted.name()))
+            .count();
+    if (others >= (wanted.role() == Role.SERVER ? SERVERS_MAX : WORKERS_MAX)) {
+      throw EcsException.client(
+          "the cluster has its limit of %d %ss; remove one first", others, wanted.role());
+    }
+    return client
+        .transact(view ->
+            named(view, wanted.name())
+                .map(known -> repeated(known, wanted))
+                .orElseGet(() -> insert(view, wanted)))
+        .orThrow();
+  }
+
+  private static Machine repeated(Machine known, Machine wanted) {
+    if (!known.equals(wanted.withReplica(known.replica()))) {
+      throw EcsException.client(
+          "the name %s belongs to a %s at %s; choose another with --name, or run 'ordinal"
+              + " node remove %s' on a server",
+          known.name(), known.role(), known.endpoints().host(), known.name());
+    }
+    return known;
+  }
+
+  private static Machine insert(TransactionView view, Machine wanted) {
+    Machine added = wanted.role() == Role.SERVER ? numbered(view, wanted) : wanted;
+    rows(added).put(view, added.name(), added);
+    return added;
+  }
+
+  private static Machine numbered(TransactionView view, Machine server) {
+    String address = server.endpoints().address(Port.PEERS);
+    for (Machine other : SERVERS.all(view)) {
+      if (other.endpoints().address(Port.PEERS).equals(address)) {
+        throw EcsException.client(
+            "%s is the address of server %s; if that is gone, run 'ordinal node remove %s' on"
+                + " a server",
+            address, other.name(), other.name());
+      }
+    }
+    int number = Math.max(server.replica(), LAST.get(view, REPLICA).orElse(0) + 1);
+    LAST.put(view, REPLICA, number);
+    return server.withReplica(number);
+  }
+
+  /** Notes that a server has finished joining, unless it was removed meanwhile. */
+  public void markJoined(Machine server) {
+    Rows.update(
+        client,
+        view ->
+            SERVERS
+                .get(view, server.name())
+                .filter(server::equals)
+                .ifPresent(known -> SERVERS.put(view, known.name(), known.joined())));
+  }
+
+  public void delete(Machine machine) {
+    Rows.update(
+        client,
+        view ->
+            named(view, machine.name())
+                .filter(known -> known.id().equals(machine.id()))
+                .ifPresent(known -> rows(known).delete(view, known.name())));
+  }
+
+  private static Rows<Machine> rows(Machine machine) {
+    return machine.role() == Role.SERVER ? SERVERS : WORKERS;
+  }
+}

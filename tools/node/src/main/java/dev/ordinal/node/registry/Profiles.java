@@ -1,0 +1,96 @@
+package dev.ordinal.node.registry;
+
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.TransactionView;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.NodeSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+
+/** The people and pipelines that have a certificate and an access key of this cluster. */
+public record Profiles(OrdinalClient client) {
+  private static final int COUNT_MAX = 1_000;
+  private static final Rows<Entry> ROWS = new Rows<>("profile", Entry.class);
+
+  /**
+   * A profile without its secrets.
+   *
+   * @param salt gives a later profile of this name another access key
+   * @param expiry when the last of its certificates ends
+   */
+  public record Entry(String name, String salt, Instant expiry, boolean revoked) {
+    public boolean isValid(Instant now) {
+      return !revoked && now.isBefore(expiry);
+    }
+  }
+
+  public static List<Entry> all(ReadView view) {
+    return ROWS.all(view);
+  }
+
+  /** Adds a profile, or extends one. It forgets those that are both revoked and expired. */
+  public Entry create(String name, Instant now, Duration life) {
+    NodeSettings.requireName(name);
+    if (MachineIdentity.isReserved(name)) {
+      throw new IllegalArgumentException(
+          "names such as '%s' belong to machines; choose another first word".formatted(name));
+    }
+    Entry fresh =
+        new Entry(name, ClusterKey.random(), now.plus(life).truncatedTo(ChronoUnit.SECONDS), false);
+    return client
+        .transact(view -> {
+          makeRoom(view, name, now);
+          Entry next =
+              ROWS.get(view, name)
+                  .filter(known -> now.isBefore(known.expiry()))
+                  .map(known -> extended(known, fresh.expiry()))
+                  .orElse(fresh);
+          ROWS.put(view, name, next);
+          return next;
+        })
+        .orThrow();
+  }
+
+  private static void makeRoom(TransactionView view, String name, Instant now) {
+    List<Entry> others = all(view).stream().filter(each -> !each.name().equals(name)).toList();
+    List<Entry> ended =
+        others.stream().filter(each -> each.revoked() && !now.isBefore(each.expiry())).toList();
+    if (others.size() - ended.size() >= COUNT_MAX) {
+      throw EcsException.client(
+          "there are %d profiles already; revoke those that have expired", COUNT_MAX);
+    }
+    ended.forEach(each -> ROWS.delete(view, each.name()));
+  }
+
+  private static Entry extended(Entry known, Instant expiry) {
+    if (known.revoked()) {
+      throw EcsException.client(
+          "profile %s was revoked, and its certificate would get the new rights until %s;"
+              + " choose another name",
+          known.name(), known.expiry());
+    }
+    return new Entry(
+        known.name(), known.salt(), Collections.max(List.of(known.expiry(), expiry)), false);
+  }
+
+  /** Ends the access key, and takes all roles from the identity. */
+  public void revoke(String name) {
+    Entry known =
+        ROWS.get(client.snapshot(), name)
+            .orElseThrow(() ->
+                EcsException.client(
+                    "there is no profile '%s'; see 'ordinal node profile list'", name));
+    new Grants(client).revoke(name);
+    Rows.update(
+        client,
+        view ->
+            ROWS.put(
+                view,
+                name,
+                new Entry(name, known.salt(), ROWS.get(view, name).orElse(known).expiry(), true)));
+  }
+}

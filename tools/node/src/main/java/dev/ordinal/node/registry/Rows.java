@@ -1,0 +1,62 @@
+package dev.ordinal.node.registry;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.TransactionView;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.model.EcsException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Records of one kind, as JSON in the store. */
+public record Rows<T>(String kind, Class<T> type) {
+  /** Outside {@code ecs/}, so that a right on clusters does not include it. */
+  public static final String PREFIX = "ecs-nodes/";
+
+  Optional<T> get(ReadView view, String name) {
+    return view.get(key(name)).map(this::decode);
+  }
+
+  List<T> all(ReadView view) {
+    return view.scan(KeyRange.prefix(key(""))).map(this::decode).toList();
+  }
+
+  void put(TransactionView view, String name, T value) {
+    view.put(key(name), Value.of(JsonMapper.shared().writeValueAsString(value)));
+  }
+
+  void delete(TransactionView view, String name) {
+    view.delete(key(name));
+  }
+
+  private Key key(String name) {
+    return Key.of(PREFIX + kind + "/" + name);
+  }
+
+  private T decode(Row row) {
+    try {
+      return JsonMapper.shared().readValue(row.value().text(), type);
+    } catch (JacksonException e) {
+      throw EcsException.client(
+          "the row %s is damaged; revert or delete it: %s",
+          row.key().text(), e.getOriginalMessage());
+    }
+  }
+
+  /** Runs {@code change} as one transaction. */
+  static void update(OrdinalClient client, Consumer<TransactionView> change) {
+    boolean _ =
+        client
+            .transact(view -> {
+              change.accept(view);
+              return true;
+            })
+            .orThrow();
+  }
+}
