@@ -28,7 +28,7 @@ public final class AgentKeys {
   }
 
   /** The ID of the instance that the key has registered last. */
-  static Optional<String> instanceOf(Catalog seen, String cluster, String accessKey) {
+  public static Optional<String> instanceOf(Catalog seen, String cluster, String accessKey) {
     return seen.on(SHELF.in(cluster), rowName(accessKey)).map(Binding::instance);
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.client;
 
+import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
@@ -16,12 +17,14 @@ import java.net.http.WebSocket;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -43,12 +46,15 @@ public final class ManagerClient {
 
   private final Host host;
   private final HttpClient http;
-  private final List<URI> managers;
+  private final Supplier<List<URI>> managers;
   private final Optional<Signer> signer;
   private final Optional<Duration> limit;
 
-  /** The manager to call next: the last one that answered, or the next one after a failure. */
-  private final AtomicInteger asked = new AtomicInteger();
+  /**
+   * The manager to call next: the last one that answered, or the next one after a failure. While it
+   * is not among the managers, their first stands for it.
+   */
+  private final AtomicReference<URI> asked = new AtomicReference<>(URI.create(""));
 
   /** When the last warning about each manager was logged. */
   private final Map<URI, Long> warnedNanos = new HashMap<>();
@@ -64,18 +70,23 @@ public final class ManagerClient {
    * @param signer empty: requests are not signed
    */
   public ManagerClient(HttpClient http, List<URI> managers, Optional<Signer> signer) {
+    this(http, Suppliers.ofInstance(List.copyOf(managers)), signer);
+  }
+
+  /** The same for managers that come and go. */
+  public ManagerClient(HttpClient http, Supplier<List<URI>> managers, Optional<Signer> signer) {
     this(Host.system(), http, managers, signer, Optional.empty());
   }
 
   private ManagerClient(
       Host host,
       HttpClient http,
-      List<URI> managers,
+      Supplier<List<URI>> managers,
       Optional<Signer> signer,
       Optional<Duration> limit) {
     this.host = host;
     this.http = http;
-    this.managers = List.copyOf(managers);
+    this.managers = managers;
     this.signer = signer;
     this.limit = limit;
   }
@@ -92,14 +103,15 @@ public final class ManagerClient {
 
   /** The manager that gets the next call. */
   public URI current() {
-    return managers.get(asked.get());
+    List<URI> all = managers.get();
+    return asked.updateAndGet(last -> all.contains(last) ? last : all.getFirst());
   }
 
   /** Turns to the next manager, unless another call has left {@code manager} already. */
   public void leave(URI manager) {
-    int _ =
-        asked.updateAndGet(
-            index -> managers.get(index).equals(manager) ? (index + 1) % managers.size() : index);
+    List<URI> all = managers.get().stream().distinct().toList();
+    URI next = all.get((all.indexOf(manager) + 1) % all.size());
+    URI _ = asked.updateAndGet(last -> last.equals(manager) ? next : last);
   }
 
   /** The host of this client, and of the agent that uses it. */
@@ -120,8 +132,7 @@ public final class ManagerClient {
     long begun = host.nanoTime();
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX, host.random());
     for (int attempt = 1; ; attempt++) {
-      int index = asked.get();
-      URI manager = managers.get(index);
+      URI manager = current();
       HttpRequest.Builder request =
           request(manager, operation, content).header("amz-sdk-invocation-id", name);
       try {
@@ -144,8 +155,8 @@ public final class ManagerClient {
         throw new EcsException(
             EcsException.Kind.SERVER, "%s does not answer; is its store running?", manager);
       }
-      boolean _ = asked.compareAndSet(index, (index + 1) % managers.size());
-      if (attempt % managers.size() == 0) {
+      leave(manager);
+      if (attempt % managers.get().size() == 0) {
         host.sleep(backoff.next());
       }
     }
@@ -154,7 +165,7 @@ public final class ManagerClient {
   /** A person waits for a call with a time limit, and a retry does not change the certificate. */
   private void failIfUntrusted(URI manager, Exception failure) {
     if (limit.isPresent()
-        && managers.size() == 1
+        && managers.get().size() == 1
         && Throwables.getCausalChain(failure).stream()
             .anyMatch(CertificateException.class::isInstance)) {
       throw new EcsException(
@@ -190,15 +201,14 @@ public final class ManagerClient {
     String content = MAPPER.writeValueAsString(body);
     List<String> failures = new ArrayList<>();
     String advice = "start one with 'ordinal cloud up', or give --manager";
-    int first = asked.get();
-    for (int i = 0; i < managers.size(); i++) {
-      int index = (first + i) % managers.size();
-      URI manager = managers.get(index);
+    List<URI> inTurn = new ArrayList<>(managers.get());
+    Collections.rotate(inTurn, -inTurn.indexOf(current()));
+    for (URI manager : inTurn) {
       try {
         HttpResponse<String> response = exchange(request(manager, operation, content));
         if (response.statusCode() == OK) {
           T result = MAPPER.readValue(response.body(), answer);
-          asked.set(index);
+          asked.set(manager);
           return result;
         }
         EcsException refusal =
@@ -226,12 +236,12 @@ public final class ManagerClient {
   /** Sends {@code json} once to the current manager, and returns its answer with any status. */
   public HttpResponse<String> send(String operation, String json, Duration timeout)
       throws IOException, InterruptedException {
-    return exchange(request(managers.get(asked.get()), operation, json).timeout(timeout));
+    return exchange(request(current(), operation, json).timeout(timeout));
   }
 
   /** Opens streams, such as logs, with the same managers and key. */
   public ManagerChannels channels() {
-    return new ManagerChannels(http, managers, signer);
+    return new ManagerChannels(http, managers.get(), signer);
   }
 
   /** Prepares a websocket whose handshake is signed for {@code uri}. */

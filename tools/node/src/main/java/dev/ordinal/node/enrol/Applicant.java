@@ -1,0 +1,33 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a machine chooses for itself. Its other {@link NodeSettings} come from the cluster.
+ *
+ * @param replicaSettings more lines for the settings of a server's replica
+ */
+public record Applicant(
+    String name,
+    Role role,
+    Endpoints endpoints,
+    boolean agent,
+    List<String> agentOptions,
+    Map<String, String> replicaSettings) {
+  public Applicant {
+    NodeSettings.requireName(name);
+    agentOptions = List.copyOf(agentOptions);
+    replicaSettings = Map.copyOf(replicaSettings);
+  }
+
+  NodeSettings in(String cluster, Realm realm, Duration certificateLife) {
+    return new NodeSettings(
+        name, role, endpoints, cluster, realm, certificateLife, agent, agentOptions);
+  }
+}

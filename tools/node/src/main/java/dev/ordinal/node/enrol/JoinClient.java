@@ -1,0 +1,170 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.registry.JoinToken;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Calls the join ports of servers. A failure is an {@link EcsException}. For one thread. */
+public final class JoinClient implements AutoCloseable {
+  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(3);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int ANSWER_BYTES_MAX = 1 << 20;
+  private static final int OK = 200;
+  private static final int SERVER_ERROR = 500;
+
+  private final NodeFolder folder;
+  private final HttpClient http;
+  private String answeredLast = "";
+
+  /** It trusts only the authority in {@code folder}. */
+  public JoinClient(NodeFolder folder) {
+    this.folder = folder;
+    this.http = trusting(folder.authority());
+  }
+
+  static HttpClient trusting(Path authority) {
+    return builder()
+        .sslContext(new TlsCredentials(new TlsSettings(null, null, authority)).context())
+        .build();
+  }
+
+  private static HttpClient.Builder builder() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .connectTimeout(CONNECT_PATIENCE);
+  }
+
+  /** Fetches the authority that {@code token} pins. It sends nothing of the token. */
+  static String authority(List<String> servers, JoinToken token) throws InterruptedException {
+    List<String> failures = new ArrayList<>();
+    for (String server : servers) {
+      try (HttpClient plain = builder().build()) {
+        String text =
+            send(plain, HttpRequest.newBuilder(URI.create("http://" + server + Messages.AUTHORITY)))
+                .body();
+        if (!JoinToken.pinOf(new Pem(Path.of("the answer"), text)).equals(token.pin())) {
+          throw EcsException.client(
+              "%s has another authority than the token pins, so the token was not sent; check"
+                  + " that both belong to one cluster",
+              server);
+        }
+        return text;
+      } catch (IOException e) {
+        failures.add(server + ": " + words(e));
+      } catch (IllegalArgumentException noCertificate) {
+        failures.add(server + ": this is no join port");
+      }
+    }
+    throw unanswered(failures);
+  }
+
+  Messages.Welcome join(List<String> servers, Messages.Join request) throws InterruptedException {
+    return call(servers, Messages.JOIN, request, Messages.Welcome.class);
+  }
+
+  /** Asks one of {@code servers} for all of them; empty: this machine was removed. */
+  Optional<List<Endpoints>> servers(List<String> servers, String ownName)
+      throws InterruptedException {
+    return Optional.of(call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class))
+        .filter(Messages.Servers::known)
+        .map(Messages.Servers::servers);
+  }
+
+  /** Asks for the next step in the removal of the machine {@code name}. */
+  public Messages.Progress remove(String name, boolean force) throws InterruptedException {
+    return call(
+        addresses(folder.servers()),
+        Messages.REMOVE,
+        new Messages.Remove(caller(folder.settings().name()), name, force),
+        Messages.Progress.class);
+  }
+
+  static List<String> addresses(List<Endpoints> servers) {
+    return servers.stream().map(each -> each.address(Port.JOIN)).toList();
+  }
+
+  private Messages.Caller caller(String name) {
+    return new Messages.Caller(name, folder.agentKey().values().iterator().next());
+  }
+
+  private <T> T call(List<String> servers, String path, Object request, Class<T> answer)
+      throws InterruptedException {
+    var body = HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(request));
+    List<String> failures = new ArrayList<>();
+    for (String server :
+        servers.stream()
+            .sorted(Comparator.comparing(each -> !each.equals(answeredLast)))
+            .toList()) {
+      try {
+        HttpResponse<String> response =
+            send(http, HttpRequest.newBuilder(URI.create("https://" + server + path)).POST(body));
+        if (response.statusCode() == OK) {
+          answeredLast = server;
+          return JsonMapper.shared().readValue(response.body(), answer);
+        } else if (response.statusCode() < SERVER_ERROR) {
+          throw EcsException.client("%s", response.body().strip());
+        }
+        failures.add(server + ": " + response.body().strip());
+      } catch (IOException e) {
+        failures.add(server + ": " + words(e));
+      }
+    }
+    throw unanswered(failures);
+  }
+
+  /** The timeout of a request would not cover the body of its answer. */
+  private static HttpResponse<String> send(HttpClient client, HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    var answer =
+        client.sendAsync(
+            request.build(),
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(), ANSWER_BYTES_MAX));
+    try {
+      return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+    } catch (TimeoutException e) {
+      throw new IOException("no answer in time", e);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  private static String words(IOException failure) {
+    return Objects.requireNonNullElse(failure.getMessage(), "no connection");
+  }
+
+  private static EcsException unanswered(List<String> failures) {
+    return new EcsException(
+        EcsException.Kind.SERVER,
+        "no server can answer (%s); check the address and the firewall, and that most servers run",
+        String.join("; ", failures));
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

@@ -1,0 +1,160 @@
+package dev.ordinal.node.enrol;
+
+import com.google.common.util.concurrent.RateLimiter;
+import dev.ordinal.client.MemberList;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.registry.Tokens;
+import dev.ordinal.server.data.StoreLineage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a server answers at its join port. It throws {@link EcsException} to refuse. */
+final class JoinService {
+  private static final Logger AUDIT = LoggerFactory.getLogger("ordinal.audit");
+
+  /** Signatures and certificates allow for little more. */
+  private static final Duration CLOCK_ERROR_MAX = Duration.ofMinutes(5);
+
+  private final ServerAccess server;
+
+  /** Anybody can cause a refusal, and must not fill the disk with them. */
+  private final RateLimiter refusalsLogged = RateLimiter.create(1);
+
+  JoinService(ServerAccess server) {
+    this.server = server;
+  }
+
+  String authority() {
+    return PrivateFiles.read(server.folder().authority());
+  }
+
+  Messages.Welcome join(Messages.Join request) {
+    NodeSettings.requireName(request.name());
+    Tokens.Entry token = authorize(request);
+    Duration clockError = Duration.between(request.now(), Instant.now()).abs();
+    if (clockError.compareTo(CLOCK_ERROR_MAX) > 0) {
+      throw EcsException.client(
+          "the clocks of this machine and the server differ by %d seconds; synchronise them",
+          clockError.toSeconds());
+    }
+    boolean isServer = request.role() == Role.SERVER;
+    Machine machine =
+        server
+            .machines()
+            .add(
+                new Machine(
+                    request.name(),
+                    Machine.idOf(request.machineKey()),
+                    request.role(),
+                    request.endpoints(),
+                    token.cluster(),
+                    isServer ? afterAllMembers() : 0,
+                    isServer));
+    server.grants().grant(machine);
+    AUDIT
+        .atInfo()
+        .addKeyValue("machine", machine.name())
+        .addKeyValue("role", machine.role())
+        .addKeyValue("address", machine.endpoints().host())
+        .addKeyValue("token", token.id())
+        .log("a machine joins");
+    return new Messages.Welcome(
+        authority(),
+        machine.cluster(),
+        server.settings().realm(),
+        server.settings().certificateLife(),
+        server.key().agentSecret(machine.role(), machine.name(), machine.id()),
+        serving(server.client().snapshot()),
+        isServer ? Optional.of(forServer(machine)) : Optional.empty());
+  }
+
+  private Tokens.Entry authorize(Messages.Join request) {
+    try {
+      return server.tokens().check(JoinToken.parse(request.token()), request.role(), Instant.now());
+    } catch (EcsException refusal) {
+      if (refusalsLogged.tryAcquire()) {
+        AUDIT
+            .atWarn()
+            .addKeyValue("machine", request.name())
+            .addKeyValue("reason", refusal.getMessage())
+            .log("refused a machine");
+      }
+      throw refusal;
+    }
+  }
+
+  /** An operator may have added replicas by hand. */
+  private int afterAllMembers() {
+    return server.client().membership().list().members().stream()
+            .mapToInt(MemberList.Member::node)
+            .max()
+            .orElse(0)
+        + 1;
+  }
+
+  private Messages.ForServer forServer(Machine machine) {
+    NodeFolder folder = server.folder();
+    return new Messages.ForServer(
+        StoreLineage.of(folder.replica()),
+        machine.replica(),
+        PrivateFiles.read(folder.authorityKey()),
+        PrivateFiles.read(folder.clusterKey()),
+        PrivateFiles.read(folder.secretKey()));
+  }
+
+  /** The read is linearizable, so a lagging server never tells a machine that it was removed. */
+  Messages.Servers servers(Messages.Caller caller) {
+    ReadView view = server.client().snapshot();
+    boolean isKnown = identify(view, caller).isPresent();
+    return new Messages.Servers(isKnown, isKnown ? serving(view) : List.of());
+  }
+
+  private List<Endpoints> serving(ReadView view) {
+    List<Endpoints> joined = Machines.serving(view);
+    return joined.isEmpty() ? List.of(server.settings().endpoints()) : joined;
+  }
+
+  Messages.Progress remove(Messages.Remove request) throws InterruptedException {
+    NodeSettings.requireName(request.name());
+    ReadView view = server.client().snapshot();
+    Optional<Machine> caller = identify(view, request.caller());
+    boolean isOwn = request.name().equals(request.caller().name());
+    if (!isOwn && caller.filter(known -> known.role() == Role.SERVER).isEmpty()) {
+      throw EcsException.client("only a server of the cluster may remove another machine");
+    }
+    Optional<Machine> leaving = isOwn ? caller : Machines.named(view, request.name());
+    if (leaving.isEmpty()) {
+      return new Messages.Progress(true, request.name() + " is no longer in the cluster");
+    } else if (request.name().equals(server.settings().name())) {
+      throw new EcsException(EcsException.Kind.SERVER, "another server must remove this one");
+    }
+    Messages.Progress progress = new Removal(server, leaving.get()).advance(request.force(), isOwn);
+    if (progress.done()) {
+      AUDIT
+          .atInfo()
+          .addKeyValue("machine", request.name())
+          .addKeyValue("by", request.caller().name())
+          .log("removed a machine");
+    }
+    return progress;
+  }
+
+  private Optional<Machine> identify(ReadView view, Messages.Caller caller) {
+    NodeSettings.requireName(caller.name());
+    return Machines.named(view, caller.name())
+        .filter(known -> server.key().identifies(known, caller.secret()));
+  }
+}

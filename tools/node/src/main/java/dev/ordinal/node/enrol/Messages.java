@@ -1,0 +1,52 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.server.data.StoreLineage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The paths of the join port, and the JSON that they take and return. */
+public final class Messages {
+  /** The only path without TLS: the caller checks the answer against the pin of its token. */
+  static final String AUTHORITY = "/v1/authority";
+
+  static final String JOIN = "/v1/join";
+  static final String SERVERS = "/v1/servers";
+  static final String REMOVE = "/v1/remove";
+
+  private Messages() {}
+
+  /** A request to join; {@code now} is the time on the caller's clock. */
+  record Join(
+      String token, String machineKey, String name, Role role, Endpoints endpoints, Instant now) {}
+
+  /** What a new machine needs; a worker gets no {@code server}. */
+  record Welcome(
+      String authority,
+      String cluster,
+      Realm realm,
+      Duration certificateLife,
+      String agentSecret,
+      List<Endpoints> servers,
+      Optional<ForServer> server) {}
+
+  /** The place of a new server in the store, and the texts of the cluster's key files. */
+  record ForServer(
+      StoreLineage store, int replica, String authorityKey, String clusterKey, String secretKey) {}
+
+  /** A machine, which proves itself by the secret of its agent. */
+  record Caller(String name, String secret) {}
+
+  /** The present servers; none if the caller is not {@code known}. */
+  record Servers(boolean known, List<Endpoints> servers) {}
+
+  /** A request for the next step of a removal; {@code force} stops the machine's tasks. */
+  record Remove(Caller caller, String name, boolean force) {}
+
+  /** The state of a removal, with a sentence for the user. */
+  public record Progress(boolean done, String text) {}
+}

@@ -1,0 +1,75 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.terminal.StoreOptions;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The files with which a shell's {@code ordinal} and {@code aws} reach the cluster. */
+public record ProfileFolder(Path dir) {
+
+  public ProfileFolder {
+    dir = dir.toAbsolutePath().normalize();
+  }
+
+  /** The file to source. */
+  public Path script() {
+    return dir.resolve("env");
+  }
+
+  Path certificate() {
+    return dir.resolve("client.pem");
+  }
+
+  /** Writes all but the certificate. The AWS CLI takes one endpoint, which is this server. */
+  void write(NodeFolder server, NodeSettings settings, String identity, String secret) {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put(
+        StoreOptions.VARIABLE,
+        server.servers().stream()
+            .map(each -> each.address(Port.CLIENTS))
+            .collect(Collectors.joining(",")));
+    variables.put("AWS_ENDPOINT_URL", settings.endpoints().url(Port.MANAGER).toString());
+    variables.put("AWS_REGION", settings.realm().region());
+    variables.put("AWS_DEFAULT_REGION", settings.realm().region());
+    variables.put(AwsEnvironment.ACCESS_KEY, identity);
+    variables.put(AwsEnvironment.SECRET_KEY, secret);
+    if (dir.equals(server.admin())) {
+      variables.put("ORDINAL_SECRET_KEY", server.secretKey().toString());
+      variables.put("ORDINAL_NODE_DIR", server.dir().toString());
+    }
+    StringBuilder text = new StringBuilder(preamble());
+    variables.forEach((name, value) ->
+        text.append("export ").append(name).append('=').append(quoted(value)).append('\n'));
+    PrivateFiles.write(dir.resolve("ca.pem"), PrivateFiles.read(server.authority()));
+    PrivateFiles.write(script(), text.toString());
+  }
+
+  /** Bash and zsh tell a sourced file its path, so there the folder may be moved. */
+  private String preamble() {
+    return """
+    # Sets up ordinal and the AWS CLI in this shell. Use it as: . FILE
+    ordinal_profile=%s
+    if [ -n "${BASH_VERSION:-}${ZSH_VERSION:-}" ]; then
+      ordinal_profile=$(cd -- "$(dirname -- "${BASH_SOURCE:-$0}")" >/dev/null && pwd)
+    fi
+    unset ORDINAL_TLS_KEY ORDINAL_TLS_CA ORDINAL_TOKEN_FILE
+    unset AWS_PROFILE AWS_SESSION_TOKEN AWS_ENDPOINT_URL_ECS
+    export ORDINAL_TLS_CERT="$ordinal_profile/client.pem"
+    export AWS_CA_BUNDLE="$ordinal_profile/ca.pem"
+    unset ordinal_profile
+    """
+        .formatted(quoted(dir.toString()));
+  }
+
+  /** Returns {@code word} as one word of a shell. */
+  public static String quoted(String word) {
+    return word.matches("[\\w/.,:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

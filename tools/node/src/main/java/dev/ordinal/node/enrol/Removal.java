@@ -1,0 +1,74 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.client.MemberChange;
+import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.MachineIdentity;
+import dev.ordinal.node.registry.Machines;
+import java.util.Optional;
+
+/** Drains and removes a machine. Its row goes last, so any server can go on after a failure. */
+record Removal(ServerAccess server, Machine machine) {
+  /**
+   * Does what can be done without waiting.
+   *
+   * @param force stops tasks instead of waiting for their replacements or their end
+   * @param isAlive whether the machine is known to be up, so that its containers may still run
+   */
+  Messages.Progress advance(boolean force, boolean isAlive) throws InterruptedException {
+    if (machine.role() == Role.SERVER) {
+      var _ = server.client().membership().tryOut(memberChange());
+    }
+
+    Optional<Instances.Instance> instance =
+        Instances.of(new SnapshotCatalog(server.client().snapshot()), machine);
+    if (instance.isPresent()) {
+      Optional<String> obstacle = drain(instance.get(), force, isAlive);
+      if (obstacle.isPresent()) {
+        return new Messages.Progress(false, obstacle.get());
+      }
+    }
+    // Without its right, the agent cannot register again.
+    server.grants().revoke(MachineIdentity.AGENT.of(machine.name()));
+    if (instance.isPresent()) {
+      server.instances().deregister(instance.get());
+    }
+    if (machine.role() == Role.SERVER) {
+      var _ = server.client().membership().change(memberChange());
+      server
+          .grants()
+          .revoke(
+              MachineIdentity.SERVER.of(machine.name()), MachineIdentity.ADMIN.of(machine.name()));
+    }
+    server.machines().delete(machine);
+    return new Messages.Progress(
+        true, "removed the %s %s".formatted(machine.role(), machine.name()));
+  }
+
+  /** Returns what the removal must wait for. */
+  private Optional<String> drain(Instances.Instance instance, boolean force, boolean isAlive)
+      throws InterruptedException {
+    if (!instance.draining()) {
+      server.instances().drain(instance);
+      return Optional.of("draining " + machine.name());
+    } else if (instance.tasks() == 0 || (force && !isAlive)) {
+      return Optional.empty();
+    } else if (!instance.connected()) {
+      return isAlive && !force
+          ? Optional.of("the agent has tasks, but is not connected; run 'ordinal node start'")
+          : Optional.empty();
+    }
+    if (force) {
+      server.instances().stopTasks(instance);
+    }
+    return Optional.of("tasks left on %s: %d".formatted(machine.name(), instance.tasks()));
+  }
+
+  private MemberChange memberChange() {
+    return Voters.removal(
+        server.client().membership().list().members(),
+        Machines.replicas(server.client().snapshot()),
+        machine.replica());
+  }
+}

@@ -1,0 +1,97 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.client.tls.Pem;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.node.registry.ClusterKey;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.MachineIdentity;
+import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.server.certificate.CertificateFolder;
+import dev.ordinal.server.certificate.CertificateSubject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Signs certificates with the authority in a server's folder. That needs no other machine, so a
+ * cluster also starts after all its certificates have ended.
+ */
+public final class ServerCredentials {
+  private final NodeFolder folder;
+  private final NodeSettings settings;
+  private final ClusterKey key;
+  private final String machineId;
+
+  ServerCredentials(NodeFolder folder, NodeSettings settings) {
+    this.folder = folder;
+    this.settings = settings;
+    this.key = ClusterKey.of(folder);
+    this.machineId = Machine.idOf(PrivateFiles.read(folder.machineKey()));
+  }
+
+  ClusterKey key() {
+    return key;
+  }
+
+  String machineId() {
+    return machineId;
+  }
+
+  String adminSecret() {
+    return key.adminSecret(settings.name(), machineId);
+  }
+
+  /** Replaces each certificate, and its key, that has less than half of its life left. */
+  void renew(Instant now) {
+    String name = settings.name();
+    renew(
+        now,
+        folder.certificate(),
+        new CertificateSubject.Node(
+            List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host())));
+    renew(
+        now,
+        new ProfileFolder(folder.admin()).certificate(),
+        new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)));
+  }
+
+  private void renew(Instant now, Path file, CertificateSubject subject) {
+    if (isDue(now, file)) {
+      issue(subject, settings.certificateLife(), file);
+    }
+  }
+
+  private boolean isDue(Instant now, Path file) {
+    try {
+      var own = Pem.read(file).certificates().getFirst();
+      return now.isBefore(own.getNotBefore().toInstant())
+          || now.plus(settings.certificateLife().dividedBy(2))
+              .isAfter(own.getNotAfter().toInstant());
+    } catch (IllegalArgumentException missingOrDamaged) {
+      return true;
+    }
+  }
+
+  private void issue(CertificateSubject subject, Duration life, Path file) {
+    PrivateFiles.createFolder(file.resolveSibling(""));
+    var _ = CertificateFolder.existing(folder.keys()).issue(subject, life, file);
+  }
+
+  /** Brings the administrator's profile up to date with the list of servers. */
+  void writeAdminProfile() {
+    new ProfileFolder(folder.admin())
+        .write(folder, settings, MachineIdentity.ADMIN.of(settings.name()), adminSecret());
+  }
+
+  /** Writes a certificate, the access key and the settings of {@code profile}. */
+  public void writeProfile(Profiles.Entry profile, ProfileFolder target) {
+    issue(
+        new CertificateSubject.Client(profile.name()),
+        Duration.between(Instant.now(), profile.expiry()),
+        target.certificate());
+    target.write(folder, settings, profile.name(), key.secretOf(profile));
+  }
+}

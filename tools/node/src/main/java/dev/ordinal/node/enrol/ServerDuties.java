@@ -1,0 +1,164 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.MemberChange;
+import dev.ordinal.client.MemberList;
+import dev.ordinal.client.Membership;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.MachineIdentity;
+import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.registry.Rows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes a server a member of the store, keeps its files current, and serves its join port. */
+final class ServerDuties implements AutoCloseable {
+  private static final Duration SOON = Duration.ofMillis(500);
+  private static final Duration LEARNER_PAUSE = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final int RENEWAL_CHECKS_A_LIFE = 10;
+
+  private final ServerAccess server;
+  private final HttpListener listener;
+  private final Mirror mirror;
+  private final CompletableFuture<Boolean> member = new CompletableFuture<>();
+  private final Routine renewal = new Routine("renew the certificates", this::renew);
+  private final Routine membership = new Routine("confirm this server's membership", this::advance);
+  private final Routine files = new Routine("update the access keys", this::follow);
+
+  /** The order ID of the view that the files show. */
+  private long written;
+
+  ServerDuties(ServerAccess server) {
+    this.server = server;
+    this.listener = JoinHandler.listen(server);
+    this.mirror = server.client().mirror(List.of(Key.of(Rows.PREFIX)));
+    var _ =
+        mirror.listen(_ -> {
+          files.wake();
+          membership.wake();
+        });
+    List.of(renewal, membership, files).forEach(Routine::start);
+  }
+
+  /** Completes when the replica has caught up, and the access keys are written. */
+  CompletableFuture<Boolean> member() {
+    return member;
+  }
+
+  Map<String, String> adminKey() {
+    return Map.of(
+        MachineIdentity.ADMIN.of(server.settings().name()), server.credentials().adminSecret());
+  }
+
+  private Duration renew() {
+    server.credentials().renew(Instant.now());
+    return Collections.min(
+        List.of(PAUSE, server.settings().certificateLife().dividedBy(RENEWAL_CHECKS_A_LIFE)));
+  }
+
+  private Duration advance() throws InterruptedException {
+    Snapshot view = server.client().snapshot();
+    if (!Machines.isFounded(view)) {
+      found();
+      return Duration.ZERO;
+    }
+    Machine own =
+        Machines.named(view, server.settings().name())
+            .filter(known -> known.id().equals(server.credentials().machineId()))
+            .orElseThrow(() -> EcsException.client("the cluster does not list this machine"));
+    Membership store = server.client().membership();
+    List<MemberList.Member> members = store.list().members();
+    Optional<MemberList.Member> replica =
+        members.stream().filter(each -> each.node() == own.replica()).findAny();
+    if (own.joining() && replica.isEmpty()) {
+      var _ =
+          store.change(new MemberChange.Add(own.replica(), MachineIdentity.SERVER.of(own.name())));
+      return Duration.ZERO;
+    } else if (own.joining() && replica.filter(Voters::isReady).isEmpty()) {
+      return SOON;
+    }
+    if (!member.isDone()) {
+      write(view);
+      member.complete(true);
+    }
+    if (own.joining()) {
+      finishJoining(own);
+    }
+    if (Voters.isNext(members, Machines.replicas(view), own.replica())) {
+      var _ = store.change(new MemberChange.Promote(own.replica()));
+    }
+    return replica.filter(Voters::votes).isPresent() ? PAUSE : own.joining() ? SOON : LEARNER_PAUSE;
+  }
+
+  private void found() {
+    NodeSettings settings = server.settings();
+    Machine first =
+        new Machine(
+            settings.name(),
+            server.credentials().machineId(),
+            Role.SERVER,
+            settings.endpoints(),
+            settings.cluster(),
+            Machines.FOUNDER,
+            true);
+    server.grants().grant(first);
+    var _ = server.machines().add(first);
+  }
+
+  private void finishJoining(Machine own) throws InterruptedException {
+    if (own.replica() == Machines.FOUNDER) {
+      server.instances().createCluster(own.cluster());
+    }
+    server.machines().markJoined(own);
+  }
+
+  /** It also runs without a change, because profiles expire. */
+  private Duration follow() {
+    if (mirror.awaitLoaded().isDone()) {
+      write(mirror.view());
+    }
+    return PAUSE;
+  }
+
+  private synchronized void write(ReadView view) {
+    if (view.order().value() < written) {
+      return;
+    }
+    written = view.order().value();
+    StringBuilder keys =
+        new StringBuilder(
+            "# The node rewrites this file. 'ordinal node profile create' adds a key.\n");
+    server
+        .key()
+        .accessKeys(view, Instant.now())
+        .forEach((id, secret) -> keys.append(id).append('=').append(secret).append('\n'));
+    PrivateFiles.write(server.folder().accessKeys(), keys.toString());
+    List<Endpoints> servers = Machines.serving(view);
+    if (!servers.isEmpty()) {
+      server.folder().saveServers(Enrolment.preferredFirst(servers, server.settings()));
+    }
+    server.credentials().writeAdminProfile();
+  }
+
+  @Override
+  public void close() {
+    List.of(renewal, membership, files).forEach(Routine::close);
+    server.close();
+    listener.close();
+  }
+}

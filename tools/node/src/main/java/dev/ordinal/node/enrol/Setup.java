@@ -1,0 +1,212 @@
+package dev.ordinal.node.enrol;
+
+import dev.ordinal.client.tls.Pem;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.secrets.Keyring;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.FolderChange;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.ClusterKey;
+import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.MachineIdentity;
+import dev.ordinal.node.registry.Machines;
+import dev.ordinal.server.certificate.CertificateFolder;
+import dev.ordinal.server.config.Members;
+import dev.ordinal.server.config.Profile;
+import dev.ordinal.server.data.AdminNomination;
+import dev.ordinal.server.data.Formatting;
+import dev.ordinal.server.data.StoreLineage;
+import dev.ordinal.terminal.Complaint;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Fills the folder of a new machine. Both ways can be repeated, wherever they were cut off. */
+public record Setup(NodeFolder folder, Applicant machine) {
+  /** Makes the folder of the first server. Its first start adds the rules and the ECS cluster. */
+  public void init(String cluster, Realm realm, Duration certificateLife, Profile profile)
+      throws IOException {
+    NodeSettings settings = machine.in(cluster, realm, certificateLife);
+    try (FolderChange change = FolderChange.begin(folder)) {
+      if (folder.isSetUp()) {
+        requireSame(
+            folder.settings().equals(settings) && Formatting.profile(folder.replica()) == profile);
+        return;
+      }
+      requireFreePorts();
+      change.startOver();
+      var _ = CertificateFolder.open(folder.keys());
+      var _ = Keyring.create(folder.secretKey());
+      PrivateFiles.write(folder.clusterKey(), ClusterKey.random() + "\n");
+      saveAgentKey(
+          ClusterKey.of(folder)
+              .agentSecret(Role.SERVER, machine.name(), Machine.idOf(machineKey())));
+      folder.saveServers(List.of(machine.endpoints()));
+      PrivateFiles.createFolder(folder.replica());
+      Formatting.founder(
+          folder.replica(),
+          UUID.randomUUID(),
+          Machines.FOUNDER,
+          Members.parse(Machines.FOUNDER + "=" + replicaAddress()),
+          profile);
+      new AdminNomination(MachineIdentity.SERVER.of(machine.name()), true)
+          .leaveIn(folder.replica());
+      completeServer(settings, Machines.FOUNDER, List.of());
+      change.finish(settings);
+    }
+  }
+
+  /** Makes the folder of a further machine, with the help of one of {@code servers}. */
+  public void join(List<String> servers, JoinToken token) throws IOException, InterruptedException {
+    try (FolderChange change = FolderChange.begin(folder)) {
+      if (folder.isSetUp()) {
+        rejoin(servers, token);
+        return;
+      }
+      requireFreePorts();
+      change.startOver();
+      PrivateFiles.write(folder.authority(), JoinClient.authority(servers, token));
+      Messages.Welcome welcome;
+      try (JoinClient client = new JoinClient(folder)) {
+        welcome =
+            client.join(
+                servers,
+                new Messages.Join(
+                    token.text(),
+                    machineKey(),
+                    machine.name(),
+                    machine.role(),
+                    machine.endpoints(),
+                    Instant.now()));
+      }
+      // The first copy came in plaintext, and may hide text that other programs would trust.
+      PrivateFiles.write(folder.authority(), welcome.authority());
+      NodeSettings settings =
+          machine.in(welcome.cluster(), welcome.realm(), welcome.certificateLife());
+      saveAgentKey(welcome.agentSecret());
+      folder.saveServers(Enrolment.preferredFirst(welcome.servers(), settings));
+      welcome.server().ifPresent(given -> becomeServer(settings, given));
+      change.finish(settings);
+    }
+  }
+
+  /** The machine proves itself by its own key, so the token may have expired by now. */
+  private void rejoin(List<String> servers, JoinToken token) throws InterruptedException {
+    NodeSettings settings = folder.settings();
+    if (!token.pin().equals(JoinToken.pinOf(Pem.read(folder.authority())))) {
+      throw EcsException.client(
+          "%s belongs to another cluster than the token; run 'ordinal node leave' first",
+          folder.dir());
+    }
+    requireSame(
+        settings.equals(
+            machine.in(settings.cluster(), settings.realm(), settings.certificateLife())));
+    try (JoinClient client = new JoinClient(folder)) {
+      List<Endpoints> present =
+          client
+              .servers(servers, machine.name())
+              .orElseThrow(() -> EcsException.client("%s", Enrolment.removed(settings)));
+      folder.saveServers(Enrolment.preferredFirst(present, settings));
+    }
+  }
+
+  private void requireSame(boolean hasSameSettings) {
+    List<String> asked = lines(machine.replicaSettings());
+    if (!hasSameSettings
+        || !(asked.isEmpty()
+            || PrivateFiles.read(folder.replicaConfig()).lines().toList().containsAll(asked))) {
+      throw EcsException.client(
+          "this machine is set up with other options, see %s; repeat those, or run 'ordinal"
+              + " node leave' first",
+          folder.settingsFile());
+    }
+  }
+
+  /** A server that cannot listen must not get as far as the list of machines. */
+  private void requireFreePorts() {
+    if (machine.role() == Role.WORKER) {
+      return;
+    }
+    Endpoints own = machine.endpoints();
+    for (Port port : List.of(Port.CLIENTS, Port.PEERS, Port.METRICS, Port.MANAGER, Port.JOIN)) {
+      try (ServerSocket probe = new ServerSocket()) {
+        probe.bind(new InetSocketAddress(own.host(), own.port(port)));
+      } catch (IOException e) {
+        throw EcsException.client(
+            "cannot listen at %s: %s; give an --address of this machine, or another --port"
+                + " %s=NUMBER",
+            own.address(port), Complaint.words(e), port);
+      }
+    }
+  }
+
+  /** It is on the disk before a server hears of it, so a repeated join is recognised. */
+  private String machineKey() {
+    if (!Files.exists(folder.machineKey())) {
+      PrivateFiles.write(folder.machineKey(), ClusterKey.random() + "\n");
+    }
+    return PrivateFiles.read(folder.machineKey());
+  }
+
+  private void saveAgentKey(String secret) {
+    folder.saveAgentKey(MachineIdentity.AGENT.of(machine.name()), secret);
+  }
+
+  private void becomeServer(NodeSettings settings, Messages.ForServer given) {
+    PrivateFiles.write(folder.authorityKey(), given.authorityKey());
+    PrivateFiles.write(folder.clusterKey(), given.clusterKey());
+    PrivateFiles.write(folder.secretKey(), given.secretKey());
+    PrivateFiles.createFolder(folder.replica());
+    StoreLineage store = given.store();
+    Formatting.newcomer(
+        folder.replica(), store.cluster(), store.history(), given.replica(), store.profile());
+    completeServer(settings, given.replica(), folder.servers());
+  }
+
+  private void completeServer(NodeSettings settings, int number, List<Endpoints> seeds) {
+    ServerCredentials credentials = new ServerCredentials(folder, settings);
+    credentials.renew(Instant.now());
+    credentials.writeAdminProfile();
+    Map<String, String> replica = new LinkedHashMap<>();
+    replica.put("dir", folder.replica().toString());
+    replica.put("node", Integer.toString(number));
+    replica.put("address", replicaAddress());
+    if (!seeds.isEmpty()) {
+      replica.put(
+          "join",
+          seeds.stream().map(each -> each.address(Port.PEERS)).collect(Collectors.joining(",")));
+    }
+    replica.put("listen-metrics", machine.endpoints().address(Port.METRICS));
+    replica.put("tls-cert", folder.certificate().toString());
+    replica.put("require-tls", "true");
+    replica.putAll(new TreeMap<>(machine.replicaSettings()));
+    PrivateFiles.write(folder.replicaConfig(), String.join("\n", lines(replica)) + "\n");
+  }
+
+  private static List<String> lines(Map<String, String> settings) {
+    return settings.entrySet().stream()
+        .map(each -> each.getKey() + "=" + each.getValue().replace("\\", "\\\\"))
+        .toList();
+  }
+
+  private String replicaAddress() {
+    return machine.endpoints().address(Port.PEERS)
+        + "/"
+        + machine.endpoints().address(Port.CLIENTS);
+  }
+}
