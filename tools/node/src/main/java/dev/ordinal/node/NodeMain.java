@@ -1,8 +1,18 @@
 package dev.ordinal.node;
 
+import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.node.verb.InitVerb;
+import dev.ordinal.node.verb.JoinVerb;
+import dev.ordinal.node.verb.LeaveVerb;
+import dev.ordinal.node.verb.ListVerb;
+import dev.ordinal.node.verb.ProfileVerbs;
+import dev.ordinal.node.verb.RemoveVerb;
+import dev.ordinal.node.verb.TokenVerbs;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
+import java.io.UncheckedIOException;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 
 /** The verb {@code node}. */
@@ -11,13 +21,28 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = "Makes this machine a server or a worker of a secure cluster.",
-    subcommands = {})
+    subcommands = {
+      InitVerb.class,
+      JoinVerb.class,
+      ListVerb.class,
+      TokenVerbs.class,
+      ProfileVerbs.class,
+      LeaveVerb.class,
+      RemoveVerb.class,
+    })
 public final class NodeMain {
   private NodeMain() {}
 
   public static void main(String[] arguments) {
     String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
     FatalErrors.endTheProcess();
-    System.exit(CommandLines.of(new NodeMain(), new PlainErrors()).execute(given));
+    System.exit(CommandLines.of(new NodeMain(), NodeMain::exitCode).execute(given));
+  }
+
+  private static OptionalInt exitCode(Exception failure) {
+    return switch (failure) {
+      case UncheckedIOException _, NotCommittedException _ -> OptionalInt.of(1);
+      default -> new PlainErrors().exitCode(failure);
+    };
   }
 }

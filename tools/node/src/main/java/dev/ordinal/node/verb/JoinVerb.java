@@ -1,0 +1,101 @@
+package dev.ordinal.node.verb;
+
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.terminal.FromFile;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verb {@code node join}. */
+@Command(
+    name = "join",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Adds this machine to a cluster, as a worker or a server. It is safe to repeat.")
+public final class JoinVerb implements Callable<Integer> {
+  @Parameters(
+      index = "0",
+      paramLabel = "SERVERS",
+      description = "HOST or HOST:PORT of a server, or of several with commas between them.")
+  private String servers = "";
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "AGENT-OPTION",
+      description = "After '--': options of the agent, such as --docker.")
+  private List<String> agentOptions = List.of();
+
+  @Option(
+      names = "--token",
+      required = true,
+      preprocessor = FromFile.class,
+      paramLabel = "TOKEN",
+      description = "From 'ordinal node token create'. @FILE reads it from a file.")
+  private String token = "";
+
+  @Option(names = "--server", description = "Join as a server. That needs a server's token.")
+  private boolean isServer;
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST",
+      description =
+          "Where the others reach this machine. Default: its address on the route to the"
+              + " first server.")
+  private @Nullable String address;
+
+  @Mixin private MachineOptions machine = new MachineOptions();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    JoinToken parsed = JoinToken.parse(token);
+    List<Endpoints> asked = Stream.of(servers.split(",", -1)).map(JoinVerb::server).toList();
+    machine
+        .setup(isServer ? Role.SERVER : Role.WORKER, address(asked.getFirst()), agentOptions)
+        .join(asked.stream().map(each -> each.address(Port.JOIN)).toList(), parsed);
+    boolean _ = machine.start();
+    return 0;
+  }
+
+  private static Endpoints server(String text) {
+    try {
+      HostAndPort parts = HostAndPort.fromString(text.strip());
+      return new Endpoints(
+          parts.getHost(), Map.of(Port.JOIN, parts.getPortOrDefault(Port.JOIN.usual())));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'%s' is not the HOST or HOST:PORT of a server".formatted(text), e);
+    }
+  }
+
+  /** Connecting a datagram socket chooses the route, and sends nothing. */
+  private String address(Endpoints server) throws IOException {
+    if (address != null) {
+      return address;
+    } else if (machine.folder().isSetUp()) {
+      return machine.folder().settings().endpoints().host();
+    }
+    try (DatagramSocket probe = new DatagramSocket()) {
+      probe.connect(new InetSocketAddress(server.host(), server.port(Port.JOIN)));
+      return InetAddresses.toAddrString(probe.getLocalAddress());
+    } catch (IOException e) {
+      throw new IOException(
+          "there is no route to %s: %s; check the address".formatted(server.host(), e.getMessage()),
+          e);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.ordinal.node.verb;
+
+import com.google.common.collect.Maps;
+import dev.ordinal.agent.AgentOptions;
+import dev.ordinal.node.enrol.Applicant;
+import dev.ordinal.node.enrol.Messages;
+import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.enrol.Setup;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeDirOption;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.service.NodeService;
+import dev.ordinal.terminal.Durations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What {@code init} and {@code join} share: a picocli mixin. */
+final class MachineOptions {
+  @Mixin private NodeDirOption dir = new NodeDirOption();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "This machine's name in the cluster. Default: its host name.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--agent",
+      description = "Run tasks on this server too. A worker always runs them.")
+  private boolean agent;
+
+  @Option(
+      names = "--port",
+      split = ",",
+      paramLabel = "NAME=PORT",
+      description =
+          "Other ports for a server: clients, peers, metrics, console, manager, join or dns.")
+  private Map<Port, String> ports = Map.of();
+
+  @Option(
+      names = "--replica",
+      paramLabel = "KEY=VALUE",
+      description = "A setting of a server's replica, such as memory=2g; can be repeated.")
+  private Map<String, String> replica = Map.of();
+
+  @Option(names = "--no-start", description = "Only prepare the folder, for 'ordinal node run'.")
+  private boolean onlyPrepares;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      defaultValue = "5m",
+      converter = Durations.Converter.class,
+      description = "How long to wait until the node works (default: ${DEFAULT-VALUE}).")
+  private Duration timeout = Duration.ZERO;
+
+  NodeFolder folder() {
+    return dir.folder();
+  }
+
+  Setup setup(Role role, String address, List<String> agentOptions) throws IOException {
+    boolean runsTasks = agent || role == Role.WORKER;
+    if (role == Role.WORKER && !(ports.isEmpty() && replica.isEmpty())) {
+      throw new IllegalArgumentException("--port and --replica need --server");
+    } else if (!runsTasks && !agentOptions.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the arguments %s are for an agent; add --agent".formatted(agentOptions));
+    }
+    var _ = AgentOptions.parse(agentOptions);
+    Endpoints endpoints =
+        new Endpoints(address, Maps.transformValues(ports, MachineOptions::number));
+    return new Setup(
+        folder(), new Applicant(name(), role, endpoints, runsTasks, agentOptions, replica));
+  }
+
+  private static int number(String port) {
+    if (!port.matches("[0-9]{1,9}")) {
+      throw new IllegalArgumentException(
+          "--port takes numbers from 1 to 65535, not '%s'".formatted(port));
+    }
+    return Integer.parseInt(port);
+  }
+
+  /** The JDK tells the host name only if that resolves, so this asks the kernel. */
+  private String name() throws IOException {
+    if (name != null) {
+      return name;
+    } else if (folder().isSetUp()) {
+      return folder().settings().name();
+    }
+    String host = Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst();
+    return host.toLowerCase(Locale.ROOT).replaceFirst("\\..*", "").replace('_', '-');
+  }
+
+  /** Starts the node and waits until it works. Returns false with {@code --no-start}. */
+  boolean start() throws IOException, InterruptedException {
+    NodeFolder folder = folder();
+    if (onlyPrepares) {
+      System.out.printf(
+          "Prepared %s. 'ordinal node run' or 'ordinal node start' runs it.%n", folder.dir());
+      return false;
+    }
+    NodeService service = new NodeService(folder.dir());
+    System.out.println(service.start());
+    service.awaitReady(timeout);
+    NodeSettings settings = folder.settings();
+    if (settings.role() == Role.SERVER) {
+      awaitListed(settings.name());
+    }
+    System.out.printf(
+        "The %s %s is ready at %s.%n",
+        settings.role(), settings.name(), settings.endpoints().host());
+    return true;
+  }
+
+  private void awaitListed(String server) throws InterruptedException {
+    try (ServerAccess access = new ServerAccess(folder())) {
+      Waiting.untilDone(
+          timeout,
+          "see 'ordinal node status'",
+          () ->
+              new Messages.Progress(
+                  Machines.named(access.client().snapshot(), server)
+                      .filter(known -> !known.joining())
+                      .isPresent(),
+                  ""));
+    }
+  }
+}

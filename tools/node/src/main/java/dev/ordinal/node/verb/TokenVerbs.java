@@ -1,0 +1,89 @@
+package dev.ordinal.node.verb;
+
+import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.folder.NodeDirOption;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.terminal.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The verbs {@code node token}. */
+@Command(
+    name = "token",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Manages the tokens with which machines join. Run it on a server.")
+public final class TokenVerbs {
+  @Command(
+      name = "create",
+      mixinStandardHelpOptions = true,
+      description = "Makes a token, and prints the command that joins with it.")
+  void create(
+      @Mixin NodeDirOption dir,
+      @Option(
+              names = "--role",
+              paramLabel = "server|worker",
+              defaultValue = "worker",
+              description = "What it makes of a machine (default: ${DEFAULT-VALUE}).")
+          Role role,
+      @Option(
+              names = "--ttl",
+              paramLabel = "TIME",
+              converter = Lifetime.class,
+              description = "How long it is valid. Default: 1h for a server, 24h for a worker.")
+          @Nullable Duration life,
+      @Option(
+              names = "--cluster",
+              paramLabel = "NAME",
+              description =
+                  "The ECS cluster of the machines' agents. Default: that of this server.")
+          @Nullable String cluster,
+      @Option(names = "--quiet", description = "Print only the token.") boolean quiet) {
+    try (ServerAccess server = new ServerAccess(dir.folder())) {
+      Invitation invitation =
+          Invitation.create(
+              server,
+              role,
+              Objects.requireNonNullElse(cluster, server.settings().cluster()),
+              Objects.requireNonNullElse(life, Invitation.usualLife(role)));
+      System.out.println(quiet ? invitation.token().text() : invitation.text());
+    }
+  }
+
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      description = "Lists the valid tokens, without their secrets.")
+  void list(@Mixin NodeDirOption dir) {
+    try (ServerAccess server = new ServerAccess(dir.folder())) {
+      Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES");
+      server
+          .tokens()
+          .valid(Instant.now())
+          .forEach(each -> table.row(each.id(), each.role(), each.cluster(), each.expiry()));
+      System.out.println(table.text());
+    }
+  }
+
+  @Command(
+      name = "revoke",
+      mixinStandardHelpOptions = true,
+      description = "Ends a token. Machines that have joined with it stay.")
+  void revoke(
+      @Mixin NodeDirOption dir,
+      @Parameters(paramLabel = "ID", description = "The token's ID, or the whole token.")
+          String token) {
+    String id = token.contains(".") ? JoinToken.parse(token).id() : token;
+    try (ServerAccess server = new ServerAccess(dir.folder())) {
+      server.tokens().revoke(id);
+      System.out.println("revoked token " + id);
+    }
+  }
+}
