@@ -29,6 +29,11 @@ import picocli.CommandLine.Command;
       ProfileVerbs.class,
       LeaveVerb.class,
       RemoveVerb.class,
+      ServiceVerbs.Status.class,
+      ServiceVerbs.Start.class,
+      ServiceVerbs.Stop.class,
+      ServiceVerbs.Run.class,
+      ProgramsVerb.class
     })
 public final class NodeMain {
   private NodeMain() {}

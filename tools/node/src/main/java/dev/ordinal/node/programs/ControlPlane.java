@@ -9,16 +9,15 @@ import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
  * A manager and all shipped schedulers in one process, with DNS and a console if wanted. They share
  * one client and one mirror. Each scheduler still plans and commits by itself, under its own name.
- * For one thread at a time.
  */
 public final class ControlPlane implements AutoCloseable {
   private final ClusterStore store;
@@ -26,7 +25,7 @@ public final class ControlPlane implements AutoCloseable {
   private final Blox daemons;
 
   /** Each stops one program. */
-  private final List<Runnable> stops = new ArrayList<>();
+  private final List<Runnable> stops = new CopyOnWriteArrayList<>();
 
   /**
    * Starts the manager and the schedulers.

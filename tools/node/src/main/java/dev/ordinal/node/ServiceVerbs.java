@@ -1,0 +1,126 @@
+package dev.ordinal.node;
+
+import dev.ordinal.agent.AgentOptions;
+import dev.ordinal.local.Launcher;
+import dev.ordinal.node.folder.NodeDirOption;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.service.NodeProcess;
+import dev.ordinal.node.service.NodeService;
+import dev.ordinal.node.service.RunFiles;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Verb;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The verbs that start, stop and show the processes of a node. */
+final class ServiceVerbs {
+  private ServiceVerbs() {}
+
+  /** The launcher runs the supervisor itself. It leaves the help and the errors to this class. */
+  @Command(
+      name = "run",
+      description =
+          "Runs the node in the foreground, and restarts each of its processes that ends.")
+  static final class Run extends Verb {
+    @Mixin private NodeDirOption dir = new NodeDirOption();
+
+    @Override
+    public Integer call() {
+      NodeSettings _ = dir.folder().settings();
+      throw usage("only the script 'ordinal' runs a node, as 'ordinal node run --dir DIR'");
+    }
+  }
+
+  @Command(
+      name = "start",
+      description = "Starts the node by systemd or in the background, and waits until it is ready.")
+  static final class Start extends Verb {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    @Mixin private NodeDirOption dir = new NodeDirOption();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      AgentOptions _ = AgentOptions.parse(dir.folder().settings().agentOptions());
+      NodeService service = new NodeService(dir.folder().dir());
+      out().println(service.start());
+      service.awaitReady(PATIENCE);
+      out().println("ready");
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "stop",
+      description =
+          "Stops the node. Its machine stays in the cluster, and its containers keep running.")
+  static final class Stop extends Verb {
+    @Mixin private NodeDirOption dir = new NodeDirOption();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      NodeService service = new NodeService(dir.folder().dir());
+      boolean wasRunning = service.isRunning();
+      service.stop();
+      out().println(wasRunning ? "stopped" : "no node runs in " + dir.folder().dir());
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "status",
+      description = "Shows the processes of the node. Exits with 0 if it is ready, else with 1.")
+  static final class Status extends Verb {
+    private static final String READY = "ready";
+
+    @Mixin private NodeDirOption dir = new NodeDirOption();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      NodeFolder folder = dir.folder();
+      RunFiles files = new RunFiles(folder.dir());
+      Map<NodeProcess, String> states = new LinkedHashMap<>();
+      if (folder.settings().role() == Role.SERVER) {
+        states.put(NodeProcess.REPLICA, replica(files));
+      }
+      states.put(NodeProcess.PROGRAMS, programs(files));
+      Table table = new Table("PROCESS", "PID", "LOG", "STATE");
+      states.forEach((process, state) ->
+          table.row(
+              process.label(),
+              files.process(process).map(each -> Long.toString(each.pid())).orElse("-"),
+              files.log(process),
+              state));
+      out().println(table.text().stripTrailing());
+      return states.values().stream().allMatch(READY::equals) ? 0 : 1;
+    }
+
+    private static String programs(RunFiles files) {
+      if (files.process(NodeProcess.PROGRAMS).isEmpty()) {
+        return "down";
+      }
+      return files.isReady() ? READY : "starting";
+    }
+
+    private String replica(RunFiles files) throws IOException, InterruptedException {
+      if (files.process(NodeProcess.REPLICA).isEmpty()) {
+        return files.replicaFailure().map(code -> "failed with exit code " + code).orElse("down");
+      }
+      List<String> ask = List.of("ready", "--config", dir.folder().replicaConfig().toString());
+      Process check =
+          new ProcessBuilder(Launcher.ofThisProgram().command(ask))
+              .redirectErrorStream(true)
+              .start();
+      String answer = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return check.waitFor() == 0 ? READY : answer.strip();
+    }
+  }
+}

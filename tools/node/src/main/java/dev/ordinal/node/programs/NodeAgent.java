@@ -1,0 +1,100 @@
+package dev.ordinal.node.programs;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.agent.Agent;
+import dev.ordinal.agent.AgentOptions;
+import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.common.Backoff;
+import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.program.Signer;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.services.plan.Traffic;
+import dev.ordinal.terminal.Complaint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The agent of a node. If a manager refuses it, it starts again, and the other programs go on. */
+final class NodeAgent implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
+  private static final Duration PAUSE_MIN = Duration.ofMillis(500);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+
+  private final NodeSettings settings;
+  private final AgentOptions options;
+  private final Path data;
+  private final ManagerClient manager;
+  private final CountDownLatch ready = new CountDownLatch(1);
+  private final Thread thread;
+
+  NodeAgent(NodeFolder folder, Supplier<List<URI>> managers) throws IOException {
+    this.settings = folder.settings();
+    this.options = AgentOptions.parse(settings.agentOptions());
+    this.data = Files.createDirectories(folder.agent());
+    Optional<Signer> signer =
+        AwsEnvironment.ofProcess().signer(folder.agentKey(), settings.realm().region());
+    HttpClient http = HttpTls.client(TlsSettings.of(null, null, folder.authority()));
+    this.manager = new ManagerClient(http, managers, signer);
+    this.thread = Thread.ofPlatform().name("node-agent").start(this::run);
+  }
+
+  /** Waits until it can take tasks. */
+  void awaitReady() throws InterruptedException {
+    ready.await();
+  }
+
+  private void run() {
+    Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX);
+    try {
+      while (true) {
+        String why = serve();
+        LOG.atWarn().addKeyValue("why", why).log("the agent has ended, and starts again");
+        Thread.sleep(backoff.next());
+      }
+    } catch (InterruptedException closed) {
+      // The node stops.
+    }
+  }
+
+  /** Runs one agent until it fails, and returns the cause. */
+  private String serve() throws InterruptedException {
+    try (Agent agent = options.agent(manager, settings.cluster(), data, address())) {
+      agent.start();
+      while (!agent.awaitReady(PAUSE_MAX)) {
+        LOG.atWarn().log("the agent cannot take tasks yet, and keeps trying");
+      }
+      ready.countDown();
+      return agent.refusal().get();
+    } catch (UnknownHostException | ExecutionException | RuntimeException failure) {
+      return Complaint.words(failure);
+    }
+  }
+
+  /** DNS publishes IP addresses, also for a machine that has joined by its name. */
+  private Map<String, String> address() throws UnknownHostException {
+    return Map.of(
+        Traffic.ADDRESS, InetAddress.getByName(settings.endpoints().host()).getHostAddress());
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    Uninterruptibles.joinUninterruptibly(thread);
+  }
+}

@@ -1,0 +1,103 @@
+package dev.ordinal.node.programs;
+
+import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.console.Console;
+import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.node.enrol.Enrolment;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.Role;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/** All that a node runs beside its replica. It can be closed while it still starts. */
+public final class NodePrograms implements AutoCloseable {
+  private final NodeFolder folder;
+  private final NodeSettings settings;
+  private final Enrolment enrolment;
+
+  /** The part that started last stops first. */
+  private final Deque<Runnable> stops = new ConcurrentLinkedDeque<>();
+
+  /** Gives this process the machine's identity, and begins to keep that current. */
+  public NodePrograms(NodeFolder folder) {
+    this.folder = folder;
+    this.settings = folder.settings();
+    if (settings.role() == Role.SERVER) {
+      System.setProperty(TlsSettings.CERTIFICATE, folder.certificate().toString());
+      System.setProperty(Encryption.REQUIRED, "true");
+    }
+    this.enrolment = Enrolment.start(folder);
+    stops.push(enrolment::close);
+  }
+
+  /** Completes with a message if this machine is removed from the cluster. */
+  public CompletableFuture<String> removal() {
+    return enrolment.removal();
+  }
+
+  /**
+   * Starts the programs, and waits until all of them serve. Returns false if the machine was
+   * removed.
+   */
+  public boolean start() throws IOException, InterruptedException {
+    if (!enrolment.awaitMember()) {
+      return false;
+    }
+    if (settings.role() == Role.SERVER) {
+      ControlPlane plane = new ControlPlane(manager(), Optional.empty());
+      stops.push(plane::close);
+      plane.serveDns(address(Port.DNS));
+      Console _ = plane.serveConsole(console());
+    }
+    if (settings.agent()) {
+      NodeAgent agent = new NodeAgent(folder, enrolment::managers);
+      stops.push(agent::close);
+      agent.awaitReady();
+    }
+    return true;
+  }
+
+  private Manager.Settings manager() {
+    return new Manager.Settings(
+        enrolment.store(),
+        address(Port.MANAGER),
+        settings.realm(),
+        Map.of(),
+        Manager.Settings.INSTANCES_MAX,
+        Manager.Settings.STOPPED_KEPT,
+        Optional.of(folder.secretKey()),
+        Optional.of(settings.endpoints().url(Port.MANAGER)),
+        Optional.of(folder.accessKeys()));
+  }
+
+  private Console.Settings console() {
+    Console.Login login =
+        new Console.Login(Optional.ofNullable(Encryption.ofProcess().credentials()), Set.of());
+    Console.Managers own =
+        new Console.Managers(
+            List.of(settings.endpoints().url(Port.MANAGER)),
+            AwsEnvironment.ofProcess().signer(enrolment.adminKey(), settings.realm().region()));
+    return new Console.Settings(
+        enrolment.store(), address(Port.CONSOLE), Optional.of(login), Optional.of(own), false);
+  }
+
+  private InetSocketAddress address(Port port) {
+    return new InetSocketAddress(settings.endpoints().host(), settings.endpoints().port(port));
+  }
+
+  @Override
+  public void close() {
+    stops.forEach(Runnable::run);
+  }
+}
