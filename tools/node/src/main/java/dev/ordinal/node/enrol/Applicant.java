@@ -5,6 +5,7 @@ import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Role;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +21,15 @@ public record Applicant(
     boolean agent,
     List<String> agentOptions,
     Map<String, String> replicaSettings) {
+  private static final List<String> FIXED =
+      List.of("dir", "node", "address", "tls-cert", "require-tls");
+
   public Applicant {
+    if (!Collections.disjoint(FIXED, replicaSettings.keySet())) {
+      throw new IllegalArgumentException(
+          "the node itself sets %s; leave them out of --replica"
+              .formatted(String.join(", ", FIXED)));
+    }
     NodeSettings.requireName(name);
     agentOptions = List.copyOf(agentOptions);
     replicaSettings = Map.copyOf(replicaSettings);
