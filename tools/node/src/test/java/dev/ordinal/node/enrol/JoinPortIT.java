@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a server does without its store. */
-class JoinPortTest {
+class JoinPortIT {
   private static final Duration LIFE = Duration.ofDays(90);
 
   private final NodeFolder folder;
   private final Endpoints endpoints;
 
-  JoinPortTest(@TempDir Path dir) throws IOException {
+  JoinPortIT(@TempDir Path dir) throws IOException {
     Map<Port, Integer> ports = Maps.toMap(List.of(Port.values()), _ -> Ports.free(1).getFirst());
     this.folder = new NodeFolder(dir);
     this.endpoints = new Endpoints("127.0.0.1", ports);

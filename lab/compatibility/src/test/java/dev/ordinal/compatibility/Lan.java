@@ -1,0 +1,189 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Machines with the built archive, on a bridge that leads nowhere else. Each has its own namespaces
+ * for network, processes and host name. They end with this JVM at the latest.
+ */
+final class Lan implements AutoCloseable {
+  /** Older versions of the AWS CLI do not read the variable. */
+  private static final String PRELUDE =
+      "cd; aws() { command aws --endpoint-url \"$AWS_ENDPOINT_URL\" \"$@\"; }; ";
+
+  private final Path folder;
+  private final Process bridge;
+  private final List<Computer> computers = new ArrayList<>();
+
+  Lan(Path folder) throws IOException, InterruptedException {
+    assumeTrue(
+        "required".equals(System.getenv("ORDINAL_NAMESPACES"))
+            || new ProcessBuilder("sh", "-c", "unshare --net ip link add name lan type bridge")
+                    .start()
+                    .waitFor()
+                == 0,
+        "skipped: network namespaces need root and ip");
+    this.folder = folder;
+    String archive = Program.built("ordinal-", ".tar.gz").toString();
+    Program.run(
+        0,
+        Program.of(
+            Files.createDirectory(folder.resolve("bin")),
+            "tar",
+            "-xzf",
+            archive,
+            "--strip-components=1"));
+    this.bridge = hold("--net", "ip link add name lan type bridge; ip link set lan up");
+  }
+
+  /** Runs {@code setup} in new namespaces, which last until the process's input is closed. */
+  private static Process hold(String namespaces, String setup) throws IOException {
+    Process holder =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "exec unshare " + namespaces + " bash -ec \"$0; echo up; cat; true\"",
+                setup)
+            .redirectErrorStream(true)
+            .start();
+    assertThat(holder.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("up");
+    return holder;
+  }
+
+  /** Switches a new machine on. The first has the address 10.0.0.1, and so on. */
+  Computer add(String name) throws IOException, InterruptedException {
+    Computer computer = new Computer(name, computers.size() + 1);
+    computers.add(computer);
+    computer.switchOn();
+    return computer;
+  }
+
+  private void atBridge(String script) throws IOException, InterruptedException {
+    Program.run(
+        0,
+        new ProcessBuilder("nsenter", "--net", "--target=" + bridge.pid(), "sh", "-ec", script)
+            .redirectErrorStream(true));
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Computer each : computers) {
+      each.end();
+      each.printLogs();
+    }
+    bridge.getOutputStream().close();
+  }
+
+  /** One machine. */
+  final class Computer {
+    private final String name;
+    private final int number;
+    private Optional<Process> holder = Optional.empty();
+
+    private Computer(String name, int number) {
+      this.name = name;
+      this.number = number;
+    }
+
+    String address() {
+      return "10.0.0." + number;
+    }
+
+    /** A file in the folder of its node. */
+    Path file(String path) {
+      return folder.resolve(name).resolve(path);
+    }
+
+    void switchOn() throws IOException, InterruptedException {
+      holder = Optional.of(hold("--net --uts --pid --kill-child --mount-proc", "hostname " + name));
+      atBridge(
+          "ip link add name port%d type veth peer name eth0 netns %d"
+              .formatted(number, firstProcess()));
+      atBridge("ip link set port%d master lan up".formatted(number));
+      run("ip link set lo up; ip link set eth0 address 02:00:00:00:00:%02x up".formatted(number));
+      run("ip address add %s/24 dev eth0".formatted(address()));
+    }
+
+    /** The cable goes first, so that no other machine sees a connection close. */
+    void switchOff() throws IOException, InterruptedException {
+      atBridge("ip link delete port" + number);
+      end();
+    }
+
+    private long firstProcess() {
+      return holder.orElseThrow().children().findFirst().orElseThrow().pid();
+    }
+
+    private void end() throws IOException {
+      if (holder.isPresent()) {
+        holder.get().getOutputStream().close();
+        holder.get().onExit().join();
+        holder = Optional.empty();
+      }
+    }
+
+    String run(String script) throws IOException, InterruptedException {
+      return run(0, script);
+    }
+
+    /** Returns the output of {@code script}; fails unless it ends with {@code code}. */
+    String run(int code, String script) throws IOException, InterruptedException {
+      ProcessBuilder shell =
+          Program.of(
+              folder,
+              "nsenter",
+              "--target=" + firstProcess(),
+              "--net",
+              "--uts",
+              "--pid",
+              "--mount",
+              "bash",
+              "-ec",
+              PRELUDE + script);
+      shell
+          .environment()
+          .putAll(
+              Map.of(
+                  "PATH",
+                  folder.resolve("bin") + ":" + System.getenv("PATH"),
+                  "HOME",
+                  folder.toString(),
+                  "ORDINAL_NODE_DIR",
+                  file("").toString(),
+                  "ORDINAL_BRIEF",
+                  "1",
+                  "AWS_EC2_METADATA_DISABLED",
+                  "true",
+                  // The machines share /tmp, where JVMs name a file by their process ID.
+                  "ORDINAL_JAVA_OPTS",
+                  "-XX:-UsePerfData"));
+      System.out.printf("%s %s$ %s%n", Instant.now(), name, script);
+      String said = Program.run(code, shell);
+      System.out.print(said);
+      return said.strip();
+    }
+
+    String asAdmin(String script) throws IOException, InterruptedException {
+      return run(". \"$ORDINAL_NODE_DIR/admin/env\"; " + script);
+    }
+
+    private void printLogs() throws IOException {
+      for (Path log : List.of(file("logs/replica.log"), file("logs/programs.log"))) {
+        if (Files.exists(log)) {
+          System.out.printf("== %s%n%s", log, Files.readString(log));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.client.tls.Pem;
+import dev.ordinal.compatibility.Lan.Computer;
+import dev.ordinal.node.registry.JoinToken;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Machines become a secure cluster with one command each. */
+@Tag("machines")
+class MachinesIT {
+  private static final String SMALL = " --replica memory=512m --timeout 2m";
+  private static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
+  private static final String JOIN = "ordinal node join 10.0.0.1 --token ";
+
+  @TempDir private Path folder;
+
+  @Test
+  void aWorkerJoinsOnlyWithAValidTokenAndLeavesAgain() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer server = lan.add("s1");
+      Computer worker = lan.add("w1");
+      String printed = server.run(INIT);
+      JoinToken token = token(command(printed, "worker"));
+      JoinToken revoked = token(command(printed, "server"));
+      JoinToken expired = token(server.run("ordinal node token create --ttl 1s --quiet"));
+      server.run("ordinal node token revoke " + revoked.id());
+
+      String other = "x".repeat(43);
+      assertThat(worker.run(1, JOIN + token.text().replace(token.pin(), other)))
+          .contains("has another authority");
+      assertThat(worker.run(1, JOIN + token.text().replace(token.secret(), other)))
+          .contains("is wrong");
+      assertThat(worker.run(1, JOIN + token.text() + " --server")).contains("makes no server");
+      assertThat(worker.run(1, JOIN + revoked.text() + " --server")).contains("was revoked");
+      await().until(() -> Instant.now().isAfter(expired.expiry()));
+      assertThat(worker.run(1, JOIN + expired.text())).contains("expired at");
+
+      assertThat(worker.run(command(printed, "worker"))).contains("w1 is ready at 10.0.0.2");
+      assertThat(worker.run("ls w1/keys").lines())
+          .containsExactly("agent.key", "ca.pem", "machine.key");
+      assertThat(worker.run("ordinal node leave")).contains("removed the worker w1");
+      assertThat(worker.file("keys")).doesNotExist();
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aClusterOutlivesItsFirstMachineAndItsFirstCertificates() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer s2 = lan.add("s2");
+      Computer s3 = lan.add("s3");
+      Computer w1 = lan.add("w1");
+      Computer w2 = lan.add("w2");
+      String printed = s1.run(INIT + " --certificate-life 90s");
+      // This worker is told only of the server that will be lost.
+      w1.run(command(printed, "worker"));
+      s2.run(command(printed, "server") + SMALL);
+      s3.run(command(printed, "server") + SMALL);
+      Instant firstCertificatesEnd = certificateEnd(s3);
+      w2.run(command(printed, "worker"));
+      startService(s1);
+      awaitTasks(2, w1, w2);
+      awaitVoters(s2, "s1", "s2", "s3");
+      eventually(() -> assertThat(w1.file("servers.json")).content().contains(s3.address()));
+
+      s1.switchOff();
+      Computer s4 = lan.add("s4");
+      joinAfterACut(
+          s4, command(s2.run("ordinal node token create --role server"), "server") + SMALL);
+      assertThat(s3.run("ordinal node remove s1")).contains("removed the server s1");
+      awaitVoters(s4, "s2", "s3", "s4");
+
+      eventually(() -> assertThat(Instant.now()).isAfter(firstCertificatesEnd));
+      s2.asAdmin("aws ecs update-service --service web --desired-count 4 --query service.status");
+      awaitTasks(4, w1, w2);
+      assertThat(tasks(w1)).isPositive();
+      w2.run("ordinal node leave");
+      awaitTasks(4, w1);
+
+      s1.switchOn();
+      assertThat(s1.run("timeout 100 ordinal node run"))
+          .contains("s1 was removed from its cluster");
+      s1.run("ordinal node leave");
+      assertThat(s1.file("keys")).doesNotExist();
+
+      stayOffUntilAllCertificatesEnd(List.of(s2, s3, s4));
+      s4.asAdmin("aws ecs update-service --service web --desired-count 5 --query service.status");
+      awaitTasks(5, w1);
+      s2.run("ordinal node leave");
+      awaitVoters(s3, "s3", "s4");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void credentialsGiveNoMoreThanTheirRoleAndEndWithIt() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer w1 = lan.add("w1");
+      String printed = s1.run(INIT + " --agent -- --cpu 512");
+      w1.run(command(printed, "worker"));
+      assertThat(w1.run(command(printed, "worker"))).contains("runs already");
+      assertThat(s1.run(1, "ordinal node leave")).contains("is the last server");
+
+      String stored = s1.asAdmin("ordinal scan --prefix '' --json");
+      assertThat(stored)
+          .contains("ecs-nodes/worker/w1")
+          .doesNotContain(token(command(printed, "server")).secret());
+      assertThat(
+              s1.run("cat s1/keys/*.key* w1/keys/*.key | grep -Eo '[A-Za-z0-9+/_-]{43,}'").lines())
+          .isNotEmpty()
+          .noneMatch(stored::contains);
+      assertThat(s1.run("find s1/keys s1/admin s1/replica w1/keys -maxdepth 0 -perm /077"))
+          .isEmpty();
+
+      s1.run("ordinal node profile create ann --admin --out made; mv made 'her profile'");
+      String ann = ". 'her profile/env'; ";
+      eventually(() -> w1.run(ann + "aws ecs list-clusters; ordinal put a 1"));
+      s1.run("ordinal node profile revoke ann");
+      assertThat(w1.run(ann + "! ordinal get a")).contains("no right");
+      eventually(() -> w1.run(ann + "! aws ecs list-clusters"));
+
+      String asWorker = "curl -sS --cacert w1/keys/ca.pem ";
+      String secret = w1.run("cut -d= -f2 w1/keys/agent.key");
+      String request =
+          "{\"caller\":{\"name\":\"w1\",\"secret\":\""
+              + secret
+              + "\"},\"name\":\"s1\",\"force\":true}";
+      assertThat(w1.run(asWorker + "https://10.0.0.1:7501/v1/remove -d '" + request + "'"))
+          .contains("only a server");
+
+      startService(s1);
+      awaitTasks(2, s1, w1);
+      w1.switchOff();
+      s1.run("ordinal node remove w1");
+      awaitTasks(2, s1);
+      assertThat(s1.file("keys/access.keys")).content().doesNotContain(secret);
+      w1.switchOn();
+      assertThat(w1.run(1, command(printed, "worker"))).contains("was removed");
+
+      w1.run("ordinal node leave; " + command(printed, "server") + SMALL);
+      assertThat(s1.run(1, "ordinal node leave --timeout 5s")).contains("--force");
+      s1.run("ordinal node leave --force");
+      awaitVoters(w1, "w1");
+    }
+  }
+
+  /** The command that {@code printed} gives for a machine in this role. */
+  private static String command(String printed, String role) {
+    return printed.lines().filter(line -> line.contains("--token " + role)).findAny().orElseThrow();
+  }
+
+  private static JoinToken token(String command) {
+    return JoinToken.parse(command.substring(command.lastIndexOf(' ') + 1));
+  }
+
+  private static void startService(Computer server) throws Exception {
+    server.asAdmin(
+        """
+        echo 3600 | ordinal cluster secret put time
+        aws ecs register-task-definition --family web --query taskDefinition.revision \\
+          --container-definitions '[{"name": "web", "image": "any", "memory": 16,
+            "command": ["sh", "-c", "exec sleep $TIME"],
+            "secrets": [{"name": "TIME", "valueFrom": "time"}]}]'
+        aws ecs create-service --service-name web --task-definition web --desired-count 2 \\
+          --placement-strategy type=spread,field=instanceId --query service.status
+        """);
+  }
+
+  /** Kills a join when the cluster has accepted it, and repeats it. */
+  private static void joinAfterACut(Computer server, String join) throws Exception {
+    server.run(
+        join
+            + " & until [ -f \"$ORDINAL_NODE_DIR/keys/ca.key\" ]; do kill -0 $!;"
+            + " sleep 0.05; done; kill -9 $!; wait");
+    server.run(join);
+  }
+
+  private static void stayOffUntilAllCertificatesEnd(List<Computer> servers) throws Exception {
+    for (Computer each : servers) {
+      each.switchOff();
+    }
+    eventually(
+        () -> assertThat(servers).allMatch(each -> Instant.now().isAfter(certificateEnd(each))));
+    for (Computer each : servers) {
+      each.switchOn();
+      each.run("ordinal node run >/dev/null 2>&1 &");
+    }
+    for (Computer each : servers) {
+      each.run("ordinal node start");
+    }
+  }
+
+  private static Instant certificateEnd(Computer server) {
+    return Pem.read(server.file("keys/server.pem"))
+        .certificates()
+        .getFirst()
+        .getNotAfter()
+        .toInstant();
+  }
+
+  private static int tasks(Computer machine) throws Exception {
+    return Integer.parseInt(machine.run("pgrep -cfx 'sleep 3600' || true"));
+  }
+
+  private static void awaitTasks(int count, Computer... machines) {
+    eventually(() -> {
+      int running = 0;
+      for (Computer each : machines) {
+        running += tasks(each);
+      }
+      assertThat(running).isEqualTo(count);
+    });
+  }
+
+  private static void awaitVoters(Computer asked, String... names) {
+    eventually(() ->
+        assertThat(
+                asked
+                    .run("ordinal node list")
+                    .lines()
+                    .filter(line -> line.matches(".* (voter|leader) .*"))
+                    .map(line -> line.substring(0, line.indexOf(' '))))
+            .containsExactly(names));
+  }
+
+  private static void eventually(ThrowingRunnable claim) {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(3))
+        .untilAsserted(claim);
+  }
+}
