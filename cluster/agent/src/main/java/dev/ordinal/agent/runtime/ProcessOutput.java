@@ -13,6 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -32,6 +33,9 @@ final class ProcessOutput {
   private static final int PAUSES_MAX = 100;
 
   private static final long PAUSE_MILLIS = 5;
+
+  /** Most pipes are quiet. One gets the full buffer when it has filled this one. */
+  private static final int FIRST_BUFFER_BYTES = 1 << 10;
 
   private final Process process;
   private final List<Thread> copiers;
@@ -79,7 +83,7 @@ final class ProcessOutput {
 
   private void copy(InputStream stream, LogSource source, ContainerLog log) {
     OutputBatch batch = new OutputBatch();
-    byte[] buffer = new byte[OutputBatch.BYTES_MAX];
+    byte[] buffer = new byte[FIRST_BUFFER_BYTES];
     int held = 0;
     try (InputStream pipe = stream) {
       if (pipe.available() == 0) {
@@ -88,6 +92,10 @@ final class ProcessOutput {
       int count;
       while ((count = pipe.read(buffer, held, buffer.length - held)) >= 0) {
         held += count;
+        if (held == buffer.length && held < OutputBatch.BYTES_MAX) {
+          buffer = Arrays.copyOf(buffer, OutputBatch.BYTES_MAX);
+          held += pipe.readNBytes(buffer, held, Math.min(pipe.available(), buffer.length - held));
+        }
         int whole = endOfLines(buffer, held);
         log.append(batch.add(source, Instant.now(), buffer, 0, whole));
         System.arraycopy(buffer, whole, buffer, 0, held - whole);

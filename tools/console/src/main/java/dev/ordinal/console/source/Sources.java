@@ -31,7 +31,7 @@ public final class Sources implements AutoCloseable {
   /** Each tick calls every replica, and makes every page draw again. */
   private static final Duration TICK = Duration.ofSeconds(2);
 
-  private static final int TICKS_UNWATCHED = 3;
+  private static final int TICKS_UNWATCHED = 15;
 
   /** A viewer counts as present this long after a request. */
   private static final Duration WATCHED = Duration.ofSeconds(10);
@@ -51,6 +51,7 @@ public final class Sources implements AutoCloseable {
   private static final Duration TRIM_INTERVAL = Duration.ofSeconds(5);
 
   private final OrdinalClient client;
+  private final boolean closesClient;
   private final StoreMonitor monitor;
   private final OnDemand<ClusterMirror> clusters;
   private final boolean keepsMirrors;
@@ -70,11 +71,12 @@ public final class Sources implements AutoCloseable {
 
   /**
    * @param keepsMirrors whether the mirrors are loaded at the start and kept without viewers
-   * @param shared the mirror of other programs in this process; empty: it loads its own
+   * @param shared the client and mirror of other programs in this process; empty: it has its own
    */
   public Sources(List<String> store, boolean keepsMirrors, Optional<ClusterStore> shared) {
-    this.client = OrdinalClient.builder(store).name("console").mirrorDelay(MIRROR_DELAY).build();
-    this.monitor = new StoreMonitor(store);
+    this.client = shared.map(ClusterStore::client).orElseGet(() -> connect(store));
+    this.closesClient = shared.isEmpty();
+    this.monitor = new StoreMonitor(client, store);
     this.authors = new Authors(client);
     Supplier<ClusterStore> rows =
         () -> shared.map(ClusterStore::share).orElseGet(() -> new ClusterStore(client));
@@ -83,8 +85,14 @@ public final class Sources implements AutoCloseable {
     this.keepsMirrors = keepsMirrors;
     repeat(this::sample, _ -> TICK);
     repeat(this::survey, _ -> TICK);
-    repeat(this::refreshClusters, _ -> REFRESH_INTERVAL);
+    repeat(
+        this::refreshClusters,
+        _ -> clusters.ifLoaded().isPresent() || isWantedWithin(WATCHED) ? REFRESH_INTERVAL : TICK);
     repeat(this::maintainHistory, work -> isIndexing ? work : TRIM_INTERVAL);
+  }
+
+  private static OrdinalClient connect(List<String> store) {
+    return OrdinalClient.builder(store).name("console").mirrorDelay(MIRROR_DELAY).build();
   }
 
   /** Notes that a viewer is present. The first one waits until the contents are known. */
@@ -215,7 +223,8 @@ public final class Sources implements AutoCloseable {
   public void close() {
     threads.shutdownNow();
     clusters.drop();
-    monitor.close();
-    client.close();
+    if (closesClient) {
+      client.close();
+    }
   }
 }

@@ -14,10 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Asks every replica for its status, and remembers the rates of the last minutes. */
-public final class StoreMonitor implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+public final class StoreMonitor {
+  /** For the status and the health of one replica together. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
   private static final Duration HISTORY = Duration.ofMinutes(10);
 
   private final OrdinalClient client;
@@ -28,8 +31,8 @@ public final class StoreMonitor implements AutoCloseable {
   /** The node of each address: the given ones at first, and then the members. */
   private Map<String, Integer> members = new LinkedHashMap<>();
 
-  StoreMonitor(List<String> store) {
-    this.client = OrdinalClient.builder(store).name("console").readTimeout(TIMEOUT).build();
+  StoreMonitor(OrdinalClient client, List<String> store) {
+    this.client = client;
     store.forEach(address -> members.put(address, 0));
   }
 
@@ -92,17 +95,22 @@ public final class StoreMonitor implements AutoCloseable {
   private StoreSample askAll() {
     long millis = System.currentTimeMillis();
     List<CompletableFuture<ReplicaLine>> answers =
-        members.entrySet().stream()
-            .map(each ->
-                CompletableFuture.supplyAsync(
-                    () -> ask(each.getValue(), each.getKey()), Thread::startVirtualThread))
-            .toList();
+        members.entrySet().stream().map(each -> askInTime(each.getValue(), each.getKey())).toList();
     return new StoreSample(
         millis,
         answers.stream()
             .map(CompletableFuture::join)
             .sorted(Comparator.comparingInt(ReplicaLine::node))
             .toList());
+  }
+
+  private CompletableFuture<ReplicaLine> askInTime(int node, String address) {
+    String silent = "%s did not answer within %d s".formatted(address, TIMEOUT.toSeconds());
+    return CompletableFuture.supplyAsync(() -> ask(node, address), Thread::startVirtualThread)
+        .completeOnTimeout(
+            new ReplicaLine(node, address, null, null, silent),
+            TIMEOUT.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   private ReplicaLine ask(int node, String address) {
@@ -113,10 +121,5 @@ public final class StoreMonitor implements AutoCloseable {
     } catch (OrdinalException | IllegalArgumentException e) {
       return new ReplicaLine(node, address, null, null, e.getMessage());
     }
-  }
-
-  @Override
-  public void close() {
-    client.close();
   }
 }
