@@ -29,7 +29,8 @@ final class Reader implements AutoCloseable {
 
   /** These keep running, in a terminal of their own. */
   private static final Pattern STAYS =
-      Pattern.compile("^\\./ordinal ((cloud )?up\\b|backup save .*--follow)");
+      Pattern.compile(
+          "^\\./ordinal ((cloud )?up\\b|backup save .*--follow|(server|manager|scheduler|agent) )");
 
   /** These change nothing and show something under way, so a reader repeats them. */
   private static final Pattern LOOKS =

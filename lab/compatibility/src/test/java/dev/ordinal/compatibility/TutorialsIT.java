@@ -87,7 +87,7 @@ class TutorialsIT {
         pagesIn(Page.PROJECT.resolve("docs/operate/recovery-drill.md")).findAny().orElseThrow());
   }
 
-  private static boolean isInstalled(String... programs) {
+  static boolean isInstalled(String... programs) {
     List<String> path = List.of(System.getenv("PATH").split(":", -1));
     return Stream.of(programs)
         .allMatch(name -> path.stream().anyMatch(each -> Files.isExecutable(Path.of(each, name))));

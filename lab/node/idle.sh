@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# idle.sh [TASKS]: prints the memory and the processor time of an idle node whose agent runs TASKS (100) sleeping processes.
+# Needs the AWS CLI, and takes about four minutes. ORDINAL names another launcher, PORT the first of seven free ports.
+set -euo pipefail
+tasks=${1:-100}
+ordinal=${ORDINAL:-$(dirname "${BASH_SOURCE[0]}")/../../ordinal}
+port=${PORT:-$((24000 + RANDOM % 8000))}
+work=$(mktemp -d)
+export ORDINAL_NODE_DIR=$work/node AWS_EC2_METADATA_DISABLED=true
+trap '"$ordinal" node stop >&2; rm -rf "$work"' EXIT
+
+ports=()
+for name in clients peers metrics console manager join dns; do ports+=(--port "$name=$((port++))"); done
+"$ordinal" node init --address 127.0.0.1 --name idle --agent "${ports[@]}" >/dev/null
+# shellcheck disable=SC1091
+. "$ORDINAL_NODE_DIR/admin/env"
+ecs() { aws ecs --endpoint-url "$AWS_ENDPOINT_URL" "$@" >/dev/null; }
+ecs register-task-definition --family idle --container-definitions '[{"name": "idle", "image": "any", "memory": 8, "command": ["sleep", "3600"]}]'
+ecs create-service --service-name idle --task-definition idle --desired-count "$tasks"
+ecs wait services-stable --services idle
+
+echo "$tasks tasks run; the node rests for two minutes, and is measured in the third" >&2
+sleep 120
+proc() { echo "/proc/$(<"$ORDINAL_NODE_DIR/run/$1.pid")"; }
+millis() { awk -v hertz="$(getconf CLK_TCK)" '{ print int(($14 + $15) * 1000 / hertz) }' "$(proc "$1")/stat"; }
+declare -A before=([replica]=$(millis replica) [programs]=$(millis programs))
+sleep 60
+for name in replica programs; do
+  mib=$(awk '/^VmRSS/ { print int($2 / 1024) }' "$(proc $name)/status")
+  printf '%-8s %5d MiB resident %6d ms of processor time a minute\n' $name "$mib" $(($(millis $name) - before[$name]))
+done
