@@ -93,8 +93,10 @@ become() {
   exec setsid "$ORDINAL_LAUNCHER" "${@:2}"
 }
 
-# restarts_programs CODE: they end with 0 only if the machine was removed.
+# restarts_programs CODE DELAY: they end with 0 only if the machine was removed.
 restarts_programs() {
+  # A second refusal in a row, as for a port in use, ends the wait of `node start`.
+  if [[ $1 == [12] && $2 != 1 ]]; then echo "$1" >run/programs.failed; fi
   [ "$1" != 0 ]
 }
 

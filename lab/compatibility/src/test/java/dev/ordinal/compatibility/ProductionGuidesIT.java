@@ -53,12 +53,13 @@ class ProductionGuidesIT {
     }
   }
 
+  /** No machine is 127.0.0.1, where {@link Ports} holds the UDP port that DNS needs. */
   private static Page page(String name) {
     Page page = Page.read(Page.PROJECT.resolve("docs").resolve(name));
     return new Page(
         page.path(),
         page.text()
-            .replace("10.0.0.", "127.0.0.")
+            .replace("10.0.0.", "127.0.1.")
             .replaceAll("( --)? --docker", "")
             .replaceAll("(?m)^(\\$ )?ordinal ", "$1./ordinal "));
   }
@@ -80,7 +81,8 @@ class ProductionGuidesIT {
         programs.onExit().join();
       }
       for (String name : NODES) {
-        reader.follow(typed("./ordinal node start --dir " + name, "The node runs already.\nready"));
+        reader.follow(
+            typed("./ordinal node start --dir " + name, "The node runs already.\n…\nready"));
       }
 
       assertThat(replicas(servers)).isEqualTo(before);
@@ -113,7 +115,7 @@ class ProductionGuidesIT {
         .replaceAll("$0 --dir $1")
         .replace("--dir one", "--dir one" + options + " | tee printed")
         .replace("--server", "--server" + options)
-        .replace("join 127.0.0.1", "join 127.0.0.1:" + chosen.get(Port.JOIN))
+        .replace("join 127.0.1.1", "join 127.0.1.1:" + chosen.get(Port.JOIN))
         .replace("$SERVER_TOKEN", "$(grep -o 'server\\.\\S\\+' printed)")
         .replace("$WORKER_TOKEN", "$(grep -o 'worker\\.\\S\\+' printed)")
         .replace("/var/lib/ordinal-node", "one");
@@ -140,7 +142,7 @@ class ProductionGuidesIT {
                 .replaceAll("/etc/ordinal/(\\S+\\.pem)", "certs/$1")
                 .replaceAll("/etc/ordinal/|/var/lib/", ""));
       }
-      run(reader, "export AWS_ENDPOINT_URL=https://127.0.0.1:7500");
+      run(reader, "export AWS_ENDPOINT_URL=https://127.0.1.1:7500");
       reader.follow(
           "```console\n"
               + guide
@@ -167,7 +169,7 @@ class ProductionGuidesIT {
     reader.follow(
         switch (command.split(" ", -1)[1]) {
           case "server" -> typed(command, "…");
-          case "manager" -> typed(command, "ready at https://127.0.0.1:" + (ports.first() + 1));
+          case "manager" -> typed(command, "ready at https://127.0.1.1:" + (ports.first() + 1));
           case "scheduler" -> typed(command, "…\nkeeps services running");
           case "agent" ->
               typed(

@@ -125,6 +125,16 @@ class NodeServiceIT {
   }
 
   @Test
+  void programsThatCannotStartEndTheWaitWithTheirLog() throws Exception {
+    Path code = Files.writeString(dir.resolve("node.code"), "1");
+    assertThatThrownBy(this::start)
+        .hasMessageContainingAll("the programs cannot start", "node has the key");
+    Files.delete(code);
+    assertThat(node.start()).isEqualTo("The node runs already.");
+    node.awaitReady(PATIENCE);
+  }
+
+  @Test
   void theNodeOfARemovedMachineEnds() throws Exception {
     start();
     Files.writeString(dir.resolve("node.code"), "0");

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 /** Starts and stops the node of a folder: by systemd if that can run it, else in the background. */
 public final class NodeService {
   private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
+  private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(30);
   private static final Duration START_PATIENCE = Duration.ofSeconds(30);
 
   /** The supervisor gives each of its two processes 30 s before it kills it. */
@@ -43,6 +44,7 @@ public final class NodeService {
     if (files.replicaFailure().isPresent()) {
       stop();
     }
+    files.forgetProgramsFailure();
     if (isRunning()) {
       return "The node runs already.";
     }
@@ -78,14 +80,21 @@ public final class NodeService {
    * @throws IOException with the end of the logs, if the node fails or the time runs out
    */
   public void awaitReady(Duration patience) throws IOException, InterruptedException {
-    boolean _ =
-        await(
-            () -> files.isReady() || files.replicaFailure().isPresent() || !isRunning(), patience);
+    Duration left = patience;
+    while (left.compareTo(PROGRESS_PAUSE) > 0 && !await(this::isSettled, PROGRESS_PAUSE)) {
+      System.err.println("The node is still starting; see " + files.log(NodeProcess.PROGRAMS));
+      left = left.minus(PROGRESS_PAUSE);
+    }
+    boolean _ = await(this::isSettled, left);
     Optional<Long> code = files.replicaFailure();
     if (code.isPresent()) {
       throw new IOException(
           "the replica ended with exit code %d; remove the cause, and run 'ordinal node start'%s"
               .formatted(code.get(), files.tail(NodeProcess.REPLICA)));
+    }
+    if (files.programsKeepFailing()) {
+      throw new IOException(
+          "the programs cannot start, and keep trying" + files.tail(NodeProcess.PROGRAMS));
     }
     if (!files.isReady()) {
       String what =
@@ -95,6 +104,13 @@ public final class NodeService {
       throw new IOException(
           what + files.tail(NodeProcess.REPLICA) + files.tail(NodeProcess.PROGRAMS));
     }
+  }
+
+  private boolean isSettled() {
+    return files.isReady()
+        || files.replicaFailure().isPresent()
+        || files.programsKeepFailing()
+        || !isRunning();
   }
 
   /** Stops the node, also if its supervisor was killed, and waits until it has ended. */

@@ -29,6 +29,7 @@ public final class RunFiles {
 
   /** Records that the programs serve. The supervisor takes that back when they end. */
   public void markReady() throws IOException {
+    forgetProgramsFailure();
     Files.writeString(run.resolve("programs.ready"), "");
   }
 
@@ -43,6 +44,15 @@ public final class RunFiles {
   /** The exit code after which the supervisor has given the replica up. */
   public Optional<Long> replicaFailure() {
     return number("replica.failed");
+  }
+
+  /** Whether the programs cannot start. The supervisor still tries again. */
+  boolean programsKeepFailing() {
+    return Files.exists(run.resolve("programs.failed"));
+  }
+
+  void forgetProgramsFailure() throws IOException {
+    Files.deleteIfExists(run.resolve("programs.failed"));
   }
 
   /** The processes that run, each before those that it would start again. */
