@@ -81,6 +81,19 @@ class HalfAliveAgentTest {
     assertThat(connection()).isPresent().isNotEqualTo(before);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void heartbeatsAndRepeatedStatusesWriteNothing(boolean isImpaired) {
+    run();
+    if (isImpaired) {
+      instance.fillDisk(LONG);
+    }
+    cluster.advance(Duration.ofSeconds(15));
+    long before = cluster.catalog().order();
+    cluster.advance(Duration.ofSeconds(130));
+    assertThat(cluster.catalog().order()).isEqualTo(before);
+  }
+
   @Test
   void aStartThatHangsFails() {
     instance.hangStarts(LONG);
@@ -96,13 +109,16 @@ class HalfAliveAgentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"connected", "cut off", "crashed"})
+  @ValueSource(strings = {"connected", "cut off", "crashed", "stopping one"})
   void aForcedDeregistrationEndsTheTasksOfAnAgentThatIs(String state) {
-    run();
+    String task = run();
     if (state.equals("cut off")) {
       instance.disconnect(Duration.ofMinutes(1));
     } else if (state.equals("crashed")) {
       instance.crashAgent();
+    } else if (state.equals("stopping one")) {
+      instance.slowStops(Duration.ofSeconds(5));
+      cluster.call("StopTask", Map.of("task", task));
     }
     cluster.call(
         "DeregisterContainerInstance", Map.of("containerInstance", instance.id(), "force", true));
