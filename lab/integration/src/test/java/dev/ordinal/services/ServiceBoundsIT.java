@@ -179,7 +179,12 @@ class ServiceBoundsIT {
     web.create("'desiredCount': 3" + APART);
     cluster.instances().getFirst().crashAgent();
     web.addInstances(1);
-    web.within(180, () -> assertThat(cluster.tasks()).anySatisfy(task -> assertThat(task.progress().stoppedReason()).endsWith("its instance is lost")));
+    web.within(
+        180,
+        () ->
+            assertThat(cluster.tasks())
+                .anySatisfy(task ->
+                    assertThat(task.progress().stoppedReason()).endsWith("its instance is lost")));
   }
 
   @ParameterizedTest

@@ -188,7 +188,8 @@ public final class Traffic {
       stops.add(new Stop(task, Health.FAILED_CONTAINER_CHECKS));
     } else if (!isKept(task, situation)) {
       String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
-      stops.add(new Stop(task, situation.isLost(task) ? reason + ": its instance is lost" : reason));
+      stops.add(
+          new Stop(task, situation.isLost(task) ? reason + ": its instance is lost" : reason));
     }
   }
 
