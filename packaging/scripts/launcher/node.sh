@@ -30,7 +30,8 @@ run_node() {
 supervise_node() {
   local replica='' programs='' stopping='' code
   cd -- "$node_dir"
-  mkdir -p run logs
+  # Any user who can open the lock can keep the node from starting.
+  (umask 077 && mkdir -p run logs)
   exec 9>>run/lock
   flock -w 1 9 || { echo "ordinal node run: the node of $PWD runs already; 'ordinal node stop' stops it" >&2; exit 14; }
   # From here on nothing may end the supervisor, not even a full disk.

@@ -149,6 +149,16 @@ class NodeServiceIT {
   }
 
   @Test
+  void otherUsersReachNeitherTheLockNorTheLogs() throws Exception {
+    start();
+
+    for (String folder : List.of("run", "logs")) {
+      assertThat(Files.getPosixFilePermissions(dir.resolve(folder)))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+  }
+
+  @Test
   void aFullLogIsRotated() throws Exception {
     Files.createDirectory(dir.resolve("logs"));
     Files.write(files.log(NodeProcess.REPLICA), new byte[8 << 20]);
