@@ -143,7 +143,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
       return;
     }
     Endpoints own = machine.endpoints();
-    for (Port port : List.of(Port.CLIENTS, Port.PEERS, Port.METRICS, Port.MANAGER, Port.JOIN)) {
+    for (Port port : Port.values()) {
       try (ServerSocket probe = new ServerSocket()) {
         probe.bind(new InetSocketAddress(own.host(), own.port(port)));
       } catch (IOException e) {

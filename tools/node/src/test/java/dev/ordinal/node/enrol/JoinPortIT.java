@@ -1,6 +1,7 @@
 package dev.ordinal.node.enrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import dev.ordinal.client.tls.Pem;
@@ -13,6 +14,8 @@ import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.server.config.Profile;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -65,6 +68,20 @@ class JoinPortIT {
       assertThat(post(http, "http", "{}").body()).contains("takes only https");
       for (String body : List.of("", "null", "[]", "{}", "{\"name\":null}")) {
         assertThat(post(http, "https", body).statusCode()).as(body).isEqualTo(400);
+      }
+    }
+  }
+
+  @Test
+  void eachPortInUseIsRefusedBeforeTheSetup(@TempDir Path other) throws IOException {
+    Setup setup =
+        new Setup(
+            new NodeFolder(other),
+            new Applicant("b", Role.SERVER, endpoints, false, List.of(), Map.of()));
+    for (Port port : Port.values()) {
+      try (var _ = new ServerSocket(endpoints.port(port), 1, InetAddress.getLoopbackAddress())) {
+        assertThatThrownBy(() -> setup.init("default", new Realm("r", "1"), LIFE, Profile.SMALL))
+            .hasMessageContaining("--port " + port);
       }
     }
   }
