@@ -156,6 +156,29 @@ class MachinesIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void aScriptNeedsNoPauseAfterAJoin() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer s2 = lan.add("s2");
+      Computer s3 = lan.add("s3");
+      Computer w1 = lan.add("w1");
+      String printed = s1.run(INIT);
+      String join = command(printed, "server") + SMALL;
+      w1.run(command(printed, "worker"));
+
+      s2.run(join);
+      s1.run("ordinal node leave");
+      assertThat(w1.file("servers.json")).content().contains(s2.address());
+
+      s1.run(join.replace(s1.address(), s2.address()));
+      s3.run(join);
+      s2.switchOff();
+      eventually(() -> s3.asAdmin("ordinal put a 1"));
+    }
+  }
+
   /** The command that {@code printed} gives for a machine in this role. */
   private static String command(String printed, String role) {
     return printed.lines().filter(line -> line.contains("--token " + role)).findAny().orElseThrow();

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /** Keeps a running machine in its cluster: it follows the servers, and notices its own removal. */
 public final class Enrolment implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  /** The time between two questions for the present servers. */
+  static final Duration PAUSE = Duration.ofSeconds(10);
 
   private final NodeFolder folder;
   private final NodeSettings settings;

@@ -6,6 +6,8 @@ import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Drains and removes a machine. Its row goes last, so any server can go on after a failure. */
@@ -28,6 +30,9 @@ record Removal(ServerAccess server, Machine machine) {
       if (obstacle.isPresent()) {
         return new Messages.Progress(false, obstacle.get());
       }
+    }
+    if (machine.role() == Role.SERVER && mayStrandWorkers()) {
+      return new Messages.Progress(false, "waiting until the workers know the other servers");
     }
     // Without its right, the agent cannot register again.
     server.grants().revoke(MachineIdentity.AGENT.of(machine.name()));
@@ -63,6 +68,14 @@ record Removal(ServerAccess server, Machine machine) {
       server.instances().stopTasks(instance);
     }
     return Optional.of("tasks left on %s: %d".formatted(machine.name(), instance.tasks()));
+  }
+
+  /** A worker that knows only the leaving server would never find the others. */
+  private boolean mayStrandWorkers() {
+    Duration known = Duration.between(server.folder().serversChanged(), Instant.now()).abs();
+    return known.compareTo(Enrolment.PAUSE.multipliedBy(2)) < 0
+        && Machines.all(server.client().snapshot()).stream()
+            .anyMatch(each -> each.role() == Role.WORKER);
   }
 
   private MemberChange memberChange() {

@@ -18,6 +18,11 @@ public final class Voters {
     return voters < MAX && ready.size() >= (voters % 2 == 0 ? 1 : 2) && ready.getFirst() == node;
   }
 
+  /** Whether none of {@code servers} is about to get a vote. */
+  public static boolean areSettled(List<MemberList.Member> members, Set<Integer> servers) {
+    return servers.stream().noneMatch(node -> isNext(members, servers, node));
+  }
+
   /** The change that removes {@code node}. A ready learner among {@code servers} takes its vote. */
   static MemberChange removal(List<MemberList.Member> members, Set<Integer> servers, int node) {
     List<Integer> ready = candidates(members, servers);

@@ -1,8 +1,11 @@
 package dev.ordinal.node.folder;
 
 import dev.ordinal.server.certificate.CertificateFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -133,6 +136,15 @@ public record NodeFolder(Path dir) {
 
   public void saveServers(List<Endpoints> servers) {
     PrivateFiles.write(serversFile(), JsonMapper.shared().writeValueAsString(servers) + "\n");
+  }
+
+  /** When this machine last heard of a change of the servers. */
+  public Instant serversChanged() {
+    try {
+      return Files.getLastModifiedTime(serversFile()).toInstant();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   public Path serversFile() {

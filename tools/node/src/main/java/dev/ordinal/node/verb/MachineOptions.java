@@ -2,10 +2,13 @@ package dev.ordinal.node.verb;
 
 import com.google.common.collect.Maps;
 import dev.ordinal.agent.AgentOptions;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.node.enrol.Applicant;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.enrol.Setup;
+import dev.ordinal.node.enrol.Voters;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
@@ -129,13 +132,15 @@ final class MachineOptions {
     try (ServerAccess access = new ServerAccess(folder())) {
       Waiting.untilDone(
           timeout,
-          "see 'ordinal node status'",
-          () ->
-              new Messages.Progress(
-                  Machines.named(access.client().snapshot(), server)
-                      .filter(known -> !known.joining())
-                      .isPresent(),
-                  ""));
+          "see 'ordinal node status' and 'ordinal node list'",
+          () -> new Messages.Progress(hasJoined(access.client(), server), ""));
     }
+  }
+
+  /** Until the third server votes, the loss of the first would stop the cluster. */
+  private static boolean hasJoined(OrdinalClient client, String server) {
+    Snapshot view = client.snapshot();
+    return Machines.named(view, server).filter(known -> !known.joining()).isPresent()
+        && Voters.areSettled(client.membership().list().members(), Machines.replicas(view));
   }
 }

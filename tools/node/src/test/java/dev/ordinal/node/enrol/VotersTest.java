@@ -44,6 +44,7 @@ class VotersTest {
   void oneServerAtATimeIsPromotedTowardsThreeOrFiveVoters(String letters, int next) {
     assertThat(SERVERS)
         .allMatch(node -> Voters.isNext(members(letters), SERVERS, node) == (node == next));
+    assertThat(Voters.areSettled(members(letters), SERVERS)).isEqualTo(next == 0);
   }
 
   @Test
