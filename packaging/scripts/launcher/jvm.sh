@@ -41,10 +41,14 @@ add_aot_cache() {
   fi
 }
 
-# is_current CACHE: whether an AOT cache exists, and Maven has built no jar since. The JVM would run the old classes.
+# is_current CACHE: whether an AOT cache exists, and the jars are the same since. The JVM would run the old classes.
 is_current() {
   local jar
   [ -f "$1" ] || return 1
+  # An archive that is unpacked over another one brings the times of its build.
+  if [ -f "$scripts/commit" ]; then
+    [ -f "$1.commit" ] && [ "$(<"$1.commit")" = "$(<"$scripts/commit")" ] || return 1
+  fi
   for jar in "$dist"/lib/ordinal-*.jar; do
     if [ "$jar" -nt "$1" ]; then return 1; fi
   done

@@ -16,7 +16,7 @@ add_memory_flags() {
       add_flags jvm/replica-reserved-heap
       ;;
     # The operator has rules of their own for the size of the heap.
-    *HeapFreeRatio* | *G1PeriodicGC* | *GCTimeRatio* | *ExplicitGC*) flags+=("-Xms$((mib * 3 / 8))m") ;;
+    *HeapFreeRatio* | *G1PeriodicGC* | *GCTimeRatio* | *ExplicitGC* | *-Xmn* | *NewSize* | *NewRatio*) ;;
     *) add_flags jvm/replica-elastic-heap ;;
   esac
 }

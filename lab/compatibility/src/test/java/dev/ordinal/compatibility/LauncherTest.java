@@ -47,6 +47,15 @@ class LauncherTest {
     assertThat(arguments("", "server")).doesNotContain("-XX:AOTCache=");
   }
 
+  @Test
+  void aCacheOfAnotherReleaseIsNotUsed() throws Exception {
+    shell("mv config shared && cp -RL shared config");
+    shell("echo one | tee config/commit server.aot.commit");
+    assertThat(shell("bash ordinal server")).contains("-XX:AOTCache=");
+    Files.writeString(folder.resolve("config/commit"), "two");
+    assertThat(shell("bash ordinal server")).doesNotContain("-XX:AOTCache=");
+  }
+
   /** Tests start replicas with {@code java @FILE}, so both must read a file in the same way. */
   @Test
   void theLauncherReadsArgumentFilesAsJavaDoes() throws Exception {
@@ -134,8 +143,14 @@ class LauncherTest {
     assertThat(shell("ORDINAL_JAVA_OPTS=-XX:+AlwaysPreTouch bash ordinal server --memory 2g"))
         .contains("-Xms768m", "+AlwaysPreTouch")
         .doesNotContain("-Xms64m", "heap.elastic");
-    assertThat(shell("JAVA_TOOL_OPTIONS=-XX:MaxHeapFreeRatio=80 bash ordinal server"))
-        .doesNotContain("heap.elastic");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:MaxHeapFreeRatio=80", "-Xmn128m", "-XX:NewRatio=2"})
+  void theOperatorsRulesAloneSizeTheHeap(String option) throws Exception {
+    assertThat(shell("JAVA_TOOL_OPTIONS=" + option + " bash ordinal server"))
+        .contains("-Xmx")
+        .doesNotContain("heap.elastic", "-Xms", "NewSize");
   }
 
   private static long number(String flags, String flag) {
