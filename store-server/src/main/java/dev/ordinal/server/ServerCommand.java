@@ -277,8 +277,8 @@ final class ServerCommand implements Callable<Integer> {
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     ServerConfig given = config(JvmMemory.ofThisProcess());
     LOG.info("plans for {} MiB of memory", given.memory().totalMib());
-    ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
     ElasticHeap.start(given.memory().heapMib() << 20);
+    ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));
     Thread.sleep(Long.MAX_VALUE);
     return ServerExit.OK.code();

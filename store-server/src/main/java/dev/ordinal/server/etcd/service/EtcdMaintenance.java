@@ -105,6 +105,8 @@ public final class EtcdMaintenance {
   private void status(EtcdCall<StatusResponse> call) {
     StoreStatus status = store.status();
     ReplicaView consensus = status.consensus();
+    // The view of consensus may be as old as a heartbeat.
+    long applied = status.head().slot().slot();
     ResponseHeader header = backend.header();
     StatusResponse.Builder response =
         StatusResponse.newBuilder()
@@ -113,8 +115,8 @@ public final class EtcdMaintenance {
             .setDbSize(status.space().usedBytes())
             .setDbSizeInUse(status.space().usedBytes())
             .setLeader(consensus.leader())
-            .setRaftIndex(consensus.decided())
-            .setRaftAppliedIndex(consensus.applied())
+            .setRaftIndex(Math.max(consensus.decided(), applied))
+            .setRaftAppliedIndex(applied)
             .setRaftTerm(header.getRaftTerm())
             .setIsLearner(consensus.role() == ReplicaView.Role.LEARNER);
     if (consensus.leader() == 0) {
