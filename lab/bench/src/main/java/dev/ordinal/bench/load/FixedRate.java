@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -31,21 +33,23 @@ final class FixedRate implements RowLoad {
   static FixedRate start(int perSecond, Lanes.Lane operations) {
     FixedRate load = new FixedRate();
     long period = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
+    AtomicLong due = new AtomicLong(System.nanoTime());
     var _ =
-        load.clock.scheduleAtFixedRate(() -> load.run(operations), 0, period, TimeUnit.NANOSECONDS);
+        load.clock.scheduleAtFixedRate(
+            () -> load.run(operations, due.getAndAdd(period)), 0, period, TimeUnit.NANOSECONDS);
     return load;
   }
 
-  private void run(Lanes.Lane operations) {
+  /** The latency counts from the time at which the operation should have {@code started}. */
+  private void run(Lanes.Lane operations, long started) {
     if (underWay.size() >= UNDER_WAY_MAX) {
       failures.merge("the system does not keep up with the rate", 1L, Long::sum);
       return;
     }
-    long started = System.nanoTime();
     underWay.add(started);
     var _ =
-        operations
-            .next()
+        CompletableFuture.completedFuture(operations)
+            .thenCompose(Lanes.Lane::next)
             .whenComplete((_, failure) -> {
               underWay.remove(started);
               if (failure == null) {
