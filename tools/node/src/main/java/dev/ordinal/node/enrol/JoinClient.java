@@ -66,7 +66,7 @@ public final class JoinClient implements AutoCloseable {
         if (!JoinToken.pinOf(new Pem(Path.of("the answer"), text)).equals(token.pin())) {
           throw EcsException.client(
               "%s has another authority than the token pins, so the token was not sent; check"
-                  + " that both belong to one cluster",
+                  + " the token for a typo, and that both belong to one cluster",
               server);
         }
         return text;

@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Serves one connection to the join port. */
 final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
-  private static final HttpLimits LIMITS = HttpLimits.of(4_096, 8 << 20);
+  private static final HttpLimits LIMITS = HttpLimits.of(8_192, 8 << 20);
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(

@@ -67,7 +67,10 @@ record Removal(ServerAccess server, Machine machine) {
     if (force) {
       server.instances().stopTasks(instance);
     }
-    return Optional.of("tasks left on %s: %d".formatted(machine.name(), instance.tasks()));
+    String advice =
+        force ? "stopping them" : "they must end or find room elsewhere, unless you give --force";
+    return Optional.of(
+        "tasks left on %s: %d; %s".formatted(machine.name(), instance.tasks(), advice));
   }
 
   /** A worker that knows only the leaving server would never find the others. */

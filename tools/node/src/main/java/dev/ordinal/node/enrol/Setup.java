@@ -131,8 +131,8 @@ public record Setup(NodeFolder folder, Applicant machine) {
         || !(asked.isEmpty()
             || PrivateFiles.read(folder.replicaConfig()).lines().toList().containsAll(asked))) {
       throw EcsException.client(
-          "this machine is set up with other options, see %s; repeat those, or run 'ordinal"
-              + " node leave' first",
+          "this machine is set up with other options, see %s; repeat those, or edit that file"
+              + " and restart the node",
           folder.settingsFile());
     }
   }

@@ -54,7 +54,9 @@ public final class NodeService {
       how = "The node runs as %s, also after a reboot.".formatted(SystemdUnit.NAME);
     } else {
       detach();
-      how = "The node runs in the background. After a reboot, 'ordinal node start' starts it.";
+      how =
+          "The node runs in the background. After a reboot, run 'ordinal node start --dir %s'."
+              .formatted(dir);
     }
     if (!await(this::isRunning, START_PATIENCE)) {
       throw new IOException(
