@@ -52,15 +52,26 @@ public final class Ports {
    * in any process. Another program may still take one; a replica that finds its port taken reports
    * that and exits.
    */
-  public static synchronized List<Integer> free(int count) {
+  public static List<Integer> free(int count) {
+    return free(count, FREE_FROM, middle());
+  }
+
+  private static int until() {
     int ephemeralFrom = ephemeralFrom();
-    int until =
-        ephemeralFrom - FREE_FROM < ENOUGH ? FREE_UNTIL : Math.min(ephemeralFrom, FREE_UNTIL);
-    int size = until - FREE_FROM;
+    return ephemeralFrom - FREE_FROM < ENOUGH ? FREE_UNTIL : Math.min(ephemeralFrom, FREE_UNTIL);
+  }
+
+  /** Single ports lie below this port, so that they leave long gaps above it. */
+  private static int middle() {
+    return (FREE_FROM + until()) / 2;
+  }
+
+  private static synchronized List<Integer> free(int count, int from, int until) {
+    int size = until - from;
     int first = ThreadLocalRandom.current().nextInt(size);
     List<Integer> ports = new ArrayList<>();
     for (int i = 0; i < size && ports.size() < count; i++) {
-      int port = FREE_FROM + (first + i) % size;
+      int port = from + (first + i) % size;
       if (reserve(port)) {
         ports.add(port);
       }
@@ -68,7 +79,7 @@ public final class Ports {
     if (ports.size() < count) {
       throw new IllegalStateException(
           "only %d of %d ports from %d to %d on loopback are free"
-              .formatted(ports.size(), count, FREE_FROM, until - 1));
+              .formatted(ports.size(), count, from, until - 1));
     }
     return List.copyOf(ports);
   }
@@ -76,7 +87,7 @@ public final class Ports {
   /** Reserves {@code count} consecutive ports, as {@link #free} does, and returns the first. */
   public static int consecutive(int count) {
     for (int i = 0; i < ATTEMPTS; i++) {
-      List<Integer> ports = free(count);
+      List<Integer> ports = free(count, middle(), until());
       if (ports.getLast() - ports.getFirst() == count - 1) {
         return ports.getFirst();
       }

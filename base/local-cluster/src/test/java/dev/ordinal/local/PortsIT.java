@@ -27,6 +27,13 @@ class PortsIT {
   }
 
   @Test
+  void singlePortsLeaveRoomForConsecutiveOnes() {
+    List<Integer> single = Drawer.draw();
+    int first = Ports.consecutive(203);
+    assertThat(single).allMatch(port -> port < first);
+  }
+
+  @Test
   void freePortsCanBeListenedOnAndAreNoneOfOutgoingConnections() throws IOException {
     assumeThat(Ports.ephemeralFrom()).isGreaterThan(12_000);
     List<Integer> ports = Ports.free(20);
