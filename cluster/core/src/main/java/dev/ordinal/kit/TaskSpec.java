@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.placement.MainContainer;
@@ -58,6 +60,18 @@ public record TaskSpec(
   /** Adds or replaces one tag. */
   public TaskSpec withTag(String key, String value) {
     return new TaskSpec(cpu, memory, gpus, command, environment, plus(tags, key, value));
+  }
+
+  /**
+   * Sets a precedence on the scale of {@link Precedence}; the default is {@link Precedence#TASK}.
+   */
+  public TaskSpec withPrecedence(int precedence) {
+    return withTag(Entitlement.PRECEDENCE_TAG, Integer.toString(precedence));
+  }
+
+  /** Sets the share that the task counts towards; the default is the scheduler's name. */
+  public TaskSpec withShare(String share) {
+    return withTag(Entitlement.SHARE_TAG, share);
   }
 
   private static Map<String, String> plus(Map<String, String> before, String key, String value) {

@@ -95,6 +95,16 @@ public sealed interface Wish {
       return with(spec.withEnvironment(variable, value));
     }
 
+    /** See {@link TaskSpec#withPrecedence}. */
+    public Run withPrecedence(int precedence) {
+      return with(spec.withPrecedence(precedence));
+    }
+
+    /** See {@link TaskSpec#withShare}. */
+    public Run withShare(String share) {
+      return with(spec.withShare(share));
+    }
+
     public Run withTag(String key, String value) {
       return with(spec.withTag(key, value));
     }

@@ -158,6 +158,9 @@ final class WishRound {
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
       if (!explains && result instanceof ItemResult.Blocked) {
         return;
+      } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why) && why.refusal() != null) {
+        waiting.put(wish.name(), why.refusal());
+        return;
       } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
         waiting.put(
             wish.name(),

@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.time.Duration;
@@ -108,6 +109,7 @@ final class WorkQueue {
     for (Touched change : changes) {
       changed.addAll(reconciler.affected(seen, change));
       change.instances().forEach(instance -> withInstances.add(instance.cluster()));
+      withInstances.addAll(Sharing.changedIn(change));
       change.freed().forEach(instance -> withRoom.add(instance.cluster()));
     }
     unsettled.forEach((item, state) -> {

@@ -6,6 +6,8 @@ import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,8 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads a file of jobs in JSON Lines. The fields are the arguments of {@code batch submit}. */
 final class JobFile {
   static final String FIELDS =
-      "name, definition, command, count, gang, priority, share, retries, deadline, cpu,"
-          + " memory, gpus, gpuModels, strategy and env";
+      "name, definition, command, count, gang, priority, precedence, share, retries, deadline,"
+          + " cpu, memory, gpus, gpuModels, strategy and env";
 
   /** All jobs are in memory, so that none is submitted before the last is checked. */
   private static final int CHARACTERS_MAX = 100_000_000;
@@ -50,6 +52,7 @@ final class JobFile {
       @Nullable Integer count,
       boolean gang,
       int priority,
+      @Nullable String precedence,
       @Nullable String share,
       int retries,
       long deadline,
@@ -72,10 +75,11 @@ final class JobFile {
           requireNonNullElse(count, 1),
           gang,
           priority,
-          requireNonNullElse(share, "default"),
+          requireNonNullElse(share, Entitlement.DEFAULT_SHARE),
           retries,
           deadline,
-          new TaskSettings(cpu, memory, gpus, gpuModels, strategy, env));
+          new TaskSettings(cpu, memory, gpus, gpuModels, strategy, env),
+          precedence == null ? null : Precedence.parse(precedence));
     }
   }
 
@@ -145,6 +149,7 @@ final class JobFile {
           case "env" -> "an object with one string for each name";
           case "gang" -> "true or false";
           case "gpus" -> "a number";
+          case "precedence" -> "a number or a string";
           case "name", "definition", "share", "strategy" -> "a string";
           default -> "a whole number of at most 9 digits";
         };

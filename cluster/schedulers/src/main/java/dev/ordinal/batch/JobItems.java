@@ -4,6 +4,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.manager.launch.NewTask;
+import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
@@ -34,7 +35,9 @@ final class JobItems {
         candidate.rules(),
         job.overrides(number, definition),
         job.name(),
-        false);
+        false,
+        TaskOptions.NONE,
+        job.wish().entitlement());
   }
 
   /**

@@ -7,6 +7,8 @@ import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
@@ -65,11 +67,19 @@ final class SubmitVerb implements Callable<Integer> {
   private int priority = 0;
 
   @Option(
+      names = "--precedence",
+      paramLabel = "LEVEL",
+      description =
+          "Its rank among the tasks of all schedulers: 0 to 1000, or job, task, service or daemon"
+              + " (default: ${DEFAULT-VALUE}).")
+  private String precedence = "job";
+
+  @Option(
       names = "--share",
       paramLabel = "NAME",
       description =
           "The share of the cluster that the job counts towards (default: ${DEFAULT-VALUE}).")
-  private String share = "default";
+  private String share = Entitlement.DEFAULT_SHARE;
 
   @Within(min = 0)
   @Option(
@@ -148,7 +158,8 @@ final class SubmitVerb implements Callable<Integer> {
             share,
             retries,
             deadlineSeconds,
-            new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment));
+            new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment),
+            Precedence.parse(precedence));
     return jobs.with(each -> {
       if (dryRun) {
         Forecast forecast = each.tryOut(name, wish);

@@ -173,6 +173,7 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
             definition,
             ServiceDemand.of(service, definition).rules(),
             deployment)
-        .with(options);
+        .with(options)
+        .with(ServiceRecords.entitlement(seen, service));
   }
 }

@@ -36,8 +36,10 @@ class JobFileTest {
     assertThat(read(text, charset))
         .containsExactly(
             Map.entry(
-                "b", new JobRequest("lab", "d", List.of(), 1, false, 0, "default", 0, 0, gpus)),
-            Map.entry("a", new JobRequest("lab", "d", List.of("x"), 2, true, 3, "s", 4, 5, all)));
+                "b",
+                new JobRequest("lab", "d", List.of(), 1, false, 0, "default", 0, 0, gpus, null)),
+            Map.entry(
+                "a", new JobRequest("lab", "d", List.of("x"), 2, true, 3, "s", 4, 5, all, null)));
   }
 
   @ParameterizedTest

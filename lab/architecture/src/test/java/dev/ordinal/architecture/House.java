@@ -40,6 +40,7 @@ final class House {
     "dev.ordinal.manager.model..",
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",
+    "dev.ordinal.manager.share..",
     "dev.ordinal.manager.waiting..",
     "dev.ordinal.replay.measure..",
     "dev.ordinal.replay.trace..",

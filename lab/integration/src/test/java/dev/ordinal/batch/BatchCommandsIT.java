@@ -101,7 +101,8 @@ class BatchCommandsIT {
   private static JobRequest tiny(int count) {
     TaskSettings settings =
         new TaskSettings(8, 4, null, null, "least-fragmented", new TreeMap<>(Map.of("SEED", "7")));
-    return new JobRequest("default", "grade", List.of(), count, false, 0, "x", 0, 0, settings);
+    return new JobRequest(
+        "default", "grade", List.of(), count, false, 0, "x", 0, 0, settings, null);
   }
 
   private int command(String... words) {

@@ -228,7 +228,7 @@ class PastMomentsIT {
     TaskSettings large = new TaskSettings(null, 3000, null, null, null, null);
     try (ClusterStore store = new ClusterStore(client)) {
       JobRequest gang =
-          new JobRequest("default", "web", List.of(), 2, true, 0, "default", 0, 0, large);
+          new JobRequest("default", "web", List.of(), 2, true, 0, "default", 0, 0, large, null);
       var _ = new Jobs(store, InstantSource.system()).submit("pair", gang);
     }
 

@@ -5,6 +5,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.launch.NoPlace;
 import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskRequests;
@@ -13,18 +14,24 @@ import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.PlacementStrategy;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Rules;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
@@ -102,7 +109,8 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(TOGETHER);
     TaskRequests.Started started = requests.start(tasks, ids, together);
     if (started.tasks().isEmpty()
-        && started.unplaced().stream().allMatch(each -> each.instances().isEmpty())) {
+        && started.unplaced().stream()
+            .allMatch(each -> each.instances().isEmpty() && each.refusal() == null)) {
       throw EcsException.invalid("No Container Instances were found in your cluster.");
     }
     return answer(asked, started);
@@ -145,16 +153,37 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     Catalog now = site.store().latest();
     List<Versioned<Task>> tasks =
         started.tasks().stream().flatMap(id -> now.task(cluster, id).stream()).toList();
-    PlacementExplanation why = PlacementExplanation.of(now, started.unplaced());
     return new TaskCalls.Tasks(
         tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
-        why.reasons().entrySet().stream()
-            .map(each ->
+        failures(now, cluster, started.unplaced()));
+  }
+
+  /** A pause or a ceiling is a failure of the cluster; the others belong to instances. */
+  private List<Failure> failures(Catalog now, String cluster, List<NoPlace> unplaced) {
+    List<Failure> failures = new ArrayList<>();
+    String arn = site.realm().arn(Realm.Kind.CLUSTER, cluster);
+    unplaced.stream()
+        .map(NoPlace::refusal)
+        .filter(Objects::nonNull)
+        .distinct()
+        .forEach(why ->
+            failures.add(
                 new Failure(
-                    now.instanceArn(site.realm(), cluster, each.getKey()),
-                    each.getValue(),
-                    why.details().get(each.getKey())))
-            .toList());
+                    arn,
+                    why instanceof WaitReason.Paused ? "PAUSED" : "QUOTA",
+                    WaitWords.line(why))));
+    PlacementExplanation places =
+        PlacementExplanation.of(
+            now, unplaced.stream().filter(each -> each.refusal() == null).toList());
+    places
+        .reasons()
+        .forEach((instance, reason) ->
+            failures.add(
+                new Failure(
+                    now.instanceArn(site.realm(), cluster, instance),
+                    reason,
+                    places.details().get(instance))));
+    return failures;
   }
 
   private static TaskTemplate template(Run asked, Rights rights, Catalog seen) {
@@ -168,6 +197,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         seen.usableDefinition(ApiRequest.given(asked.taskDefinition(), "taskDefinition"));
     TaskTemplate tasks =
         TaskTemplate.of(cluster, definition, rules(asked, definition), startedBy)
+            .with(Entitlement.OF_REQUEST)
             .with(options(asked, cluster, definition, seen));
     TaskTemplate overridden = asked.overrides() == null ? tasks : tasks.with(asked.overrides());
     DefinitionRights.requireUse(rights, overridden.definition());

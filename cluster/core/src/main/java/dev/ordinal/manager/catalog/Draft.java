@@ -24,8 +24,6 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.Webhook;
-import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -271,7 +269,6 @@ public final class Draft extends Catalog {
       return;
     }
     String cluster = before.clusterName();
-    String instance = before.instanceId();
     Task task = before.with(after);
     Key key = Keys.TASKS.key(cluster, task.id());
     view.put(key, documents().write(key, task));
@@ -283,20 +280,10 @@ public final class Draft extends Catalog {
       return;
     }
     if (after.isStopped()) {
-      Need need = need(before);
-      view.delete(Keys.PLACED.key(cluster, instance, task.id()));
-      view.add(Keys.freeCpu(cluster, instance), need.cpu());
-      view.add(Keys.freeMemory(cluster, instance), need.memory());
-      need.ports().forEach(port -> view.delete(Keys.port(cluster, instance, port)));
-      Gpus.release(view, before, need.gpu());
+      Charges.refund(this, view, before);
     } else {
-      Placed placed = Placed.of(task, task.gpuIds().isEmpty() ? null : need(task));
-      view.put(Keys.PLACED.key(cluster, instance, task.id()), Documents.write(placed));
+      view.put(Charges.placedKey(task), Documents.write(Charges.updated(this, task)));
     }
-  }
-
-  private Need need(Task task) {
-    return Needs.of(task, definition(task.taskDefinitionArn()).orElseThrow());
   }
 
   private void count(String cluster, TaskStatus status, long more) {

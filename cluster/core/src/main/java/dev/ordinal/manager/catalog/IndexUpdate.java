@@ -65,7 +65,10 @@ final class IndexUpdate {
   void changed(Key key, @Nullable Row row) {
     List<String> parts = Keys.parts(key);
     Keys kind = Keys.kind(parts.get(1)).orElse(null);
-    if (kind == Keys.SCHEDULERS || kind == Keys.COUNTS || kind == Keys.ALONE) {
+    if (kind == Keys.SCHEDULERS
+        || kind == Keys.COUNTS
+        || kind == Keys.USAGE
+        || kind == Keys.ALONE) {
       return;
     } else if (parts.size() < NAMED) {
       others.add(key);

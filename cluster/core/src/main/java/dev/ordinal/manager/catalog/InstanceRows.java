@@ -74,7 +74,7 @@ record InstanceRows(
         placed.stream().map(each -> catalog.documents().read(each, Placed.class)).toList());
   }
 
-  private static Port port(Key key) {
+  static Port port(Key key) {
     List<String> parts = Keys.parts(key);
     Port.Protocol protocol =
         Port.Protocol.valueOf(parts.get(parts.size() - 2).toUpperCase(Locale.ROOT));

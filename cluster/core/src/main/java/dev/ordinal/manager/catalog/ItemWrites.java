@@ -118,10 +118,11 @@ public final class ItemWrites {
       Part part, Group premises, @Nullable BiConsumer<Draft, List<Task>> changes) {
     Group.Builder group = Group.builder();
     copyConditions(part.group(), group);
+    List<Operation> charges = Charges.admit(seen, launches, group);
     RowSet own = new RowSet();
     noteReads(premises, own);
     for (int index = 0; index < part.tasks().size(); index++) {
-      Alternative launch = part.group().alternatives().get(index);
+      Alternative launch = Charges.addedTo(part.group().alternatives().get(index), charges);
       if (changes == null) {
         group.alternative(launch);
       } else {

@@ -28,6 +28,12 @@ public enum Keys {
   CAPACITY_PROVIDERS,
   /** Counters of clusters. */
   COUNTS,
+  /** The quotas, paused schedulers and preemption setting of a cluster. */
+  SHARING,
+  /** Counters of what the shares with a quota use. */
+  USAGE,
+  /** The last repair of a cluster's counters; keeps two repairs from making the same correction. */
+  REPAIRS,
   INSTANCES,
   /** Counters of free CPU units, and of free memory in MiB. */
   FREE,

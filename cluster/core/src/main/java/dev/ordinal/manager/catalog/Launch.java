@@ -39,7 +39,7 @@ public record Launch(
     List<Tag> tags,
     List<Free> rooms) {
   public Launch {
-    places = List.copyOf(places);
+    places = Charges.recordedIn(places, need);
     tags = List.copyOf(tags);
     rooms = List.copyOf(rooms);
   }
@@ -145,7 +145,9 @@ public record Launch(
     operations.add(Operation.add(Keys.count(cluster, ClusterCounter.PENDING), 1));
     operations.add(put(key, seen.documents().write(key, task)));
     operations.add(
-        put(Keys.PLACED.key(cluster, instance, id), Documents.write(Placed.of(task, need))));
+        put(
+            Keys.PLACED.key(cluster, instance, id),
+            Documents.write(Charges.placed(seen, task, need))));
     if (!tags.isEmpty()) {
       operations.add(put(Keys.tags(ResourceName.of(task)), Documents.write(new StoredTags(tags))));
     }
@@ -211,8 +213,10 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
-    } else if (Keys.FREE.has(key)) {
+    } else if (Keys.FREE.has(key) || Keys.USAGE.has(key)) {
       return Conflict.ROOM;
+    } else if (Keys.SHARING.has(key)) {
+      return Conflict.OTHER;
     } else if (Keys.TASKS.has(key)) {
       return Conflict.STARTED;
     } else if (Keys.AGENTS.has(key)) {

@@ -3,7 +3,9 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.Task;
@@ -132,5 +134,12 @@ public final class ServiceRecords {
         .view()
         .get(Keys.SERVICES.key(details.cluster(), details.serviceName()))
         .isEmpty();
+  }
+
+  /** The precedence and share of the service's new tasks. */
+  @Internal
+  public static Entitlement entitlement(Catalog seen, Service service) {
+    return Entitlement.of(service)
+        .with(seen.tags(ResourceName.ofService(service.clusterName(), service.serviceName())));
   }
 }

@@ -22,12 +22,14 @@ final class AssumedFleet {
   /** By the ID of their first instance. No list is empty. */
   private final Map<String, List<Launch>> assumed = new HashMap<>();
 
+  private final AssumedUsage usage;
   private Catalog seen;
   private Fleet stored;
   private Fleet fleet;
 
   AssumedFleet(Catalog seen, String cluster) {
     this.cluster = cluster;
+    this.usage = new AssumedUsage(cluster);
     this.seen = seen;
     this.stored = seen.fleet(cluster);
     this.fleet = stored;
@@ -39,6 +41,10 @@ final class AssumedFleet {
 
   Fleet fleet() {
     return fleet;
+  }
+
+  AssumedUsage usage() {
+    return usage;
   }
 
   void follow(Catalog later) {
@@ -55,6 +61,7 @@ final class AssumedFleet {
   }
 
   void assume(Launch launch) {
+    usage.assume(seen, launch);
     String id = instanceOf(launch);
     assumed.computeIfAbsent(id, _ -> new ArrayList<>()).add(launch);
     fleet = fleet.with(charged(fleet.instance(id).orElseThrow(), launch));
@@ -63,6 +70,7 @@ final class AssumedFleet {
   /** Gives back the room of a launch that was refused, or that went to another instance. */
   @SuppressWarnings("ReferenceEquality") // Comparing whole tasks is slow.
   void forget(Launch launch) {
+    usage.forget(launch);
     String id = instanceOf(launch);
     List<Launch> there = assumed.get(id);
     if (there != null && there.removeIf(each -> each == launch)) {

@@ -9,10 +9,13 @@ import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
@@ -25,6 +28,7 @@ import dev.ordinal.scheduler.chain.Strategy;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,14 +98,19 @@ public final class ItemPlanner {
 
   /**
    * @param attempts how often the item was refused
-   * @param assumed the instances of {@code seen}, with the launches in flight
+   * @param assumed the cluster, with the launches in flight
    */
-  Planned plan(WorkItem item, int attempts, Catalog seen, Fleet assumed) {
+  Planned plan(WorkItem item, int attempts, AssumedFleet assumed) {
+    Catalog seen = assumed.seen();
     Premises premises = new Premises(seen);
     if (!item.premise().test(premises) || hasStarted(item, seen)) {
       return new Planned(ItemWrites.of(premises), new ItemResult.Obsolete(item, attempts));
     }
-    Fleet fleet = withReservation(item, seen, assumed).expecting(expected);
+    NoPlace refused = refusal(item, assumed);
+    if (refused != null) {
+      return new Planned(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, refused));
+    }
+    Fleet fleet = withReservation(item, seen, assumed.fleet()).expecting(expected);
     Moment now = new Moment(clock.millis());
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
@@ -128,6 +137,21 @@ public final class ItemPlanner {
       }
     }
     return new Planned(ItemWrites.of(premises, launches, changes(item, seen)), null);
+  }
+
+  /** The first task that a pause or a ceiling refuses; null: none. */
+  private @Nullable NoPlace refusal(WorkItem item, AssumedFleet assumed) {
+    Map<String, Resources> byShare = new HashMap<>();
+    for (NewTask task : item.tasks()) {
+      Entitlement who = task.template().entitlement();
+      Need need = need(task.template());
+      Resources wanted = byShare.merge(who.share(), Resources.of(need), Resources::plus);
+      Optional<WaitReason> why = assumed.usage().refusal(assumed.seen(), who, wanted);
+      if (why.isPresent()) {
+        return new NoPlace(task, need, List.of(), why.get());
+      }
+    }
+    return null;
   }
 
   private static boolean packs(NewTask task) {

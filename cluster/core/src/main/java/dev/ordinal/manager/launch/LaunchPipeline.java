@@ -99,8 +99,7 @@ public final class LaunchPipeline {
 
   /** Returns false if the item must wait for a transaction in flight. */
   private boolean plan(Entry entry) {
-    ItemPlanner.Planned planned =
-        planner.plan(entry.item(), entry.attempts(), assumed.seen(), assumed.fleet());
+    ItemPlanner.Planned planned = planner.plan(entry.item(), entry.attempts(), assumed);
     ItemWrites writes = planned.writes();
     if (entry.attempts() == 0 && isTooLarge(planned)) {
       waiting.remove();
@@ -154,7 +153,7 @@ public final class LaunchPipeline {
 
   /** See {@link Round#leaveToOthers}. */
   public Optional<ItemResult> leaveToOthers(WorkItem item) {
-    ItemPlanner.Planned planned = planner.plan(item, 0, assumed.seen(), assumed.fleet());
+    ItemPlanner.Planned planned = planner.plan(item, 0, assumed);
     if (isTooLarge(planned)) {
       throw new ItemTooLargeException(item);
     }

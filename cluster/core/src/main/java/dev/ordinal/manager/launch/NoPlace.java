@@ -8,14 +8,22 @@ import dev.ordinal.scheduler.chain.Planner;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a task has no place. The instances are examined only on request, so a long queue of tasks
  * that do not fit is cheap.
  *
  * @param instances the candidates as the planner saw them; the list is immutable, and is not copied
+ * @param refusal the pause or ceiling that keeps it from every instance; null: there is none
  */
-public record NoPlace(NewTask task, Need need, List<Instance> instances) {
+public record NoPlace(
+    NewTask task, Need need, List<Instance> instances, @Nullable WaitReason refusal) {
+  /** For lack of a suitable instance. */
+  public NoPlace(NewTask task, Need need, List<Instance> instances) {
+    this(task, need, instances, null);
+  }
+
   /** The obstacles by instance ID. An instance that the scheduler declined has none. */
   public SortedMap<String, Obstacle> obstacles() {
     SortedMap<String, Obstacle> obstacles = new TreeMap<>();

@@ -3,6 +3,7 @@ package dev.ordinal.manager.launch;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.CapacityProvider;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskSetup;
@@ -50,8 +51,13 @@ public record TaskOptions(
    * @param attachmentId null: the task has no network of its own
    * @param host the attributes of its instance
    * @param noEffect the fields of its definition that have no effect there
+   * @param entitlement null: the default of its group
    */
-  TaskSetup setup(@Nullable String attachmentId, List<Attribute> host, Optional<String> noEffect) {
+  TaskSetup setup(
+      @Nullable String attachmentId,
+      List<Attribute> host,
+      Optional<String> noEffect,
+      @Nullable Entitlement entitlement) {
     boolean onFargate =
         capacityProviderName != null && CapacityProvider.BUILT_IN.contains(capacityProviderName);
     return new TaskSetup(
@@ -67,7 +73,8 @@ public record TaskOptions(
                 named(host, "ecs.cpu-architecture"),
                 noEffect.map(fields -> Attribute.of(NoEffect.ATTRIBUTE, fields)).stream())
             .toList(),
-        Objects.requireNonNullElse(request, TaskRequest.NONE));
+        Objects.requireNonNullElse(request, TaskRequest.NONE),
+        entitlement);
   }
 
   private static Stream<Attribute> named(List<Attribute> attributes, String name) {

@@ -8,9 +8,11 @@ import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
@@ -37,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param overrides with an entry for each container, as clients expect
  * @param looksAtTasks whether a start is refused if the instance's tasks have changed since the
  *     choice
+ * @param entitlement with what the tags of the options set
  */
 public record TaskTemplate(
     String cluster,
@@ -45,18 +48,41 @@ public record TaskTemplate(
     Task.Overrides overrides,
     @Nullable String startedBy,
     boolean looksAtTasks,
-    TaskOptions options) {
+    TaskOptions options,
+    Entitlement entitlement) {
   private static final int OVERRIDES_LENGTH_MAX = 8_192;
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
 
   /** Throws {@link EcsException} if the overrides do not fit the definition. */
   public TaskTemplate {
+    entitlement = entitlement.with(options.tags());
     overrides = complete(overrides, definition);
     TaskDefinition registered = definition;
     definition = registered.with(overrides);
     if (!definition.equals(registered)) {
       DefinitionRules.checkResources(definition);
     }
+  }
+
+  /** With the default precedence and share of the group, unless tags set them. */
+  @Released
+  public TaskTemplate(
+      String cluster,
+      TaskDefinition definition,
+      Rules rules,
+      Task.Overrides overrides,
+      @Nullable String startedBy,
+      boolean looksAtTasks,
+      TaskOptions options) {
+    this(
+        cluster,
+        definition,
+        rules,
+        overrides,
+        startedBy,
+        looksAtTasks,
+        options,
+        Entitlement.ofGroup(rules.group()));
   }
 
   /** Without options. */
@@ -78,15 +104,23 @@ public record TaskTemplate(
   }
 
   public TaskTemplate with(Task.Overrides others) {
-    return new TaskTemplate(cluster, definition, rules, others, startedBy, looksAtTasks, options);
+    return new TaskTemplate(
+        cluster, definition, rules, others, startedBy, looksAtTasks, options, entitlement);
   }
 
   public TaskTemplate with(TaskOptions others) {
-    return new TaskTemplate(cluster, definition, rules, overrides, startedBy, looksAtTasks, others);
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, looksAtTasks, others, entitlement);
+  }
+
+  public TaskTemplate with(Entitlement other) {
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, looksAtTasks, options, other);
   }
 
   public TaskTemplate lookingAtTasks() {
-    return new TaskTemplate(cluster, definition, rules, overrides, startedBy, true, options);
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, true, options, entitlement);
   }
 
   /** Whether any change of the instance's tasks can make the choice wrong. */
@@ -173,7 +207,8 @@ public record TaskTemplate(
         options.setup(
             "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
             host.map(ContainerInstance::attributes).orElse(List.of()),
-            host.flatMap(each -> NoEffect.on(each, definition))));
+            host.flatMap(each -> NoEffect.on(each, definition)),
+            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement));
   }
 
   private static Container pending(ContainerDefinition container, String arn, String taskArn) {

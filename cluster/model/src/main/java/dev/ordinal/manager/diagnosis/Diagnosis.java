@@ -51,7 +51,7 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
     LOST_AGENT,
     ROLLED_BACK,
     DEPLOYMENT_FAILED,
-    /** The settings of a service keep its scheduler from going on. */
+    /** The settings of a service, a ceiling or a pause keep a scheduler from going on. */
     BLOCKED,
     NO_SCHEDULER;
 
@@ -74,7 +74,11 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
           case WaitReason.Behind _, WaitReason.Stopping _ -> Cause.NO_ROOM;
           case WaitReason.Failing _ -> Cause.CRASHED;
           case WaitReason.Invalid _, WaitReason.NeverFits _ -> Cause.CANNOT_START;
-          case WaitReason.DeploymentLimits _, WaitReason.Protected _, WaitReason.NoAddress _ ->
+          case WaitReason.DeploymentLimits _,
+              WaitReason.Protected _,
+              WaitReason.NoAddress _,
+              WaitReason.AtCeiling _,
+              WaitReason.Paused _ ->
               Cause.BLOCKED;
         };
     return new Diagnosis(cause, WaitWords.sentences(reason), null);

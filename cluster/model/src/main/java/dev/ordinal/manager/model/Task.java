@@ -255,6 +255,11 @@ public record Task(
       return stoppedReason != null && stoppedReason.startsWith(STOPPED_BY_SCHEDULER);
     }
 
+    /** Whether it was told to stop so that another task gets its room. That is no failure. */
+    public boolean wasPreempted() {
+      return Preemptor.in(stoppedReason).isPresent();
+    }
+
     /** Whether a scheduler stopped the task as unhealthy. */
     public boolean hasFailedChecks() {
       return stopCode == StopCode.SERVICE_SCHEDULER_INITIATED
@@ -305,7 +310,9 @@ public record Task(
       if (reason.startsWith(FAILED_TO_INITIALIZE) && startedAt == null) {
         return StopCode.TASK_FAILED_TO_START;
       }
-      return reason.startsWith(STOPPED_BY_SCHEDULER) || reason.startsWith(FAILED_CHECKS)
+      return reason.startsWith(STOPPED_BY_SCHEDULER)
+              || reason.startsWith(FAILED_CHECKS)
+              || Preemptor.in(reason).isPresent()
           ? StopCode.SERVICE_SCHEDULER_INITIATED
           : StopCode.USER_INITIATED;
     }
@@ -379,6 +386,13 @@ public record Task(
     return Realm.name(Realm.Kind.CLUSTER, clusterArn);
   }
 
+  /** Its precedence, share and scheduler. */
+  @Internal
+  public Entitlement entitlement() {
+    Entitlement stored = setup.entitlement();
+    return stored == null ? Entitlement.ofGroup(group) : stored;
+  }
+
   public boolean isRunning() {
     return progress.lastStatus == TaskStatus.RUNNING;
   }
@@ -409,6 +423,26 @@ public record Task(
   /** Returns the task as clients see it. */
   public Task described() {
     return with(progress, setup.described());
+  }
+
+  /** Returns the task with these CPU units and MiB. */
+  @Internal
+  public Task withSize(String newCpu, String newMemory) {
+    return newCpu.equals(cpu) && newMemory.equals(memory)
+        ? this
+        : new Task(
+            taskArn,
+            clusterArn,
+            taskDefinitionArn,
+            containerInstanceArn,
+            overrides,
+            startedBy,
+            group,
+            createdAt,
+            newCpu,
+            newMemory,
+            progress,
+            setup);
   }
 
   public Task with(Progress other) {

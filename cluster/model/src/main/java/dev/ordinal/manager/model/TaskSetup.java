@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param launchType as requested; every task runs on a container instance
  * @param availabilityZone that of its instance
  * @param attributes the CPU architecture of its instance, if known
+ * @param entitlement null: the default of its group; is stored, but not described
  */
 public record TaskSetup(
     String launchType,
@@ -20,7 +21,8 @@ public record TaskSetup(
     boolean enableExecuteCommand,
     List<Attachment> attachments,
     List<Attribute> attributes,
-    @JsonUnwrapped TaskRequest request) {
+    @JsonUnwrapped TaskRequest request,
+    @Nullable Entitlement entitlement) {
   /** Of a task whose request said nothing about it. */
   public static final TaskSetup DEFAULT =
       new TaskSetup("EC2", null, null, null, false, List.of(), List.of(), TaskRequest.NONE);
@@ -31,17 +33,46 @@ public record TaskSetup(
     attributes = Lists.copyOrEmpty(attributes);
   }
 
+  /** With the default precedence and share. */
+  @Released
+  public TaskSetup(
+      String launchType,
+      @Nullable String platformVersion,
+      @Nullable String capacityProviderName,
+      @Nullable String availabilityZone,
+      boolean enableExecuteCommand,
+      List<Attachment> attachments,
+      List<Attribute> attributes,
+      TaskRequest request) {
+    this(
+        launchType,
+        platformVersion,
+        capacityProviderName,
+        availabilityZone,
+        enableExecuteCommand,
+        attachments,
+        attributes,
+        request,
+        null);
+  }
+
   TaskSetup after(Task.Progress progress) {
-    return with(attachments.stream().map(each -> each.after(progress)).toList(), request);
+    return with(
+        attachments.stream().map(each -> each.after(progress)).toList(), request, entitlement);
   }
 
   /** Without what only the manager needs. */
   TaskSetup described() {
     return with(
-        attachments, new TaskRequest(null, request.referenceId(), request.networkConfiguration()));
+        attachments,
+        new TaskRequest(null, request.referenceId(), request.networkConfiguration()),
+        null);
   }
 
-  private TaskSetup with(List<Attachment> newAttachments, TaskRequest newRequest) {
+  private TaskSetup with(
+      List<Attachment> newAttachments,
+      TaskRequest newRequest,
+      @Nullable Entitlement newEntitlement) {
     return new TaskSetup(
         launchType,
         platformVersion,
@@ -50,6 +81,7 @@ public record TaskSetup(
         enableExecuteCommand,
         newAttachments,
         attributes,
-        newRequest);
+        newRequest,
+        newEntitlement);
   }
 }

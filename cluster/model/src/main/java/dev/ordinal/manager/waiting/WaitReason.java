@@ -1,6 +1,7 @@
 package dev.ordinal.manager.waiting;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -105,6 +106,12 @@ public sealed interface WaitReason {
       return other instanceof Stopping;
     }
   }
+
+  /** The tasks would take their share above its ceiling of this resource. */
+  record AtCeiling(String share, Resources.Kind resource, long ceiling) implements WaitReason {}
+
+  /** An operator has paused the scheduler. */
+  record Paused(String scheduler) implements WaitReason {}
 
   /** The tasks keep ending, so the scheduler pauses between starts. */
   record Failing() implements WaitReason {}

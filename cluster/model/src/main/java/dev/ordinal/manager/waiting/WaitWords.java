@@ -3,6 +3,7 @@ package dev.ordinal.manager.waiting;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -33,6 +34,15 @@ public final class WaitWords {
       case WaitReason.Behind(String job) -> List.of("It waits behind job %s.".formatted(job));
       case WaitReason.Stopping(int tasks) ->
           List.of("It waits for %s to stop.".formatted(count(tasks, "task")));
+      case WaitReason.AtCeiling(String share, Resources.Kind resource, long ceiling) ->
+          List.of(
+              "Share %s would exceed its ceiling of %s."
+                  .formatted(share, resource.withUnit(ceiling)),
+              "Stop some of its tasks, or raise the ceiling with 'ordinal cluster quota'.");
+      case WaitReason.Paused(String scheduler) ->
+          List.of(
+              "Scheduler %s is paused.".formatted(scheduler),
+              "Resume it with 'ordinal cluster resume %s'.".formatted(scheduler));
       case WaitReason.Failing _ ->
           List.of("Its tasks keep ending, so new ones start after a pause.");
       case WaitReason.DeploymentLimits _ ->

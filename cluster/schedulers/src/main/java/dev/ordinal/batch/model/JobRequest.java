@@ -1,9 +1,11 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     as a whole
  * @param deadlineSeconds the time after submission at which the job is stopped; 0: never
  * @param settings null: the tasks run as they are defined
+ * @param precedence null: {@link Precedence#JOB}
  */
 public record JobRequest(
     String cluster,
@@ -31,7 +34,8 @@ public record JobRequest(
     String share,
     int retries,
     long deadlineSeconds,
-    @Nullable TaskSettings settings) {
+    @Nullable TaskSettings settings,
+    @Nullable Integer precedence) {
   public static final int COUNT_MAX = 10_000;
 
   /** A gang starts in one transaction. */
@@ -40,11 +44,11 @@ public record JobRequest(
   /** In milliseconds and added to the present time, it still fits a {@code long}. */
   public static final long DEADLINE_SECONDS_MAX = 1_000_000_000_000_000L;
 
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
-
   public JobRequest {
     Objects.requireNonNull(cluster, "cluster");
     command = List.copyOf(command);
+    precedence =
+        precedence == null || Precedence.checked(precedence) == Precedence.JOB ? null : precedence;
     settings = TaskSettings.NONE.equals(settings) ? null : settings;
     if (count < 1 || count > COUNT_MAX) {
       throw new IllegalArgumentException(
@@ -83,7 +87,31 @@ public record JobRequest(
         share,
         retries,
         deadlineSeconds,
+        null,
         null);
+  }
+
+  /** Returns the request with a precedence on the scale of {@link Precedence}. */
+  public JobRequest withPrecedence(int other) {
+    return new JobRequest(
+        cluster,
+        taskDefinition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        settings,
+        other);
+  }
+
+  /** The terms on which its tasks compete. */
+  @Internal
+  public Entitlement entitlement() {
+    return new Entitlement(
+        Objects.requireNonNullElse(precedence, Precedence.JOB), priority, share, Job.SCHEDULER);
   }
 
   public TaskSettings settingsOrNone() {
@@ -102,15 +130,12 @@ public record JobRequest(
         share,
         retries,
         deadlineSeconds,
-        settings);
+        settings,
+        precedence);
   }
 
   /** Returns {@code name} if it is a valid name for a job or share. */
   public static String checkedName(String name) {
-    if (!NAME.matcher(name).matches()) {
-      throw new IllegalArgumentException(
-          "a name has 1 to 100 letters, digits, hyphens and underscores, not '%s'".formatted(name));
-    }
-    return name;
+    return Entitlement.checkedName(name);
   }
 }

@@ -49,7 +49,8 @@ final class Samples {
         wish.share(),
         wish.retries(),
         wish.deadlineSeconds(),
-        new TaskSettings(cpu, memory, null, null, null, null));
+        new TaskSettings(cpu, memory, null, null, null, null),
+        null);
   }
 
   static JobRequest wish(int count, boolean gang, int priority, String share) {

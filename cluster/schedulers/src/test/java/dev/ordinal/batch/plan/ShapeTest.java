@@ -30,7 +30,7 @@ class ShapeTest {
 
   private static Need need(TaskSettings settings) {
     JobRequest wish =
-        new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0, settings);
+        new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0, settings, null);
     return Shape.of(Samples.job("a", wish, 0), LARGE).need();
   }
 
