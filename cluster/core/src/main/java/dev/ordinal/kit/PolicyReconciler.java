@@ -4,11 +4,14 @@ import com.google.common.collect.Maps;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -107,7 +110,7 @@ final class PolicyReconciler implements Reconciler {
     WishRound round =
         new WishRound(engine, seen, self, shares, !(policy instanceof UnexplainedPolicy));
     boolean hasActed = round.start(open);
-    hasActed |= stop(unwanted);
+    hasActed |= stop(seen, unwanted, reasons);
     reasons.putAll(round.waiting());
     tell(reasons);
     return hasActed ? Revisit.NEXT : Revisit.SOON;
@@ -123,16 +126,39 @@ final class PolicyReconciler implements Reconciler {
   }
 
   /** Returns whether there was anything to stop. */
-  private boolean stop(List<Task> unwanted) {
-    List<Task> running =
-        unwanted.stream()
-            .filter(task -> !task.progress().isToStop())
-            .limit(Wish.Run.COUNT_MAX)
-            .toList();
-    if (!running.isEmpty()) {
-      store.update(draft -> running.forEach(draft::stop));
+  private boolean stop(Catalog seen, List<Task> unwanted, Map<String, WaitReason> reasons) {
+    List<Task> due = new ArrayList<>();
+    for (Task task : unwanted) {
+      if (task.progress().isToStop()) {
+        continue;
+      }
+      if (isProtected(seen, task)) {
+        reasons.put("stop-" + task.id(), new WaitReason.Protected());
+      } else if (due.size() < Wish.Run.COUNT_MAX) {
+        due.add(task);
+      }
     }
-    return !running.isEmpty();
+    if (!due.isEmpty()) {
+      store.update(draft -> due.forEach(task -> stop(draft, task)));
+    }
+    return !due.isEmpty();
+  }
+
+  private void stop(Draft draft, Task task) {
+    if (task.group().equals(self.group())) {
+      draft.stop(task);
+    } else if (!isProtected(draft, task)) {
+      Entitlement own = Entitlement.ofGroup(self.group());
+      draft.stop(
+          task.clusterName(),
+          task.id(),
+          new Preemptor(self.group(), own.share(), own.precedence()).reason());
+    }
+  }
+
+  private boolean isProtected(Catalog seen, Task task) {
+    return seen.protection(task.clusterName(), task.id(), new Moment(engine.clock().millis()))
+        .isPresent();
   }
 
   private void tell(Map<String, WaitReason> reasons) {

@@ -66,7 +66,9 @@ public final class ReconcileLoop implements AutoCloseable {
     this.cluster = cluster;
     this.work =
         new WorkQueue(
-            reconciler, store::latest, new WorkQueue.Clocks(host::nanoTime, host::processorNanos));
+            new PausableReconciler(name, reconciler),
+            store::latest,
+            new WorkQueue.Clocks(host::nanoTime, host::processorNanos));
     this.announcement = store.announcement(name);
     store.watch(change -> {
       if (!changes.offer(change)) {

@@ -21,7 +21,10 @@ public sealed interface Wish {
     return new Run(name, definition, 1, false, false, choice);
   }
 
-  /** Stops a task, whoever started it. */
+  /**
+   * Stops a task, whoever started it. The task of another scheduler counts as preempted by this
+   * one, so it is started again. A protected task keeps running until its protection ends.
+   */
   static Stop stop(Task task) {
     return new Stop(task);
   }

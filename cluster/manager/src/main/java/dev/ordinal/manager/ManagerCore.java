@@ -9,6 +9,7 @@ import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;
@@ -17,6 +18,7 @@ import dev.ordinal.manager.http.RequestHandlers;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.metrics.UsageService;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
@@ -99,6 +101,7 @@ public final class ManagerCore implements AutoCloseable {
     peers.listensAt(url);
     repeat("sweeper", SWEEP_PAUSE, this::forget);
     repeat("publisher", REPAIR_PAUSE, this::republish);
+    repeat("counters", REPAIR_PAUSE, this::maintainCounters);
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {
@@ -122,6 +125,19 @@ public final class ManagerCore implements AutoCloseable {
       peers.repair();
     } catch (RuntimeException failure) {
       LOG.atWarn().setCause(failure).log("the address of this manager could not be published");
+    }
+  }
+
+  private void maintainCounters() {
+    for (Cluster cluster : store.latest().clusters()) {
+      try {
+        new CounterRepair(store, cluster.clusterName()).maintain();
+      } catch (RuntimeException failure) {
+        LOG.atWarn()
+            .addKeyValue("cluster", cluster.clusterName())
+            .setCause(failure)
+            .log("wrong counters could not be corrected; see 'ordinal cluster audit'");
+      }
     }
   }
 

@@ -128,7 +128,9 @@ public final class DaemonReconciler implements Reconciler {
     List<ItemResult> starts = start(seen, environment, plan, shares);
     boolean areStarted = starts.stream().allMatch(ItemResult.Committed.class::isInstance);
     settle(seen, environment, plan);
-    record(item(environment), plan.reason());
+    record(
+        item(environment),
+        starts.stream().flatMap(DaemonReconciler::refusal).findFirst().orElse(plan.reason()));
     if (!areStarted
         || starts.size() == STARTS_MAX
         || plan.stops().size() == ServicePlan.STOPS_MAX) {
@@ -145,6 +147,12 @@ public final class DaemonReconciler implements Reconciler {
             && seen.fleet(cluster).hosting(environment.group()).stream()
                 .allMatch(Instance::takesTasks);
     return isSettled ? Revisit.WITH_INSTANCES : Revisit.SOON;
+  }
+
+  private static Stream<WaitReason> refusal(ItemResult result) {
+    return result instanceof ItemResult.Blocked blocked
+        ? Stream.ofNullable(blocked.why().refusal())
+        : Stream.empty();
   }
 
   private static boolean isAsSeen(Catalog now, Environment seen) {

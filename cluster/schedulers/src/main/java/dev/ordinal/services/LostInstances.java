@@ -55,7 +55,8 @@ final class LostInstances {
         id -> isImpaired(roster, id),
         health,
         new TreeSet<>(),
-        _ -> false);
+        _ -> false,
+        false);
   }
 
   private static boolean isImpaired(InstanceRoster roster, String id) {

@@ -44,6 +44,13 @@ record Notice(EventSubject subject, String text) {
             action.text() + EcsWords.sentence(closest) + " " + WaitWords.line(none));
   }
 
+  /** For a task that a ceiling refuses. */
+  static Notice refused(WaitReason reason) {
+    String why = WaitWords.line(reason);
+    return new Notice(
+        new EventSubject(ServiceAction.OTHER, why, null), "cannot start a task. " + why);
+  }
+
   Notice withRemark(String remark) {
     return new Notice(subject, "%s (%s)".formatted(text, remark));
   }

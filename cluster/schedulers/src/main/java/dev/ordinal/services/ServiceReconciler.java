@@ -5,6 +5,7 @@ import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.launch.Engine;
@@ -15,6 +16,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
@@ -168,7 +170,13 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         steps.decide(failures.get());
         return Revisit.NEXT;
       }
-      ServicePlan plan = ServicePlanner.plan(managed, demand, served, this::need, situation);
+      ServicePlan plan =
+          ServicePlanner.plan(
+              managed,
+              demand,
+              served,
+              this::need,
+              situation.atCeiling(refusal(demand).isPresent()));
       if (!plan.starts().isEmpty() && tasks.beginHour(seen, service)) {
         return Revisit.NEXT;
       }
@@ -217,11 +225,26 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
 
     /** Reports and records why the service waits. Returns whether the record is up to date. */
     private boolean explain(ServiceWaits waits, TargetPlan targets) {
+      Optional<WaitReason> refusal =
+          refusal(waits.demand()).filter(_ -> !waits.plan().starts().isEmpty());
+      if (refusal.isPresent()) {
+        events.tellOnce(Notice.refused(refusal.get()));
+        return steps.record(refusal.get());
+      }
       Optional<WaitReason.NoPlace> unplaced = waits.unplaced(this::need);
       unplaced.ifPresent(none -> steps.unplaced(none, waits.demand().need()));
       WaitReason ofTargets =
           targets.unknown().isEmpty() ? null : new WaitReason.NoAddress(Traffic.ADDRESS);
       return steps.record(waits.reason(unplaced, desiredCount(waits.demand())).orElse(ofTargets));
+    }
+
+    private Optional<WaitReason> refusal(ServiceDemand demand) {
+      Service service = managed.service();
+      return Sharing.refusal(
+          seen,
+          service.clusterName(),
+          ServiceRecords.entitlement(seen, service),
+          Resources.of(demand.need()));
     }
 
     private Need need(Task task) {

@@ -66,11 +66,11 @@ public record AgentReports(ApiContext site) {
   }
 
   private Task.Progress after(Task task, TaskReport report, Catalog catalog) {
-    // The definition of a stopped task may have been deleted.
-    return task.progress().isStopped()
-        ? task.progress()
-        : new ReportReading(catalog.definition(task.taskDefinitionArn()).orElseThrow())
-            .after(task.progress(), report, site.now());
+    // A task must be able to stop even if a faulty program has deleted its definition.
+    return catalog
+        .definition(task.taskDefinitionArn())
+        .map(found -> new ReportReading(found).after(task.progress(), report, site.now()))
+        .orElseGet(() -> task.progress().after(report, site.now()));
   }
 
   /**

@@ -2,11 +2,13 @@ package dev.ordinal.manager.api;
 
 import static dev.ordinal.manager.api.Guard.reads;
 
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.inspect.NamedTasks;
 import dev.ordinal.manager.inspect.ServiceSummary;
+import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.inspect.TaskSummary;
 
@@ -42,6 +44,14 @@ record InspectionCalls(ApiContext site) {
         InstanceSummary.Query.class,
         reads(InstanceSummary.Query::cluster),
         (asked, request) -> InstanceSummary.list(inspector(request), asked));
+    api.addOwn(
+        ShareReport.OPERATION,
+        ShareReport.Query.class,
+        reads(ShareReport.Query::cluster),
+        (asked, request) -> {
+          Catalog seen = site.read(request);
+          return ShareReport.of(seen, seen.activeCluster(asked.cluster()));
+        });
   }
 
   private Inspector inspector(ApiRequest request) {

@@ -3,6 +3,8 @@ package dev.ordinal.manager.api;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.CounterAudit;
+import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
@@ -47,6 +49,24 @@ record InstanceCalls(ApiContext site) {
   One deregister(Deregister asked, ApiRequest request) {
     String id =
         id(asked.cluster(), ApiRequest.given(asked.containerInstance(), "containerInstance"));
+    try {
+      return deregister(asked, id);
+    } catch (EcsException failure) {
+      // These are the errors of a counter that is wrong or missing.
+      boolean mayBeCounter = failure.kind() == EcsException.Kind.CLIENT || failure.isOfTheService();
+      String cluster = Cluster.nameIn(asked.cluster());
+      Catalog seen = site.store().latest();
+      if (!mayBeCounter
+          || seen.cluster(cluster).isEmpty()
+          || new CounterAudit(seen, cluster).all().isEmpty()) {
+        throw failure;
+      }
+      boolean _ = new CounterRepair(site.store(), cluster).repairAndLog();
+      return deregister(asked, id);
+    }
+  }
+
+  private One deregister(Deregister asked, String id) {
     if (Boolean.TRUE.equals(asked.force())) {
       giveUpTasks(asked.cluster(), id);
     }

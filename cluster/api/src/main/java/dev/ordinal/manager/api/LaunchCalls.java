@@ -201,6 +201,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
             .with(options(asked, cluster, definition, seen));
     TaskTemplate overridden = asked.overrides() == null ? tasks : tasks.with(asked.overrides());
     DefinitionRights.requireUse(rights, overridden.definition());
+    rights.requireUse(Entitlement.OF_REQUEST, overridden.entitlement());
     return overridden;
   }
 

@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
@@ -88,6 +89,7 @@ record ServiceCalls(ApiContext site) {
             return present.get();
           }
           ManagedService fresh = fresh(draft, cluster, asked, request.rights(), now);
+          request.rights().requireUse(fresh.service(), tags);
           ResourceName resource = ResourceName.ofService(cluster, name);
           if (present.isEmpty()) {
             checkName(fresh, seen);
@@ -214,6 +216,8 @@ record ServiceCalls(ApiContext site) {
 
   private static ManagedService updated(
       Draft draft, ManagedService present, Update asked, Rights rights, Moment now) {
+    rights.requireUse(
+        Entitlement.of(present.service()), ServiceRecords.entitlement(draft, present.service()));
     Template before = present.revision().template();
     TaskDefinition definition =
         asked.taskDefinition() == null

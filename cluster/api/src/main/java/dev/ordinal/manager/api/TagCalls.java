@@ -5,6 +5,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
@@ -37,7 +38,14 @@ record TagCalls(ApiContext site) {
     site.store()
         .update(draft -> {
           ResourceName resource = resource(draft, asked, each -> requireWrite(rights, each));
-          draft.setTags(resource, change.apply(draft.tags(resource)));
+          List<Tag> before = draft.tags(resource);
+          List<Tag> after = change.apply(before);
+          if (resource.kind() == Realm.Kind.SERVICE
+              && !Entitlement.tagsIn(after).equals(Entitlement.tagsIn(before))) {
+            rights.requireUse(
+                draft.service(resource.cluster(), resource.name()).orElseThrow(), after);
+          }
+          draft.setTags(resource, after);
         });
     return new Done();
   }

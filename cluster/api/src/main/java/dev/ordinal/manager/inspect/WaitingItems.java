@@ -1,10 +1,13 @@
 package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.Waiting;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +23,27 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
     return switch (text.substring(0, text.length() - name.length())) {
       case "" -> catalog.service(cluster, name).isPresent() ? Optional.empty() : job(name);
       case "job:" -> job(name);
-      case "daemon:" -> daemon(name);
-      case "scheduler:" -> Optional.of(wishes(name));
+      case "daemon:" ->
+          daemon(name).map(found -> withPause(Entitlement.OF_DAEMON.scheduler(), found));
+      case "scheduler:" -> Optional.of(withPause(name, wishes(name)));
       default -> Optional.empty();
     };
   }
 
+  /** A paused scheduler records no reasons, so this puts the pause before what was found. */
+  Diagnosis withPause(String scheduler, Diagnosis found) {
+    Diagnosis pause = Diagnosis.of(new WaitReason.Paused(scheduler));
+    if (!Sharing.policy(catalog, cluster).isPaused(scheduler)
+        || found.sentences().containsAll(pause.sentences())) {
+      return found;
+    }
+    return found.cause().isProblem() ? pause.and(found) : pause;
+  }
+
   private Optional<Diagnosis> job(String name) {
-    return JobWaits.PROVIDER.flatMap(jobs -> jobs.diagnose(catalog, cluster, name, now));
+    return JobWaits.PROVIDER
+        .flatMap(jobs -> jobs.diagnose(catalog, cluster, name, now))
+        .map(found -> withPause(Entitlement.OF_JOB.scheduler(), found));
   }
 
   private Optional<Diagnosis> daemon(String name) {

@@ -35,10 +35,12 @@ import java.util.function.Consumer;
  * <p>Invariant: a usage counter equals the sum of the stored charges of its share.
  */
 final class Charges {
-  /** A new usage counter. It has no bounds, so it never refuses a refund. */
-  static final Counter UNUSED = new Counter(0, Long.MIN_VALUE, Long.MAX_VALUE);
-
   private Charges() {}
+
+  /** A usage counter has no bounds, so it never refuses a refund. */
+  static Counter usageCounter(long used) {
+    return new Counter(used, Long.MIN_VALUE, Long.MAX_VALUE);
+  }
 
   /** The tasks with the size that the launch takes, even if their scheduler has written another. */
   static List<Task> recordedIn(List<Task> places, Need need) {
@@ -145,6 +147,15 @@ final class Charges {
             ? defined.gpu()
             : stored(seen, task).map(Placed::size).map(GpuTask::gpu).orElse(defined.gpu());
     return new Need(defined.cpu(), defined.memory(), defined.ports(), List.of(), gpu, List.of());
+  }
+
+  /** Only the CPU and memory of {@link #taken}, which rarely needs the definition. */
+  static Resources size(Catalog seen, Task task) {
+    if (task.cpu() != null && task.memory() != null) {
+      return new Resources(Long.parseLong(task.cpu()), Long.parseLong(task.memory()), 0);
+    }
+    Need need = taken(seen, task);
+    return new Resources(need.cpu(), need.memory(), 0);
   }
 
   /** Empty if its row is missing or unreadable. */

@@ -325,7 +325,7 @@ public final class ClusterStore implements AutoCloseable {
               mirror,
               view -> {
                 labels.forEach(view::label);
-                return body.apply(new Draft(view, documents));
+                return body.apply(new Draft(view, documents, labels.get(SCHEDULER_LABEL)));
               });
     } catch (OrdinalException failure) {
       throw StoreErrors.failed(failure);

@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ClusterSettings;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
@@ -27,6 +28,7 @@ import dev.ordinal.manager.model.Webhook;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction being built. Reads count as read by the transaction. Writes take effect at the
@@ -38,13 +40,25 @@ public final class Draft extends Catalog {
 
   private final TransactionView view;
 
+  /** The scheduler that makes the changes; null: another program. */
+  private final @Nullable String scheduler;
+
   Draft(TransactionView view, Documents documents) {
+    this(view, documents, null);
+  }
+
+  Draft(TransactionView view, Documents documents, @Nullable String scheduler) {
     super(view, documents);
+    this.scheduler = scheduler;
     this.view = view;
   }
 
+  /** A cluster that is deleted loses its quotas and pauses. */
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));
+    if (!cluster.isActive()) {
+      view.delete(Keys.SHARING.key(cluster.clusterName()));
+    }
   }
 
   public void put(String cluster, ClusterSettings settings) {
@@ -154,6 +168,7 @@ public final class Draft extends Catalog {
 
   /** Replaces the tags of a resource. Whoever creates a resource calls this, even without tags. */
   public void setTags(ResourceName resource, List<Tag> tags) {
+    Entitlement.checkTagChange(resource.kind(), tags(resource), tags);
     if (!tags.isEmpty()) {
       view.put(Keys.tags(resource), Documents.write(new StoredTags(tags)));
     } else if (!tags(resource).isEmpty()) {
@@ -221,7 +236,7 @@ public final class Draft extends Catalog {
     int taken = 0;
     for (T item : items) {
       GroupView trial = new GroupView(view);
-      change.accept(new Draft(trial, documents()), item);
+      change.accept(new Draft(trial, documents(), scheduler), item);
       Group changes = trial.group();
       size = size.plus(TransactionSize.of(changes));
       if (taken > 0 && !size.plus(size).isAllowed()) {
@@ -269,6 +284,9 @@ public final class Draft extends Catalog {
       return;
     }
     String cluster = before.clusterName();
+    if (scheduler != null) {
+      Sharing.requireNotPaused(this, cluster, scheduler);
+    }
     Task task = before.with(after);
     Key key = Keys.TASKS.key(cluster, task.id());
     view.put(key, documents().write(key, task));

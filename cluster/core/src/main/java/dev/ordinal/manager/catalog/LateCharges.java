@@ -11,7 +11,6 @@ import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Charges tasks to their shares after their launch. They started before the quota was set, or a
@@ -29,11 +28,14 @@ record LateCharges(ClusterStore store, String cluster) {
         && Charges.stored(seen, task).filter(placed -> placed.charge() == null).isPresent();
   }
 
-  /** Charges the tasks that are due now, even above a ceiling. */
-  void chargeAll(Predicate<Task> wanted) {
+  /** Charges the tasks of a share that are due now, even above a ceiling. */
+  void chargeAll(String share) {
     Catalog seen = store.current();
     List<Task> due =
-        Sharing.liveTasks(seen, cluster).filter(wanted).filter(task -> isDue(seen, task)).toList();
+        Sharing.liveTasks(seen, cluster)
+            .filter(task -> task.entitlement().share().equals(share))
+            .filter(task -> isDue(seen, task))
+            .toList();
     for (List<Task> some : Lists.partition(due, TASKS_MAX)) {
       var _ = charge(some, false);
     }
@@ -70,7 +72,9 @@ record LateCharges(ClusterStore store, String cluster) {
             .formatted(ATTEMPTS_MAX));
   }
 
-  private Group group(Catalog seen, Task task, boolean isLimited) {
+  /** Charges a task that is due. */
+  static Group group(Catalog seen, Task task, boolean isLimited) {
+    String cluster = task.clusterName();
     String share = task.entitlement().share();
     Charge charge = new Charge(share, Sharing.resources(seen, task));
     Resources ceiling =

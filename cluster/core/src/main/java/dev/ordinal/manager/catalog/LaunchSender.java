@@ -27,8 +27,14 @@ public final class LaunchSender {
     this.labels = labels;
   }
 
-  /** Commits without waiting. The future never fails. */
+  /** Commits without waiting. The future never fails, but the call does for a paused scheduler. */
   public CompletableFuture<Outcome> send(LaunchTransaction transaction) {
+    String scheduler = labels.get(ClusterStore.SCHEDULER_LABEL);
+    if (scheduler != null && !transaction.launches().isEmpty()) {
+      // Its tasks may have a group that does not name it.
+      Sharing.requireNotPaused(
+          store.latest(), transaction.launches().getFirst().task().clusterName(), scheduler);
+    }
     return client
         .commitAsync(transaction.build(labels))
         .thenApply(outcome -> {

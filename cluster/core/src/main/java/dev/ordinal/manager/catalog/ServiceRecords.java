@@ -70,9 +70,11 @@ public final class ServiceRecords {
                 .size()
             : service.desiredCount();
     WaitReason reason =
-        WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, service.serviceName())
-            .map(Waiting::reason)
-            .orElse(null);
+        Sharing.policy(catalog, cluster).isPaused(Service.SCHEDULER)
+            ? new WaitReason.Paused(Service.SCHEDULER)
+            : WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, service.serviceName())
+                .map(Waiting::reason)
+                .orElse(null);
     return new ServiceStanding(
         joined(catalog, service),
         reason,

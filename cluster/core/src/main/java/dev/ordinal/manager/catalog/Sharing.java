@@ -10,6 +10,7 @@ import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,5 +94,12 @@ public final class Sharing {
     return seen.tasks(
         cluster,
         seen.taskGroups(cluster).values().stream().flatMap(group -> group.live().stream()));
+  }
+
+  /** The error is that of a store that refuses, so the scheduler tries again later. */
+  static void requireNotPaused(Catalog seen, String cluster, String scheduler) {
+    if (policy(seen, cluster).isPaused(scheduler)) {
+      throw StoreErrors.refused(WaitWords.line(new WaitReason.Paused(scheduler)));
+    }
   }
 }

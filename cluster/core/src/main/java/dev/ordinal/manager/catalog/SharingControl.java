@@ -27,9 +27,10 @@ public record SharingControl(ClusterStore store, String cluster) {
   /** Sets a quota. It stops no task, but those that run count towards it. */
   public void setQuota(String share, Quota quota) {
     requireSupport();
+    new CounterRepair(store, cluster).repairUsage();
     // The limits come last, because the counters are too low until all tasks are charged.
     change(policy -> policy.withQuota(share, policy.quota(share)));
-    new LateCharges(store, cluster).chargeAll(task -> task.entitlement().share().equals(share));
+    new LateCharges(store, cluster).chargeAll(share);
     change(policy -> policy.withQuota(share, quota));
   }
 
@@ -96,7 +97,7 @@ public record SharingControl(ClusterStore store, String cluster) {
         if (seen.view().get(counter).isPresent()) {
           transaction.require(Guard.exists(counter));
         } else {
-          transaction.operation(Operation.createCounter(counter, Charges.UNUSED));
+          transaction.operation(Operation.createCounter(counter, Charges.usageCounter(0)));
         }
       }
     }

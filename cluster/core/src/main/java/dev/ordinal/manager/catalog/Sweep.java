@@ -3,10 +3,12 @@ package dev.ordinal.manager.catalog;
 import com.google.common.collect.Lists;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.share.SharingPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +22,7 @@ record Sweep(ClusterStore store, OrdinalClient client) {
     int all = 0;
     for (Cluster cluster : store.latest().clusters()) {
       all += forgetServices(cluster.clusterName(), moment);
+      forgetUsage(cluster.clusterName());
     }
     all += forgetEnded(store.current(), moment);
     Catalog unused = store.current();
@@ -47,6 +50,26 @@ record Sweep(ClusterStore store, OrdinalClient client) {
             now -> now.service(cluster, service.serviceName()).equals(Optional.of(service)),
             draft -> draft.deleteService(cluster, service.serviceName())));
     return gone.size();
+  }
+
+  /** Deletes the idle usage counters of shares without a quota. No task refunds to them. */
+  private void forgetUsage(String cluster) {
+    Catalog seen = store.latest();
+    SharingPolicy policy = Sharing.policy(seen, cluster);
+    List<Key> idle =
+        seen.view()
+            .scan(Keys.USAGE.under(cluster))
+            .filter(row -> row.content().equals(Charges.usageCounter(0)))
+            .map(Row::key)
+            .filter(key -> !policy.counts(Keys.parts(key).get(3)))
+            .limit(FORGOTTEN_MAX)
+            .toList();
+    if (!idle.isEmpty()) {
+      Transaction.Builder deletions =
+          Transaction.reading(seen.view()).read(Keys.SHARING.key(cluster));
+      idle.forEach(deletions::delete);
+      boolean _ = store.isDone(client.commit(deletions.build()));
+    }
   }
 
   private int forgetEnded(Catalog seen, Moment moment) {

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAdder;
@@ -56,6 +58,9 @@ public final class TaskUpdates {
     final BiFunction<Task, Catalog, Task.Progress> next;
     final CompletableFuture<Void> done = new CompletableFuture<>();
     int attempts;
+
+    /** Whether a counter has refused it before. */
+    boolean wasRefused;
 
     Update(Name task, BiFunction<Task, Catalog, Task.Progress> next) {
       this.task = task;
@@ -187,22 +192,33 @@ public final class TaskUpdates {
           case Outcome other -> throw StoreErrors.unavailable(other.toString());
         };
     commits.add(outcome instanceof Outcome.Committed ? 1 : 0);
+    Set<String> toRepair = new TreeSet<>();
     for (int index = 0; index < sent.size(); index++) {
       settle(
           sent.get(index),
-          index < groups.size() ? groups.get(index) : new GroupOutcome.NotJudged());
+          index < groups.size() ? groups.get(index) : new GroupOutcome.NotJudged(),
+          toRepair);
     }
     if (outcome instanceof Outcome.Committed committed) {
       store.await(committed.order()); // The next batch may have the same tasks.
     }
+    for (String cluster : toRepair) {
+      boolean _ = new CounterRepair(store, cluster).repairAndLog();
+    }
   }
 
-  private void settle(Update update, GroupOutcome outcome) {
+  /** A wrong counter must not keep a task from stopping, so its cluster joins {@code toRepair}. */
+  private void settle(Update update, GroupOutcome outcome, Set<String> toRepair) {
     if (outcome.isAccepted()) {
       stored.increment();
       update.done.complete(null);
     } else if (outcome instanceof GroupOutcome.Refused(Refusal why) && !why.isConflict()) {
-      update.done.completeExceptionally(StoreErrors.refused(why.toString()));
+      if (update.wasRefused) {
+        update.done.completeExceptionally(StoreErrors.refused(why.toString()));
+      } else {
+        update.wasRefused = true;
+        toRepair.add(update.task.cluster());
+      }
     } else if (update.attempts >= ATTEMPTS_MAX) {
       update.done.completeExceptionally(
           StoreErrors.refused("others changed the task %d times".formatted(update.attempts)));

@@ -292,7 +292,7 @@ public final class AgentSession {
           LOG.atWarn()
               .addKeyValue("task", task.taskArn())
               .setCause(unavailable)
-              .log("the store did not answer about a task's secrets; trying again");
+              .log("the store did not answer about a task's secrets or charge; trying again");
         } catch (RuntimeException fault) {
           told.put(id, desired);
           // The instance's other tasks must still be sent.

@@ -3,7 +3,9 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -13,6 +15,7 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,26 +24,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes the messages for the tasks of one payload, with their secrets. */
-record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
+record TaskMessages(
+    ClusterStore store, Catalog catalog, SecretReader secrets, ChargeCheck charges) {
   private static final Logger LOG = LoggerFactory.getLogger(TaskMessages.class);
 
   private static final String NO_GPUS =
       "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
 
+  TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
+    this(store, catalog, secrets, new ChargeCheck(store, catalog));
+  }
+
   /**
-   * The message for {@code task}. A task that lacks a secret to start, or its GPUs, is stopped.
+   * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
+   * its room, is stopped.
    *
    * @return empty if the task is left to a later payload
    * @throws OrdinalException if a secret cannot be read now
    */
   Optional<PayloadMessage.OfTask> of(Task task) {
     TaskDefinition definition =
-        catalog.definition(task.taskDefinitionArn()).orElseThrow().with(task.overrides());
+        catalog
+            .definition(task.taskDefinitionArn())
+            .map(found -> found.with(task.overrides()))
+            .orElse(null);
+    if (definition == null) {
+      return withoutDefinition(task);
+    }
     if (task.progress().isToStop()) {
       return Optional.of(withoutSecrets(task, definition));
     }
     if (lacksGpus(task, definition)) {
       fail(task, NO_GPUS, _ -> true);
+      return Optional.empty();
+    }
+    Optional<String> objection =
+        task.isRunning() ? Optional.empty() : charges.objection(task, definition);
+    if (objection.isPresent()) {
+      fail(task, objection.get(), now -> !now.isRunning());
       return Optional.empty();
     }
     ContainerInstance instance =
@@ -67,6 +88,30 @@ record TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
     }
     return Optional.of(
         Payloads.of(task, definition, each -> Objects.requireNonNull(values.get(each))));
+  }
+
+  /** Such a task cannot start. To stop it, the agent needs only the names of its containers. */
+  private Optional<PayloadMessage.OfTask> withoutDefinition(Task task) {
+    if (task.progress().isToStop()) {
+      List<Map<String, String>> containers =
+          task.progress().containers().stream()
+              .map(each -> Map.of("name", each.name(), "image", "none"))
+              .toList();
+      Map<String, ?> outline =
+          Map.of(
+              "taskDefinitionArn",
+              task.taskDefinitionArn(),
+              "family",
+              "none",
+              "containerDefinitions",
+              containers);
+      return Optional.of(
+          withoutSecrets(task, Times.MILLIS.mapper().convertValue(outline, TaskDefinition.class)));
+    } else if (!task.isRunning()) {
+      fail(
+          task, "there is no task definition " + task.taskDefinitionArn(), now -> !now.isRunning());
+    }
+    return Optional.empty();
   }
 
   private static boolean lacksGpus(Task task, TaskDefinition definition) {

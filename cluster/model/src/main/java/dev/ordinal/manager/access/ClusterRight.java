@@ -1,5 +1,6 @@
 package dev.ordinal.manager.access;
 
+import dev.ordinal.manager.model.Precedence;
 import java.util.Locale;
 
 /**
@@ -15,7 +16,11 @@ public enum ClusterRight {
   READ_FAMILY("family", false, "read or run the task definitions of family"),
   WRITE_FAMILY("family", true, "change the task definitions of family"),
   /** It needs {@code write}, so that a reader of {@code ecs/} does not have it. */
-  USE_SECRET("secret", true, "give tasks the secret");
+  USE_SECRET("secret", true, "give tasks the secret"),
+  /** Every caller may use the default share. */
+  USE_SHARE("share", true, "start tasks in share"),
+  /** It includes all lower ones. Every caller may use the default of a task's kind, or less. */
+  USE_PRECEDENCE("precedence", true, "start tasks with precedence");
 
   static final String ROOT = "ecs/rights/";
 
@@ -46,6 +51,9 @@ public enum ClusterRight {
    * @throws IllegalArgumentException if no name can match it
    */
   public String prefix(String pattern) {
+    if (this == USE_PRECEDENCE) {
+      return path(Integer.toString(Precedence.parse(pattern)));
+    }
     boolean isSecret = this == USE_SECRET;
     String name = isSecret ? pattern.replaceFirst("^/+", "") : pattern;
     if (!name.matches(isSecret ? "(?!arn:)[^*]*[^/]" : "[\\w-]*[\\w*-]")) {

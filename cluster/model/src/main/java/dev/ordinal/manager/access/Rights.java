@@ -1,7 +1,12 @@
 package dev.ordinal.manager.access;
 
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Tag;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +39,23 @@ public record Rights(String identity, List<String> readable, List<String> writab
     if (!has(right, name)) {
       throw denied(right.action() + " " + name, right.option() + " " + name);
     }
+  }
+
+  /** Requires the rights for what {@code asked} has beyond the default {@code usual}. */
+  public void requireUse(Entitlement usual, Entitlement asked) {
+    if (!asked.share().equals(usual.share())) {
+      require(ClusterRight.USE_SHARE, asked.share());
+    }
+    if (asked.precedence() > usual.precedence()
+        && IntStream.rangeClosed(asked.precedence(), Precedence.MAX)
+            .noneMatch(level -> has(ClusterRight.USE_PRECEDENCE, Integer.toString(level)))) {
+      require(ClusterRight.USE_PRECEDENCE, Integer.toString(asked.precedence()));
+    }
+  }
+
+  /** The same for the tasks of a service with these tags. */
+  public void requireUse(Service service, List<Tag> tags) {
+    requireUse(Entitlement.of(service), Entitlement.of(service).with(tags));
   }
 
   /** Requires {@code right} on at least one name. */

@@ -69,9 +69,30 @@ public record Entitlement(int precedence, int priority, String share, String sch
     return BY_RANK.compare(this, other) > 0;
   }
 
-  /** Whether the tag sets a precedence or a share. */
-  public static boolean isSetBy(Tag tag) {
-    return tag.key().equals(PRECEDENCE_TAG) || tag.key().equals(SHARE_TAG);
+  /** Those of the tags that set a precedence or a share. */
+  public static List<Tag> tagsIn(List<Tag> tags) {
+    return tags.stream()
+        .filter(tag -> tag.key().equals(PRECEDENCE_TAG) || tag.key().equals(SHARE_TAG))
+        .toList();
+  }
+
+  /**
+   * Refuses a change of these tags where it would have no effect. Only a service applies them
+   * later.
+   *
+   * @throws EcsException names the tags, and where they belong
+   */
+  public static void checkTagChange(Realm.Kind kind, List<Tag> before, List<Tag> after) {
+    boolean isIgnored =
+        kind == Realm.Kind.TASK
+            ? !tagsIn(before).equals(tagsIn(after))
+            : kind != Realm.Kind.SERVICE && !before.containsAll(tagsIn(after));
+    if (isIgnored) {
+      throw EcsException.invalid(
+          "The tags %s and %s cannot be changed on a %s."
+              + " Set them on a service, or in RunTask or StartTask.",
+          PRECEDENCE_TAG, SHARE_TAG, kind.word().replace('-', ' '));
+    }
   }
 
   /**

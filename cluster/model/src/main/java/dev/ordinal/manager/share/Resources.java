@@ -44,7 +44,17 @@ public record Resources(long cpu, long memory, long gpuMilli) {
           .toPlainString();
     }
 
-    /** The same with its unit. */
+    /** Reads a {@link #number}, or throws {@link IllegalArgumentException}. */
+    public long parse(String text) {
+      if (!text.matches(this == GPU ? "[0-9]{1,12}(\\.[0-9]{1,3})?" : "[0-9]{1,12}")) {
+        throw new IllegalArgumentException(
+            "%s takes a number such as %s, not '%s'"
+                .formatted(word, this == GPU ? "2 or 0.25" : "4096", text));
+      }
+      return new BigDecimal(text).movePointRight(this == GPU ? GPU_DIGITS : 0).longValueExact();
+    }
+
+    /** The {@link #number} with its unit. */
     public String withUnit(long amount) {
       return number(amount)
           + switch (this) {

@@ -91,7 +91,8 @@ final class ReplicaPlanner {
     List<Task> stops = stops();
     stops.addAll(replaced(lacking, spare + stopping + stops.size()));
     if (stops.isEmpty() && stopping == 0) {
-      unhealthyInTheWay(room, taken).ifPresent(stops::add);
+      unhealthyInTheWay(situation.isAtCeiling() && hasPlace() ? 0 : room, taken)
+          .ifPresent(stops::add);
     }
     boolean isChanging =
         !starts.isEmpty()

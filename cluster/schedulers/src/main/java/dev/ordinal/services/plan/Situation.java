@@ -23,6 +23,7 @@ import java.util.function.Predicate;
  * @param health judges the health of tasks
  * @param busy the IDs of draining instances that still run other tasks than daemons
  * @param hasProtection whether a task is protected from scale-in
+ * @param isAtCeiling whether the share of the service that is planned allows no further task
  */
 public record Situation(
     SortedMap<String, Instance> instances,
@@ -31,7 +32,8 @@ public record Situation(
     Predicate<String> isImpaired,
     Health health,
     SortedSet<String> busy,
-    Predicate<Task> hasProtection) {
+    Predicate<Task> hasProtection,
+    boolean isAtCeiling) {
   /** How the group of a daemon begins if it is a Blox environment and not a service. */
   public static final String ENVIRONMENT_GROUP = "daemon:";
 
@@ -45,12 +47,26 @@ public record Situation(
   /** Without lost or busy instances, and without protected tasks. */
   public Situation(
       SortedMap<String, Instance> instances, SortedSet<String> givenUp, Health health) {
-    this(instances, givenUp, new TreeSet<>(), _ -> false, health, new TreeSet<>(), _ -> false);
+    this(
+        instances,
+        givenUp,
+        new TreeSet<>(),
+        _ -> false,
+        health,
+        new TreeSet<>(),
+        _ -> false,
+        false);
   }
 
   /** The same with busy instances and protected tasks. */
   public Situation with(SortedSet<String> busyInstances, Predicate<Task> protection) {
-    return new Situation(instances, givenUp, lost, isImpaired, health, busyInstances, protection);
+    return new Situation(
+        instances, givenUp, lost, isImpaired, health, busyInstances, protection, isAtCeiling);
+  }
+
+  public Situation atCeiling(boolean isReached) {
+    return new Situation(
+        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isReached);
   }
 
   /** The same with further lost instances. */
@@ -64,7 +80,8 @@ public record Situation(
             isImpaired,
             health,
             busy,
-            hasProtection);
+            hasProtection,
+            isAtCeiling);
   }
 
   private static SortedSet<String> union(SortedSet<String> some, Set<String> more) {

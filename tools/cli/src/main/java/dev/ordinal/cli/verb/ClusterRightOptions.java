@@ -51,6 +51,18 @@ final class ClusterRightOptions {
       description = "May give tasks the secret. CLUSTER, FAMILY and NAME may end with '*'.")
   private List<String> useSecret = List.of();
 
+  @Option(
+      names = "--use-share",
+      paramLabel = "NAME",
+      description = "May start tasks that count towards this share.")
+  private List<String> useShare = List.of();
+
+  @Option(
+      names = "--use-precedence",
+      paramLabel = "LEVEL",
+      description = "May start tasks with a precedence up to this one.")
+  private List<String> usePrecedence = List.of();
+
   List<AccessRule> grantsTo(String role) {
     List<AccessRule> grants = new ArrayList<>();
     for (ClusterRight right : ClusterRight.values()) {
@@ -71,6 +83,8 @@ final class ClusterRightOptions {
       case READ_FAMILY -> readFamily;
       case WRITE_FAMILY -> writeFamily;
       case USE_SECRET -> useSecret;
+      case USE_SHARE -> useShare;
+      case USE_PRECEDENCE -> usePrecedence;
     };
   }
 }

@@ -1,0 +1,147 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Preemptor;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a cluster is shared, in one state of the store.
+ *
+ * @param preemption whether the operator has switched it on
+ * @param supported whether all managers know these rules
+ * @param paused the names of schedulers
+ * @param capacity of all registered instances
+ * @param shares those with a quota or a task, by name
+ * @param preemptions the last {@link #PREEMPTIONS_MAX}, the newest first
+ */
+public record ShareReport(
+    boolean preemption,
+    boolean supported,
+    List<String> paused,
+    Resources capacity,
+    List<Share> shares,
+    List<Preemption> preemptions) {
+  /** The operation of a manager that returns this. */
+  public static final String OPERATION = "GetShares";
+
+  public static final int PREEMPTIONS_MAX = 100;
+
+  public ShareReport {
+    paused = List.copyOf(paused);
+    shares = List.copyOf(shares);
+    preemptions = List.copyOf(preemptions);
+  }
+
+  /** The request of {@link #OPERATION}. */
+  public record Query(@Nullable String cluster) {}
+
+  /**
+   * One share.
+   *
+   * @param ceiling has {@link Resources#NO_LIMIT} where there is none
+   * @param used by the tasks that have not stopped
+   * @param borrowed the part of that above the guarantee
+   * @param preempted how many of its stored tasks were preempted
+   */
+  public record Share(
+      String name,
+      Resources guarantee,
+      Resources ceiling,
+      Resources used,
+      Resources borrowed,
+      int tasks,
+      int preempted) {}
+
+  /**
+   * A victim, and who took its room.
+   *
+   * @param at when it was told to stop
+   * @param task its ID
+   */
+  public record Preemption(
+      Moment at, String task, String group, String share, int precedence, Preemptor by) {}
+
+  /** It parses every stored task of the cluster once. */
+  public static ShareReport of(Catalog seen, String cluster) {
+    SharingPolicy policy = Sharing.policy(seen, cluster);
+    SortedMap<String, Totals> totals = new TreeMap<>();
+    policy.quotas().keySet().forEach(share -> totals.put(share, new Totals()));
+    List<Preemption> victims = new ArrayList<>();
+    seen.tasks(cluster)
+        .map(Versioned::value)
+        .filter(task -> !task.progress().isStopped() || task.progress().wasPreempted())
+        .forEach(task -> {
+          totals.computeIfAbsent(task.entitlement().share(), _ -> new Totals()).add(seen, task);
+          Preemptor.of(task).ifPresent(by -> victims.add(preemptionOf(task, by)));
+        });
+    return new ShareReport(
+        policy.preemption(),
+        Sharing.isSupported(seen),
+        List.copyOf(policy.paused()),
+        capacity(seen, cluster),
+        totals.entrySet().stream()
+            .map(each -> each.getValue().of(each.getKey(), policy.quota(each.getKey())))
+            .toList(),
+        victims.stream()
+            .sorted(Comparator.comparingLong(each -> -each.at().millis()))
+            .limit(PREEMPTIONS_MAX)
+            .toList());
+  }
+
+  /** All that the registered instances have. */
+  public static Resources capacity(Catalog seen, String cluster) {
+    return seen.instanceStatesFrom(cluster, "")
+        .map(InstanceState::instance)
+        .filter(ContainerInstance::isRegistered)
+        .map(Resources::of)
+        .reduce(Resources.NONE, Resources::plus);
+  }
+
+  private static Preemption preemptionOf(Task victim, Preemptor by) {
+    Entitlement own = victim.entitlement();
+    Moment at =
+        Objects.requireNonNullElse(victim.progress().times().stoppingAt(), victim.createdAt());
+    return new Preemption(at, victim.id(), victim.group(), own.share(), own.precedence(), by);
+  }
+
+  private static final class Totals {
+    private Resources used = Resources.NONE;
+    private int tasks;
+    private int preempted;
+
+    void add(Catalog seen, Task task) {
+      preempted += task.progress().wasPreempted() ? 1 : 0;
+      if (!task.progress().isStopped()) {
+        used = used.plus(Sharing.resources(seen, task));
+        tasks++;
+      }
+    }
+
+    Share of(String name, Quota quota) {
+      return new Share(
+          name,
+          quota.guarantee(),
+          quota.ceiling(),
+          used,
+          used.above(quota.guarantee()),
+          tasks,
+          preempted);
+    }
+  }
+}

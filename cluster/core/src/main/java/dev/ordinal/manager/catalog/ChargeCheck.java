@@ -1,0 +1,150 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.model.TaskTimes;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.Need;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Checks the new tasks of one instance before its agent gets them. A faulty or older scheduler may
+ * have charged too little, or nothing to a share. An object serves one payload.
+ */
+@Internal
+public final class ChargeCheck {
+  private static final String ADVICE = "; correct or upgrade the scheduler that started it";
+
+  private final ClusterStore store;
+  private final Catalog seen;
+
+  /** Whether the instance's counters are known to include all its tasks. */
+  private boolean isCovered;
+
+  public ChargeCheck(ClusterStore store, Catalog seen) {
+    this.store = store;
+    this.seen = seen;
+  }
+
+  /**
+   * Why a pending task must not start; empty: it may. This makes up for a charge that a counter
+   * lacks, if there is room for it.
+   *
+   * @param definition with the task's overrides
+   * @throws EcsException if the store does not answer
+   */
+  public Optional<String> objection(Task task, TaskDefinition definition) {
+    return shortfall(task, Needs.of(definition))
+        .or(() -> overbooking(task))
+        .or(() -> refusal(task).map(WaitWords::line));
+  }
+
+  private Optional<String> shortfall(Task task, Need need) {
+    Resources needed = Resources.of(need);
+    Resources charged = Charges.size(seen, task).plus(new Resources(0, 0, gpuMilli(task)));
+    for (Resources.Kind kind : Resources.Kind.values()) {
+      if (charged.get(kind) < needed.get(kind)) {
+        return Optional.of(
+            "the task needs %s and was charged %s%s"
+                .formatted(
+                    kind.withUnit(needed.get(kind)), kind.number(charged.get(kind)), ADVICE));
+      }
+    }
+    return need.ports().stream()
+        .filter(port ->
+            seen.view()
+                .get(Keys.port(task.clusterName(), task.instanceId(), port))
+                .filter(row -> Charges.isOwner(task, row))
+                .isEmpty())
+        .findFirst()
+        .map(port ->
+            "the task needs port %d and was placed without it%s".formatted(port.number(), ADVICE));
+  }
+
+  /** The thousandths that the rows of its GPUs hold for it. */
+  private long gpuMilli(Task task) {
+    long milli = 0;
+    for (String gpu : task.gpuIds()) {
+      Row row = seen.view().get(Keys.gpu(task.clusterName(), task.instanceId(), gpu)).orElse(null);
+      if (row != null && (row.content() instanceof Counter || Charges.isOwner(task, row))) {
+        milli += Math.min(Charges.taken(seen, task).gpu().milli(), Gpu.WHOLE - Gpus.freeMilli(row));
+      }
+    }
+    return milli;
+  }
+
+  private Optional<String> overbooking(Task task) {
+    String cluster = task.clusterName();
+    Resources all = Resources.of(seen.instance(cluster, task.instanceId()).orElseThrow());
+    isCovered = isCovered || covers(task, all.minus(taken(seen, task, _ -> true)));
+    if (isCovered) {
+      return Optional.empty();
+    }
+    boolean _ = new CounterRepair(store, cluster).repairAndLog();
+    Resources taken =
+        taken(
+            store.latest(),
+            task,
+            other -> other.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START);
+    return taken.fitsIn(all)
+        ? Optional.empty()
+        : Optional.of("its instance has no room for it; the counters there were too high");
+  }
+
+  private boolean covers(Task task, Resources free) {
+    return isAtMost(Keys.freeCpu(task.clusterName(), task.instanceId()), free.cpu())
+        && isAtMost(Keys.freeMemory(task.clusterName(), task.instanceId()), free.memory());
+  }
+
+  private boolean isAtMost(Key key, long free) {
+    return seen.view()
+        .get(key)
+        .filter(row ->
+            row.content() instanceof Counter counter
+                && counter.low() == 0
+                && counter.value() <= free)
+        .isPresent();
+  }
+
+  private static Resources taken(Catalog catalog, Task beside, Predicate<Task> counts) {
+    String cluster = beside.clusterName();
+    List<Task> tasks =
+        catalog.tasksOn(cluster, beside.instanceId()).stream()
+            .map(Versioned::value)
+            .filter(counts)
+            .toList();
+    return InstanceAudit.taken(catalog, cluster, beside.instanceId(), tasks);
+  }
+
+  /** Applies pauses and ceilings to the launches of releases that do not know them. */
+  private Optional<WaitReason> refusal(Task task) {
+    String scheduler = task.entitlement().scheduler();
+    if (Sharing.policy(seen, task.clusterName()).isPaused(scheduler) && isNewerThanPolicy(task)) {
+      return Optional.of(new WaitReason.Paused(scheduler));
+    }
+    return LateCharges.isDue(seen, task)
+        ? new LateCharges(store, task.clusterName()).chargeWithinCeiling(task)
+        : Optional.empty();
+  }
+
+  /** The version of a task is that of its launch until its agent reports something. */
+  private boolean isNewerThanPolicy(Task task) {
+    String cluster = task.clusterName();
+    long policy = seen.view().get(Keys.SHARING.key(cluster)).orElseThrow().modifiedAt().value();
+    return task.progress().times().equals(TaskTimes.NONE)
+        && task.progress().containers().stream()
+            .allMatch(each -> each.lastStatus() == TaskStatus.PENDING && each.reason() == null)
+        && seen.task(cluster, task.id()).orElseThrow().version() > policy;
+  }
+}

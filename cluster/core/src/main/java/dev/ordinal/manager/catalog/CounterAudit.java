@@ -1,0 +1,145 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Group;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the counters of a cluster with its tasks, in one state of the store. */
+@Internal
+public record CounterAudit(Catalog seen, String cluster) {
+  /** All discrepancies. It parses every task that has not stopped. */
+  public List<Discrepancy> all() {
+    Map<String, List<Task>> byInstance =
+        Sharing.liveTasks(seen, cluster)
+            .collect(Collectors.groupingBy(Task::instanceId, TreeMap::new, Collectors.toList()));
+    List<Discrepancy> found = new ArrayList<>();
+    long instances = 0;
+    for (Row row : seen.view().scan(Keys.INSTANCES.under(cluster)).toList()) {
+      String id = Keys.last(row.key());
+      ContainerInstance instance =
+          seen.documents().tryRead(row, ContainerInstance.class).orElse(null);
+      if (instance == null) {
+        found.add(new Discrepancy(row.key(), "is unreadable; correct it", null));
+        instances++;
+      } else if (instance.isRegistered()) {
+        List<Task> tasks = Objects.requireNonNullElse(byInstance.remove(id), List.of());
+        found.addAll(new InstanceAudit(seen, cluster, id, tasks).discrepancies(instance));
+        instances++;
+      }
+    }
+    byInstance.forEach((id, tasks) ->
+        tasks.forEach(task ->
+            found.add(
+                new Discrepancy(
+                    Keys.TASKS.key(cluster, task.id()),
+                    "is on instance %s, which is not registered".formatted(id),
+                    null))));
+    for (ClusterCounter counter : ClusterCounter.values()) {
+      checkCount(
+              counter,
+              switch (counter) {
+                case INSTANCES -> instances;
+                case PENDING ->
+                    placed().filter(task -> task.lastStatus() == TaskStatus.PENDING).count();
+                case RUNNING ->
+                    placed().filter(task -> task.lastStatus() == TaskStatus.RUNNING).count();
+                case SERVICES -> activeServices();
+              })
+          .ifPresent(found::add);
+    }
+    found.addAll(usage());
+    found.addAll(uncharged());
+    seen.view()
+        .get(Keys.SHARING.key(cluster))
+        .filter(row -> seen.documents().tryRead(row, SharingPolicy.class).isEmpty())
+        .ifPresent(row ->
+            found.add(
+                new Discrepancy(
+                    row.key(), "is unreadable, so no quota applies; set them again", null)));
+    return found;
+  }
+
+  /** A pending task is left to the {@link ChargeCheck}, which applies the ceiling. */
+  private List<Discrepancy> uncharged() {
+    return Sharing.liveTasks(seen, cluster)
+        .filter(task -> task.isRunning() && LateCharges.isDue(seen, task))
+        .map(task ->
+            new Discrepancy(
+                Keys.TASKS.key(cluster, task.id()),
+                "is not charged to share " + task.entitlement().share(),
+                LateCharges.group(seen, task, false)))
+        .toList();
+  }
+
+  /** An unreadable service may be active. */
+  private long activeServices() {
+    return seen.view()
+        .scan(Keys.SERVICES.under(cluster))
+        .filter(
+            row -> seen.documents().tryRead(row, Service.class).map(Service::isActive).orElse(true))
+        .count();
+  }
+
+  /** Keeps the upper bound, which is the cluster's limit. */
+  private Optional<Discrepancy> checkCount(ClusterCounter counter, long count) {
+    Key key = Keys.count(cluster, counter);
+    long limit =
+        seen.view().get(key).map(Row::content).orElse(null) instanceof Counter stored
+            ? stored.high()
+            : Long.MAX_VALUE;
+    return Discrepancy.ofCounter(
+        seen, key, new Counter(count, 0, Math.max(count, limit)), Group.builder());
+  }
+
+  /** Only the usage counters of shares. It parses no task. */
+  List<Discrepancy> usage() {
+    SharingPolicy policy = Sharing.policy(seen, cluster);
+    SortedMap<String, Resources> charged = new TreeMap<>();
+    policy.quotas().keySet().forEach(share -> charged.put(share, Resources.NONE));
+    seen.view()
+        .scan(Keys.USAGE.under(cluster))
+        .forEach(row -> charged.put(Keys.parts(row.key()).get(3), Resources.NONE));
+    placed()
+        .map(Placed::charge)
+        .filter(Objects::nonNull)
+        .forEach(charge -> charged.merge(charge.share(), charge.amount(), Resources::plus));
+    List<Discrepancy> found = new ArrayList<>();
+    charged.forEach((share, sum) -> {
+      for (Resources.Kind kind : Resources.Kind.values()) {
+        Key key = Sharing.usageKey(cluster, share, kind);
+        if (policy.counts(share) || sum.get(kind) != 0 || seen.view().get(key).isPresent()) {
+          Discrepancy.ofCounter(
+                  seen,
+                  key,
+                  Charges.usageCounter(sum.get(kind)),
+                  Group.builder().read(Keys.SHARING.key(cluster)))
+              .ifPresent(found::add);
+        }
+      }
+    });
+    return found;
+  }
+
+  private Stream<Placed> placed() {
+    return seen.documents()
+        .readable(seen.view().scan(Keys.PLACED.under(cluster)), Placed.class)
+        .map(Versioned::value);
+  }
+}
