@@ -32,6 +32,12 @@ import picocli.CommandLine.Mixin;
       LogsVerb.class,
       ExecVerb.class,
       ExplainVerb.class,
+      SharesVerb.class,
+      QuotaVerb.class,
+      PreemptionVerb.class,
+      PauseVerb.class,
+      ResumeVerb.class,
+      AuditVerb.class,
       StopUnknownVerb.class,
       SecretVerbs.class
     })

@@ -36,6 +36,7 @@ final class ClusterMetrics {
       String name = cluster.clusterName();
       MetricPage ofCluster = page.with("cluster", name);
       instances(seen.instanceStates(name), ofCluster);
+      ShareMetrics.write(seen, name, ofCluster);
       ofCluster.gauge(
           "cluster_running_tasks",
           seen.count(name, ClusterCounter.RUNNING),

@@ -1,0 +1,30 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.model.Entitlement;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster pause}. */
+@Command(
+    name = "pause",
+    description = "Keeps a scheduler from starting and stopping tasks. Its tasks keep running.")
+final class PauseVerb extends StoreVerb {
+  @Parameters(
+      paramLabel = "SCHEDULER",
+      description = "services, jobs, daemons, the name of your own, or run-task for RunTask.")
+  private String scheduler = "";
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    new SharingControl(store, cluster).pause(scheduler);
+    out().printf("scheduler %s is paused%n", scheduler);
+    if (!scheduler.equals(Entitlement.RUN_TASK)
+        && store.latest().schedulers().stream()
+            .noneMatch(each -> each.scheduler().equals(scheduler))) {
+      err().println("No scheduler of this name runs now; see 'ordinal cluster schedulers'.");
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.inspect.ShareReport;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster quota}. */
+@Command(name = "quota", description = "Shows or changes the guarantee and the ceiling of a share.")
+final class QuotaVerb extends StoreVerb {
+  private static final String NONE = "none";
+
+  @Parameters(paramLabel = "SHARE", description = "Its name.")
+  private String share = "";
+
+  @Option(
+      names = "--guarantee",
+      paramLabel = "RESOURCE=N",
+      split = ",",
+      description =
+          "What the share can take back from others, such as cpu=4096,memory=8192,gpu=0.5."
+              + " CPU is in units, memory in MiB. Other resources keep their value.")
+  private Map<String, String> guarantee = new TreeMap<>();
+
+  @Option(
+      names = "--ceiling",
+      paramLabel = "RESOURCE=N",
+      split = ",",
+      description = "The most that it may use, in the same form. cpu=none removes that limit.")
+  private Map<String, String> ceiling = new TreeMap<>();
+
+  @Option(names = "--remove", description = "Remove the whole quota.")
+  private boolean remove;
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    SharingControl control = new SharingControl(store, cluster);
+    Quota before = Sharing.policy(store.latest(), cluster).quota(Entitlement.checkedName(share));
+    boolean sets = !guarantee.isEmpty() || !ceiling.isEmpty();
+    if (remove && sets) {
+      throw new IllegalArgumentException("--remove excludes --guarantee and --ceiling");
+    } else if (remove) {
+      control.removeQuota(share);
+    } else if (sets) {
+      control.setQuota(
+          share,
+          new Quota(
+              changed(before.guarantee(), guarantee, 0),
+              changed(before.ceiling(), ceiling, Resources.NO_LIMIT)));
+    }
+    print(store.latest(), cluster);
+    return 0;
+  }
+
+  private static Resources changed(Resources before, Map<String, String> given, long none) {
+    for (String name : given.keySet()) {
+      if (Stream.of(Resources.Kind.values()).noneMatch(kind -> kind.word().equals(name))) {
+        throw new IllegalArgumentException(
+            "a resource is cpu, memory or gpu, not '%s'".formatted(name));
+      }
+    }
+    return Resources.from(kind ->
+        switch (given.get(kind.word())) {
+          case null -> before.get(kind);
+          case NONE -> none;
+          case String amount -> kind.parse(amount);
+        });
+  }
+
+  private void print(Catalog seen, String cluster) {
+    SharingPolicy policy = Sharing.policy(seen, cluster);
+    if (!policy.counts(share)) {
+      out().printf("share %s has no quota%n", share);
+      return;
+    }
+    Quota quota = policy.quota(share);
+    Resources used = Sharing.usage(seen, cluster, share);
+    out()
+        .printf(
+            "share %s: guarantee %s; ceiling %s; used %s%n",
+            share,
+            words(quota.guarantee(), 0),
+            words(quota.ceiling(), Resources.NO_LIMIT),
+            words(used, 0));
+    Resources excess =
+        policy.quotas().values().stream()
+            .map(Quota::guarantee)
+            .reduce(Resources.NONE, Resources::plus)
+            .above(ShareReport.capacity(seen, cluster));
+    if (!excess.equals(Resources.NONE)) {
+      err()
+          .printf(
+              "The guarantees exceed the cluster by %s, so not all can be met.%n",
+              words(excess, 0));
+    }
+    if (!used.fitsIn(quota.ceiling())) {
+      err().println("The share is above its ceiling. Its tasks keep running, and new ones wait.");
+    }
+    if (!policy.preemption() && !quota.guarantee().equals(Resources.NONE)) {
+      err().println("A guarantee is taken back only after 'ordinal cluster preemption on'.");
+    }
+  }
+
+  private static String words(Resources amounts, long none) {
+    String text =
+        Stream.of(Resources.Kind.values())
+            .filter(kind -> amounts.get(kind) != none)
+            .map(kind -> kind.withUnit(amounts.get(kind)))
+            .collect(Collectors.joining(", "));
+    return text.isEmpty() ? NONE : text;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.inspect.ShareReport;
+import dev.ordinal.manager.remote.ManagerOptions;
+import dev.ordinal.manager.remote.RemoteCluster;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Verb;
+import dev.ordinal.terminal.Within;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code ordinal cluster shares}. */
+@Command(
+    name = "shares",
+    description = "Shows what each share is guaranteed, uses and borrows, and who preempted whom.")
+final class SharesVerb extends Verb {
+  @Within(min = 0, max = ShareReport.PREEMPTIONS_MAX)
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The most preempted tasks to print (default: ${DEFAULT-VALUE}).")
+  private int limit = 10;
+
+  @Mixin private ManagerOptions manager = new ManagerOptions();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (RemoteCluster cluster = manager.connect()) {
+      ShareReport report =
+          cluster.call(
+              ShareReport.OPERATION, new ShareReport.Query(cluster.name()), ShareReport.class);
+      out().println(shares(report).text());
+      out().printf("%nPreemption is %s.%n", report.preemption() ? "on" : "off");
+      if (!report.supported()) {
+        out().println("A manager is of release 0.3.0. Upgrade it, so that all rules apply.");
+      }
+      report
+          .paused()
+          .forEach(
+              name -> out().println(Printable.line(WaitWords.line(new WaitReason.Paused(name)))));
+      if (limit > 0 && !report.preemptions().isEmpty()) {
+        out().printf("%n%s%n", victims(report).text());
+      }
+      return 0;
+    }
+  }
+
+  private static Table shares(ShareReport report) {
+    Table table =
+        new Table("share", "tasks", "resource", "guarantee", "ceiling", "used", "borrowed");
+    for (ShareReport.Share share : report.shares()) {
+      for (Resources.Kind kind : Resources.Kind.values()) {
+        boolean hasCeiling = share.ceiling().get(kind) < Resources.NO_LIMIT;
+        if (kind != Resources.Kind.GPU
+            || hasCeiling
+            || report.capacity().plus(share.guarantee()).gpuMilli() > 0) {
+          table.row(
+              share.name(),
+              share.tasks(),
+              kind.word(),
+              kind.number(share.guarantee().get(kind)),
+              hasCeiling ? kind.number(share.ceiling().get(kind)) : "-",
+              kind.number(share.used().get(kind)),
+              kind.number(share.borrowed().get(kind)));
+        }
+      }
+    }
+    return table;
+  }
+
+  private Table victims(ShareReport report) {
+    Table table =
+        new Table(
+            "preempted",
+            "task",
+            "group",
+            "share",
+            "precedence",
+            "by",
+            "its share",
+            "its precedence");
+    report.preemptions().stream()
+        .limit(limit)
+        .forEach(each ->
+            table.row(
+                Instant.ofEpochMilli(each.at().millis()).truncatedTo(ChronoUnit.SECONDS),
+                Phrases.shortId(each.task()),
+                each.group(),
+                each.share(),
+                each.precedence(),
+                each.by().group(),
+                each.by().share(),
+                each.by().precedence()));
+    return table;
+  }
+}

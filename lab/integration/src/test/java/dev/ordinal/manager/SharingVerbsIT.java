@@ -1,0 +1,109 @@
+package dev.ordinal.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.manager.testing.TestManager;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SharingVerbsIT {
+  private TestManager manager;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    manager = TestManager.start(folder);
+    EcsClient ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{'clusterName': 'default'}");
+    manager.addInstance("default", "m5.large", "a");
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'part', 'containerDefinitions':"
+            + " [{'name': 'c', 'image': 'c', 'cpu': 250, 'memory': 10}]}");
+    ecs.call(
+        "RunTask", "{'taskDefinition': 'part', 'tags': [{'key': 'ordinal:share', 'value': 'a'}]}");
+    await()
+        .until(() ->
+            ecs.call("DescribeClusters", "{}").at("/clusters/0/runningTasksCount").asInt() == 1);
+  }
+
+  @AfterEach
+  void close() {
+    manager.close();
+  }
+
+  private String run(int code, String command) {
+    String where =
+        command.equals("shares")
+            ? " --manager http://127.0.0.1:" + manager.port()
+            : " --addresses " + manager.storeAddresses().getFirst();
+    StringWriter text = new StringWriter();
+    PrintWriter both = new PrintWriter(text);
+    int actual =
+        ClusterMain.line().setOut(both).setErr(both).execute((command + where).split(" ", -1));
+    assertThat(actual).as(text.toString()).isEqualTo(code);
+    return text.toString().replaceAll(" +", " ");
+  }
+
+  @Test
+  void sharesShowsWhatTheOtherVerbsHaveSet() {
+    assertThat(run(0, "quota a --guarantee cpu=100,gpu=0.5 --ceiling cpu=500,memory=5"))
+        .contains(
+            "used 250 CPU units, 10 MiB",
+            "exceed the cluster by 0.5 GPUs",
+            "above its ceiling",
+            "preemption on");
+    assertThat(run(0, "quota a --ceiling memory=none")).contains("ceiling 500 CPU units;");
+    assertThat(run(0, "preemption on")).contains("is on");
+    assertThat(run(0, "pause mine")).contains("No scheduler of this name");
+    assertThat(run(0, "shares"))
+        .contains(
+            "a 1 cpu 100 500 250 150", "a 1 gpu 0.5 - 0 0", "Preemption is on", "mine is paused");
+    assertThat(run(0, "resume mine")).contains("is resumed");
+    assertThat(run(0, "quota a --remove")).contains("no quota");
+    assertThat(run(0, "shares")).contains("a 1 cpu 0 - 250 250").doesNotContain("paused");
+  }
+
+  @Test
+  void wrongArgumentsChangeNothing() {
+    assertThat(run(2, "quota a --ceiling disk=1")).contains("cpu, memory or gpu");
+    assertThat(run(2, "quota a --ceiling cpu=0.5")).contains("not '0.5'");
+    assertThat(run(2, "quota a --ceiling cpu=1 --guarantee cpu=2")).contains("not 2 CPU units");
+    assertThat(run(2, "quota a --remove --ceiling cpu=1")).contains("excludes");
+    assertThat(run(2, "preemption maybe")).contains("on or off");
+    assertThat(run(1, "pause mine --cluster other")).contains("Cluster not found");
+    assertThat(run(0, "quota a")).contains("no quota");
+  }
+
+  @Test
+  void concurrentRepairsCorrectACounterOnce() {
+    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
+      store.update(draft -> draft.count("default", ClusterCounter.RUNNING, -1));
+      assertThat(run(1, "audit"))
+          .contains("ecs/counts/default/running is 0, and should be 1", "--repair");
+      List<CompletableFuture<String>> repairs =
+          Stream.generate(() ->
+                  CompletableFuture.supplyAsync(
+                      () -> run(0, "audit --repair"), Thread::startVirtualThread))
+              .limit(3)
+              .toList();
+      assertThat(
+              repairs.stream()
+                  .map(CompletableFuture::join)
+                  .filter(text -> text.contains("corrected")))
+          .hasSize(1);
+      assertThat(run(0, "audit")).contains("0 problems");
+    }
+  }
+}
