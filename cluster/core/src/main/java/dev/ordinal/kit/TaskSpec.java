@@ -5,7 +5,6 @@ import dev.ordinal.manager.launch.TaskOptions;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.placement.MainContainer;
@@ -62,9 +61,7 @@ public record TaskSpec(
     return new TaskSpec(cpu, memory, gpus, command, environment, plus(tags, key, value));
   }
 
-  /**
-   * Sets a precedence on the scale of {@link Precedence}; the default is {@link Precedence#TASK}.
-   */
+  /** Sets a precedence from 0 to 1,000. The default is 200: above jobs, and below services. */
   public TaskSpec withPrecedence(int precedence) {
     return withTag(Entitlement.PRECEDENCE_TAG, Integer.toString(precedence));
   }

@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason.NoPlace;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Gpu;
@@ -84,25 +85,19 @@ class WaitReasonTest {
   @Test
   void everyReasonIsStoredUnderItsFixedName() {
     Map<String, WaitReason> reasons =
-        Map.of(
-            "NoPlace",
-            on(free(1, 0)),
-            "Behind",
-            new WaitReason.Behind("j"),
-            "NeverFits",
-            new WaitReason.NeverFits(new NoPlace(List.of(), null, 0, 0, 1, 2)),
-            "Stopping",
-            new WaitReason.Stopping(2),
-            "Failing",
-            new WaitReason.Failing(),
-            "DeploymentLimits",
-            new WaitReason.DeploymentLimits(),
-            "Protected",
-            new WaitReason.Protected(),
-            "NoAddress",
-            new WaitReason.NoAddress("ip"),
-            "Invalid",
-            new WaitReason.Invalid("?"));
+        Map.ofEntries(
+            Map.entry("NoPlace", on(free(1, 0))),
+            Map.entry("Behind", new WaitReason.Behind("j")),
+            Map.entry(
+                "NeverFits", new WaitReason.NeverFits(new NoPlace(List.of(), null, 0, 0, 1, 2))),
+            Map.entry("Stopping", new WaitReason.Stopping(2)),
+            Map.entry("Failing", new WaitReason.Failing()),
+            Map.entry("DeploymentLimits", new WaitReason.DeploymentLimits()),
+            Map.entry("Protected", new WaitReason.Protected()),
+            Map.entry("NoAddress", new WaitReason.NoAddress("ip")),
+            Map.entry("Invalid", new WaitReason.Invalid("?")),
+            Map.entry("AtCeiling", new WaitReason.AtCeiling("a", Resources.Kind.GPU, 500)),
+            Map.entry("Paused", new WaitReason.Paused("jobs")));
 
     assertThat(reasons).hasSameSizeAs(WaitReason.class.getPermittedSubclasses());
     reasons.forEach((name, reason) -> {
