@@ -39,6 +39,7 @@ final class House {
     "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",
     "dev.ordinal.manager.placement..",
+    "dev.ordinal.manager.preemption..",
     "dev.ordinal.manager.protocol..",
     "dev.ordinal.manager.share..",
     "dev.ordinal.manager.waiting..",

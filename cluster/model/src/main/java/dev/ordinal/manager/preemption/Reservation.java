@@ -1,0 +1,124 @@
+package dev.ordinal.manager.preemption;
+
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.share.Resources;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Room that only its owner may use: for one task, or for all tasks of a gang. It takes nothing from
+ * the counters, so it can cover room that other tasks still use. That room passes to the owner when
+ * they end.
+ *
+ * @param id unique in its cluster
+ * @param owner the group of a job, service or daemon, or the name of a wish or request
+ * @param since when the owner began to reserve; renewals and moves keep it
+ * @param expiresAt by the writer's clock; the store deletes the row after {@link #LIFETIME}
+ * @param amount what the tasks will add to the use of their share
+ * @param slots empty while the tasks wait at the ceiling of their share
+ * @param victims the tasks that were stopped for it
+ */
+public record Reservation(
+    String id,
+    String owner,
+    Entitlement entitlement,
+    Purpose purpose,
+    Moment since,
+    Moment expiresAt,
+    Resources amount,
+    List<Slot> slots,
+    List<Victim> victims) {
+  /** Unless its owner renews it. */
+  public static final Duration LIFETIME = Duration.ofMinutes(2);
+
+  /**
+   * The order in which reservations get free room. It is the same on all instances, so no two wait
+   * for each other. Those that have freed their room themselves come first, then the higher rank,
+   * then the older.
+   */
+  public static final Comparator<Reservation> ORDER =
+      Comparator.comparing(Reservation::waits)
+          .thenComparing(Reservation::entitlement, Entitlement.BY_RANK.reversed())
+          .thenComparingLong(each -> each.since.millis())
+          .thenComparing(Reservation::owner)
+          .thenComparing(Reservation::id);
+
+  /** Where the room comes from. */
+  public enum Purpose {
+    /** A task of the owner has left it, or the instance is new and the owner is a daemon. */
+    REPLACEMENT,
+    /** Tasks that are stopping will leave it. */
+    PREEMPTION,
+    /** Tasks will leave it when they end by themselves. */
+    WAITING
+  }
+
+  /** A preempted task and its instance, by their IDs. */
+  public record Victim(String task, String instance) {}
+
+  public Reservation {
+    Stream.of(id, owner, entitlement, purpose, since, expiresAt, amount)
+        .forEach(Objects::requireNonNull);
+    slots = List.copyOf(slots);
+    victims = List.copyOf(victims);
+  }
+
+  /** Keeps a slot for the next task of a service or daemon. */
+  public static Reservation replacing(
+      String id, String owner, Entitlement who, Slot slot, Moment now) {
+    return new Reservation(
+        id,
+        owner,
+        who,
+        Purpose.REPLACEMENT,
+        now,
+        expiry(now),
+        slot.amount(),
+        List.of(slot),
+        List.of());
+  }
+
+  static Moment expiry(Moment written) {
+    return new Moment(written.millis() + LIFETIME.toMillis());
+  }
+
+  public boolean waits() {
+    return purpose == Purpose.WAITING;
+  }
+
+  /** The IDs of its instances. */
+  public List<String> instances() {
+    return slots.stream().map(Slot::instance).distinct().toList();
+  }
+
+  public List<Slot> slotsOn(String instance) {
+    return slots.stream().filter(slot -> slot.instance().equals(instance)).toList();
+  }
+
+  /** The same without the victims that have these IDs. */
+  public Reservation withoutVictims(Set<String> tasks) {
+    List<Victim> others = victims.stream().filter(each -> !tasks.contains(each.task())).toList();
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiresAt, amount, slots, others);
+  }
+
+  long writtenMillis() {
+    return expiresAt.millis() - LIFETIME.toMillis();
+  }
+
+  /** A replacement is never renewed, so a task that keeps failing loses its room. */
+  boolean needsRenewal(Moment now) {
+    return purpose != Purpose.REPLACEMENT
+        && Math.abs(now.millis() - writtenMillis()) >= LIFETIME.toMillis() / 2;
+  }
+
+  Reservation renewed(Moment now) {
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiry(now), amount, slots, victims);
+  }
+}

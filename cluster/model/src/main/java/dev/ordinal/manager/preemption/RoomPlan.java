@@ -1,0 +1,35 @@
+package dev.ordinal.manager.preemption;
+
+import java.util.List;
+
+/**
+ * What one transaction changes for a claim.
+ *
+ * @param held all reservations of the owner afterwards
+ * @param written those of them that are new or renewed
+ * @param dropped the reservations to delete, also those of others that are taken over
+ * @param victims the tasks to stop
+ */
+public record RoomPlan(
+    List<Reservation> held,
+    List<Reservation> written,
+    List<Reservation> dropped,
+    List<Occupant> victims) {
+  public static final RoomPlan NONE = new RoomPlan(List.of(), List.of(), List.of(), List.of());
+
+  public RoomPlan {
+    held = List.copyOf(held);
+    written = List.copyOf(written);
+    dropped = List.copyOf(dropped);
+    victims = List.copyOf(victims);
+  }
+
+  public boolean changesNothing() {
+    return written.isEmpty() && dropped.isEmpty();
+  }
+
+  /** One for each task that gets room. */
+  public List<Slot> slots() {
+    return held.stream().flatMap(each -> each.slots().stream()).toList();
+  }
+}
