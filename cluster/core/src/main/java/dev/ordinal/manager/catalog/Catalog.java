@@ -164,12 +164,13 @@ public class Catalog {
     return List.copyOf(fleet(cluster).instances());
   }
 
-  /** The same, indexed for a planner. */
+  /** The same, indexed for a planner. In both, reserved room counts as taken. */
   public Fleet fleet(String cluster) {
     return Fleet.of(
         instanceStatesFrom(cluster, "")
             .filter(state -> state.instance().isRegistered())
             .map(InstanceState::forPlacement)
+            .map(ReservationRows.in(this, cluster)::masked)
             .toList());
   }
 

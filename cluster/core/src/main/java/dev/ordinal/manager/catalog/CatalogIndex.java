@@ -69,7 +69,7 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
 
   private Known loaded(Mirror.View view) {
     IndexUpdate update = update(TreePMap.empty(), _ -> Optional.empty(), view);
-    for (Keys kind : List.of(Keys.INSTANCES, Keys.TASKS)) {
+    for (Keys kind : List.of(Keys.INSTANCES, Keys.TASKS, Keys.RESERVATIONS)) {
       view.scan(kind.under()).forEach(row -> update.changed(row.key(), row));
     }
     return new Known(view, update.finish(), Touched.all(view.order().value()));

@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Maps;
+import dev.ordinal.manager.preemption.Reservations;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.RankingCache;
@@ -16,7 +17,7 @@ import org.pcollections.TreePMap;
  *
  * @param instances by ID, including deregistered ones
  * @param unavailable those of them that may get no tasks
- * @param fleet the registered ones, ready for planning
+ * @param fleet the registered ones, ready for planning; reserved room counts as taken
  * @param groups by name; none is empty
  */
 record ClusterIndex(
@@ -24,7 +25,8 @@ record ClusterIndex(
     TreePMap<String, InstanceState> unavailable,
     Fleet fleet,
     TreePMap<String, TaskGroup> groups,
-    RecentFailures failures) {
+    RecentFailures failures,
+    Reservations reservations) {
   static final ClusterIndex EMPTY = empty(RankingCache.NONE);
 
   /** Most instances share their attributes with many others. */
@@ -39,7 +41,8 @@ record ClusterIndex(
         TreePMap.empty(),
         Fleet.of(List.of()).caching(rankings),
         TreePMap.empty(),
-        RecentFailures.NONE);
+        RecentFailures.NONE,
+        Reservations.NONE);
   }
 
   TaskGroup group(String name) {
@@ -52,18 +55,24 @@ record ClusterIndex(
         unavailable,
         fleet,
         group.isEmpty() ? groups.minus(name) : groups.plus(name, group),
-        failures);
+        failures,
+        reservations);
   }
 
   ClusterIndex with(RecentFailures others) {
-    return new ClusterIndex(instances, unavailable, fleet, groups, others);
+    return new ClusterIndex(instances, unavailable, fleet, groups, others, reservations);
   }
 
   /** Adds or replaces an instance, or removes it if {@code rows} is null. */
   ClusterIndex withInstance(String id, @Nullable InstanceRows rows) {
     if (rows == null) {
       return new ClusterIndex(
-          instances.minus(id), unavailable.minus(id), fleet.without(id), groups, failures);
+          instances.minus(id),
+          unavailable.minus(id),
+          fleet.without(id),
+          groups,
+          failures,
+          reservations);
     }
     InstanceState state = rows.state();
     Entry before = instances.get(id);
@@ -73,7 +82,20 @@ record ClusterIndex(
         state.isAvailable() ? unavailable.minus(id) : unavailable.plus(id, state),
         fleetWith(before, entry),
         groups,
-        failures);
+        failures,
+        reservations);
+  }
+
+  /** Replaces the reservations, which have changed on these instances. */
+  ClusterIndex with(Reservations others, List<String> changed) {
+    Fleet after = fleet;
+    for (String id : changed) {
+      Entry entry = instances.get(id);
+      if (entry != null && entry.state().instance().isRegistered()) {
+        after = after.with(others.masked(entry.planned()));
+      }
+    }
+    return new ClusterIndex(instances, unavailable, after, groups, failures, others);
   }
 
   InstanceRoster roster() {
@@ -102,6 +124,6 @@ record ClusterIndex(
         before != null
             && before.state().instance().isRegistered()
             && before.planned().equals(entry.planned());
-    return isSame ? fleet : fleet.with(entry.planned());
+    return isSame ? fleet : fleet.with(reservations.masked(entry.planned()));
   }
 }

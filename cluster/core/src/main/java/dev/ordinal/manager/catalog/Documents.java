@@ -8,6 +8,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Occupancy;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +40,14 @@ final class Documents {
           Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_A_TASK, TASKS_MIN, TASKS_MAX));
 
   private final UnreadableRows unreadable = new UnreadableRows();
+
+  private final Cache<InstanceState, Occupancy> occupancies =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
+  /** What {@link Census} has read of the tasks of each instance, until that changes. */
+  Cache<InstanceState, Occupancy> occupancies() {
+    return occupancies;
+  }
 
   UnreadableRows unreadable() {
     return unreadable;
@@ -85,6 +94,14 @@ final class Documents {
   /** Empty if the row is unreadable, which is logged once. */
   <T> Optional<T> tryRead(Row row, Class<T> type) {
     return unreadable.tolerating(row.key()::text, () -> Optional.of(read(row, type)));
+  }
+
+  /**
+   * The same for a type that has only some of the row's fields. The cache stays free for the whole
+   * record.
+   */
+  <T> Optional<T> tryReadPart(Row row, Class<T> type) {
+    return unreadable.tolerating(row.key()::text, () -> Optional.of(whole(row.value(), type)));
   }
 
   <T> Versioned<T> versioned(Row row, Class<T> type) {

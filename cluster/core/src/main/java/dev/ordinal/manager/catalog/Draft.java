@@ -53,6 +53,10 @@ public final class Draft extends Catalog {
     this.view = view;
   }
 
+  TransactionView writes() {
+    return view;
+  }
+
   /** A cluster that is deleted loses its quotas and pauses. */
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));

@@ -6,6 +6,8 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.preemption.Reservations;
 import dev.ordinal.scheduler.chain.Free;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.slf4j.Logger;
@@ -68,6 +71,7 @@ final class IndexUpdate {
     if (kind == Keys.SCHEDULERS
         || kind == Keys.COUNTS
         || kind == Keys.USAGE
+        || kind == Keys.RESERVED
         || kind == Keys.ALONE) {
       return;
     } else if (parts.size() < NAMED) {
@@ -83,6 +87,7 @@ final class IndexUpdate {
       case PLACED -> placed(name, parts.getLast(), key, row);
       case FREE -> rows(name).ifPresent(it -> patched.put(name, it.withFree(parts.getLast(), row)));
       case GPUS -> rows(name).ifPresent(it -> patched.put(name, it.withGpu(key, row)));
+      case RESERVATIONS -> reservation(name.cluster(), key, row);
       case PORTS -> toRead.add(name);
       case INSTANCES, AGENTS -> {
         toRead.add(name);
@@ -106,6 +111,25 @@ final class IndexUpdate {
     } else if (ServiceRecords.has(key)) {
       services.add(name);
     }
+  }
+
+  /** Any change can give room to an owner or to others, so the instances count as freed. */
+  private void reservation(String cluster, Key key, @Nullable Row row) {
+    others.add(key);
+    Function<Row, Optional<Reservation>> read =
+        each -> ReservationRows.read(after.documents(), cluster, each);
+    Optional<Reservation> old = before.apply(key).flatMap(read);
+    Optional<Reservation> now = Optional.ofNullable(row).flatMap(read);
+    Reservations all = index(cluster).reservations();
+    all = old.map(all::without).orElse(all);
+    all = now.map(all::with).orElse(all);
+    List<String> changed =
+        Stream.concat(old.stream(), now.stream())
+            .flatMap(each -> each.instances().stream())
+            .distinct()
+            .toList();
+    clusters = clusters.plus(cluster, index(cluster).with(all, changed));
+    changed.forEach(id -> freed.add(new Name(cluster, id)));
   }
 
   private void task(Name name, Key key, @Nullable Row row) {

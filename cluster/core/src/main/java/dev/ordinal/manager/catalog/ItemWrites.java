@@ -7,6 +7,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ItemWrites {
   private final Catalog seen;
   private final List<Launch> launches;
+  private final ReservationGuards reserved;
   private final List<Part> parts = new ArrayList<>();
   private final RowSet read = new RowSet();
   private final RowSet written = new RowSet();
@@ -37,7 +39,8 @@ public final class ItemWrites {
    */
   record Part(Group group, List<Launch> launches, List<List<Task>> tasks) {}
 
-  private ItemWrites(Catalog seen, List<Launch> launches) {
+  private ItemWrites(Catalog seen, List<Launch> launches, List<Reservation> used) {
+    this.reserved = new ReservationGuards(seen, used);
     this.seen = seen;
     this.launches = List.copyOf(launches);
   }
@@ -55,11 +58,24 @@ public final class ItemWrites {
    */
   public static ItemWrites of(
       Premises premises, List<Launch> launches, @Nullable BiConsumer<Draft, List<Task>> changes) {
-    ItemWrites writes = new ItemWrites(premises.unrecorded(), launches);
+    return of(premises, launches, changes, List.of());
+  }
+
+  /**
+   * The same for tasks that may take the room of the {@code used} reservations, which {@code
+   * changes} deletes.
+   */
+  @Internal
+  public static ItemWrites of(
+      Premises premises,
+      List<Launch> launches,
+      @Nullable BiConsumer<Draft, List<Task>> changes,
+      List<Reservation> used) {
+    ItemWrites writes = new ItemWrites(premises.unrecorded(), launches, used);
     writes.encode(premises.group(), changes);
     return writes.size.isAllowed() || launches.stream().allMatch(each -> each.places().size() == 1)
         ? writes
-        : of(premises, launches.stream().map(Launch::onFirst).toList(), changes);
+        : of(premises, launches.stream().map(Launch::onFirst).toList(), changes, used);
   }
 
   private void encode(Group premises, @Nullable BiConsumer<Draft, List<Task>> changes) {
@@ -85,8 +101,22 @@ public final class ItemWrites {
               merged(List.of()),
               premises,
               changes == null ? null : (draft, _) -> changes.accept(draft, tasks)));
-      each.forEach(this::add);
+      each.forEach(part -> add(guarded(part)));
     }
+  }
+
+  private Part guarded(Part part) {
+    Group.Builder group = Group.builder();
+    copyConditions(part.group(), group);
+    for (int index = 0; index < part.tasks().size(); index++) {
+      group.alternative(guarded(part, index));
+    }
+    return new Part(group.build(), part.launches(), part.tasks());
+  }
+
+  private Alternative guarded(Part part, int index) {
+    return reserved.addedTo(
+        part.group().alternatives().get(index), part.launches(), part.tasks().get(index));
   }
 
   private void add(Part part) {
@@ -122,7 +152,7 @@ public final class ItemWrites {
     RowSet own = new RowSet();
     noteReads(premises, own);
     for (int index = 0; index < part.tasks().size(); index++) {
-      Alternative launch = Charges.addedTo(part.group().alternatives().get(index), charges);
+      Alternative launch = Charges.addedTo(guarded(part, index), charges);
       if (changes == null) {
         group.alternative(launch);
       } else {

@@ -52,6 +52,10 @@ public enum Keys {
   ALONE,
   /** Room on an instance, by holder. */
   HELD,
+  /** By the hash of their owner; see {@link ReservationRows}. */
+  RESERVATIONS,
+  /** The stamps of instances that have reservations. */
+  RESERVED,
   SERVICES,
   /** The targets of services. */
   TARGETS,

@@ -213,7 +213,7 @@ public record Launch(
   private static Conflict guarded(@Nullable Key key) {
     if (key == null || Keys.PORTS.has(key)) {
       return Conflict.PORT;
-    } else if (Keys.FREE.has(key) || Keys.USAGE.has(key)) {
+    } else if (Keys.FREE.has(key) || Keys.RESERVED.has(key) || Keys.USAGE.has(key)) {
       return Conflict.ROOM;
     } else if (Keys.SHARING.has(key)) {
       return Conflict.OTHER;

@@ -2,19 +2,29 @@ package dev.ordinal.manager.launch;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of a cluster, with the tasks that were planned but are not in the catalog yet. Each
  * task counts exactly once. Following the catalog costs as much as has changed there.
+ *
+ * <p>Reserved room counts as taken, except that of the owner whose item is planned.
  */
 final class AssumedFleet {
   private final String cluster;
@@ -22,81 +32,168 @@ final class AssumedFleet {
   /** By the ID of their first instance. No list is empty. */
   private final Map<String, List<Launch>> assumed = new HashMap<>();
 
-  private final AssumedUsage usage;
+  /** What these launches add to the use of each share. */
+  private final Map<String, Resources> charges = new HashMap<>();
+
+  /** The reservations that they delete, under the first launch of each item. */
+  private final IdentityHashMap<Launch, List<Reservation>> used = new IdentityHashMap<>();
+
   private Catalog seen;
   private Fleet stored;
   private Fleet fleet;
 
+  /** Without the used ones. */
+  private Reservations reservations;
+
+  private @Nullable String owner;
+
   AssumedFleet(Catalog seen, String cluster) {
     this.cluster = cluster;
-    this.usage = new AssumedUsage(cluster);
     this.seen = seen;
     this.stored = seen.fleet(cluster);
     this.fleet = stored;
+    this.reservations = ReservationRows.in(seen, cluster);
   }
 
   Catalog seen() {
     return seen;
   }
 
-  Fleet fleet() {
+  Reservations reservations() {
+    return reservations;
+  }
+
+  Resources charges(String share) {
+    return charges.getOrDefault(share, Resources.NONE);
+  }
+
+  /** The instances as this owner can use them; null: as all can. */
+  Fleet fleetFor(@Nullable String next) {
+    if (!Objects.equals(owner, next)) {
+      Set<String> changed = instancesOf(reservations.of(owner));
+      changed.addAll(instancesOf(reservations.of(next)));
+      owner = next;
+      changed.forEach(this::rebuild);
+    }
     return fleet;
   }
 
-  AssumedUsage usage() {
-    return usage;
+  /** The reservations that the last owner can use on an instance, in their order. */
+  List<Reservation> usable(String instance) {
+    return ReservationRows.usable(seen, cluster, owner, instance).stream()
+        .filter(reservations.all()::contains)
+        .toList();
   }
 
   void follow(Catalog later) {
     Fleet before = stored;
     seen = later;
     stored = later.fleet(cluster);
+    readReservations();
     if (assumed.isEmpty()) {
       fleet = stored;
+      owner = null;
       return;
     }
-    Set<String> changed = new LinkedHashSet<>();
+    Set<String> changed = instancesOf(reservations.of(owner));
     before.compare(stored, old -> changed.add(old.id()), now -> changed.add(now.id()));
     changed.forEach(this::rebuild);
   }
 
-  void assume(Launch launch) {
-    usage.assume(seen, launch);
-    String id = instanceOf(launch);
-    assumed.computeIfAbsent(id, _ -> new ArrayList<>()).add(launch);
-    fleet = fleet.with(charged(fleet.instance(id).orElseThrow(), launch));
+  private void readReservations() {
+    reservations = ReservationRows.in(seen, cluster);
+    used.values().forEach(some -> some.forEach(each -> reservations = reservations.without(each)));
+  }
+
+  /** Counts the launches of an item, and the end of the reservations that it uses. */
+  void assume(List<Launch> launches, List<Reservation> ended) {
+    for (Launch launch : launches) {
+      String id = instanceOf(launch);
+      assumed.computeIfAbsent(id, _ -> new ArrayList<>()).add(launch);
+      fleet = fleet.with(charged(fleet.instance(id).orElseThrow(), launch));
+      charge(launch, 1);
+    }
+    if (!ended.isEmpty()) {
+      used.put(launches.getFirst(), ended);
+      ended.forEach(each -> reservations = reservations.without(each));
+      instancesOf(ended).forEach(this::rebuild);
+    }
   }
 
   /** Gives back the room of a launch that was refused, or that went to another instance. */
   @SuppressWarnings("ReferenceEquality") // Comparing whole tasks is slow.
   void forget(Launch launch) {
-    usage.forget(launch);
     String id = instanceOf(launch);
     List<Launch> there = assumed.get(id);
     if (there != null && there.removeIf(each -> each == launch)) {
+      charge(launch, -1);
       rebuild(id);
     }
+    List<Reservation> ended = used.remove(launch);
+    if (ended != null) {
+      ended.stream()
+          .filter(ReservationRows.in(seen, cluster).all()::contains)
+          .forEach(each -> reservations = reservations.with(each));
+      instancesOf(ended).forEach(this::rebuild);
+    }
+  }
+
+  private void charge(Launch launch, int sign) {
+    charges.merge(
+        launch.places().getFirst().entitlement().share(),
+        Resources.of(launch.need()).times(sign),
+        Resources::plus);
   }
 
   private void rebuild(String id) {
     assumed.computeIfPresent(
         id,
         (_, there) -> {
-          there.removeIf(launch -> seen.hasTask(cluster, launch.places().getFirst().id()));
+          there.removeIf(this::retireIfStored);
           return there.isEmpty() ? null : there;
         });
     Instance instance = stored.instance(id).orElse(null);
     if (instance == null) {
       fleet = fleet.without(id);
-      return;
+    } else if (isReserved(id)) {
+      fleet = fleet.with(reservations.leftFor(unreserved(id), usable(id)::contains));
+    } else {
+      fleet = fleet.with(withLaunches(instance));
     }
-    for (Launch launch : assumed.getOrDefault(id, List.of())) {
-      instance = charged(instance, launch);
-    }
-    fleet = fleet.with(instance);
   }
 
-  private static String instanceOf(Launch launch) {
+  private boolean retireIfStored(Launch launch) {
+    boolean isStored = seen.hasTask(cluster, launch.places().getFirst().id());
+    if (isStored) {
+      charge(launch, -1);
+    }
+    return isStored;
+  }
+
+  boolean isReserved(String instance) {
+    return !ReservationRows.in(seen, cluster).on(instance).isEmpty();
+  }
+
+  /** An instance of the fleet, with its reserved room as free. */
+  Instance unreserved(String id) {
+    return withLaunches(ReservationRows.unreserved(seen, cluster, id).orElseThrow());
+  }
+
+  private Instance withLaunches(Instance before) {
+    Instance instance = before;
+    for (Launch launch : assumed.getOrDefault(before.id(), List.of())) {
+      instance = charged(instance, launch);
+    }
+    return instance;
+  }
+
+  private static Set<String> instancesOf(Collection<Reservation> some) {
+    Set<String> ids = new LinkedHashSet<>();
+    some.forEach(each -> ids.addAll(each.instances()));
+    return ids;
+  }
+
+  static String instanceOf(Launch launch) {
     return launch.places().getFirst().instanceId();
   }
 

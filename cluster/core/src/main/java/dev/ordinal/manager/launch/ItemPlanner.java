@@ -3,17 +3,17 @@ package dev.ordinal.manager.launch;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ItemWrites;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.RecentFailures;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
@@ -28,12 +28,14 @@ import dev.ordinal.scheduler.chain.Strategy;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +63,13 @@ public final class ItemPlanner {
    * A planned item.
    *
    * @param end its result if there is nothing to send; {@code writes} then has only its reads
+   * @param used the reservations that it deletes
    */
-  record Planned(ItemWrites writes, @Nullable ItemResult end) {}
+  record Planned(ItemWrites writes, @Nullable ItemResult end, List<Reservation> used) {
+    Planned(ItemWrites reads, ItemResult end) {
+      this(reads, end, List.of());
+    }
+  }
 
   /**
    * @param chance draws among equally good instances
@@ -106,11 +113,12 @@ public final class ItemPlanner {
     if (!item.premise().test(premises) || hasStarted(item, seen)) {
       return new Planned(ItemWrites.of(premises), new ItemResult.Obsolete(item, attempts));
     }
-    NoPlace refused = refusal(item, assumed);
+    NoPlace refused = refusal(item, assumed).orElse(null);
     if (refused != null) {
       return new Planned(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, refused));
     }
-    Fleet fleet = withReservation(item, seen, assumed.fleet()).expecting(expected);
+    boolean hasReserved = !assumed.reservations().of(item.reservation()).isEmpty();
+    Fleet fleet = assumed.fleetFor(hasReserved ? item.reservation() : null).expecting(expected);
     Moment now = new Moment(clock.millis());
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
@@ -122,36 +130,25 @@ public final class ItemPlanner {
               new Planner(fleet, chance),
               task,
               failures.count(task.template().definition().taskDefinitionArn(), now),
-              placesMax(item, task, attempts),
+              hasReserved ? 1 : placesMax(item, task, attempts),
               attempts > 0);
       if (places.isEmpty()) {
         NoPlace why = new NoPlace(task, need, candidates(fleet, task));
         return new Planned(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, why));
       }
       Launch launch = launch(task, need, places, occasion);
-      boolean sparesCpu = attempts < SPARING_ATTEMPTS && item.reservation() == null && packs(task);
+      boolean needsRooms =
+          need.gpus() > 0 || (attempts < SPARING_ATTEMPTS && !hasReserved && packs(task));
       launches.add(
-          sparesCpu ? launch.sparingCpu(places.stream().map(Instance::free).toList()) : launch);
+          needsRooms
+              ? launch.sparingCpu(
+                  places.stream().map(each -> counted(each, launches, assumed)).toList())
+              : launch);
       if (launches.size() < item.tasks().size()) {
         fleet = fleet.with(AssumedFleet.charged(places.getFirst(), launches.getLast()));
       }
     }
-    return new Planned(ItemWrites.of(premises, launches, changes(item, seen)), null);
-  }
-
-  /** The first task that a pause or a ceiling refuses; null: none. */
-  private @Nullable NoPlace refusal(WorkItem item, AssumedFleet assumed) {
-    Map<String, Resources> byShare = new HashMap<>();
-    for (NewTask task : item.tasks()) {
-      Entitlement who = task.template().entitlement();
-      Need need = need(task.template());
-      Resources wanted = byShare.merge(who.share(), Resources.of(need), Resources::plus);
-      Optional<WaitReason> why = assumed.usage().refusal(assumed.seen(), who, wanted);
-      if (why.isPresent()) {
-        return new NoPlace(task, need, List.of(), why.get());
-      }
-    }
-    return null;
+    return encode(item, premises, launches, used(item, launches, assumed));
   }
 
   private static boolean packs(NewTask task) {
@@ -180,23 +177,69 @@ public final class ItemPlanner {
     return needs.computeIfAbsent(template.definition(), Needs::of);
   }
 
-  private Fleet withReservation(WorkItem item, Catalog seen, Fleet fleet) {
-    if (item.reservation() == null) {
-      return fleet;
+  /** Why a pause or a ceiling refuses the item. */
+  private Optional<NoPlace> refusal(WorkItem item, AssumedFleet assumed) {
+    ShareLimits limits = new ShareLimits(assumed.seen(), cluster, assumed.reservations());
+    Map<String, Resources> wanted = new HashMap<>();
+    for (NewTask task : item.tasks()) {
+      Entitlement who = task.template().entitlement();
+      Need need = need(task.template());
+      Resources sum = wanted.merge(who.share(), Resources.of(need), Resources::plus);
+      Optional<WaitReason> why =
+          limits.refusal(who, item.reservation(), sum, assumed.charges(who.share()));
+      if (why.isPresent()) {
+        return Optional.of(new NoPlace(task, need, List.of(), why.get()));
+      }
     }
-    Planner planner = new Planner(fleet, chance);
-    seen.held(cluster)
-        .getOrDefault(item.reservation(), Collections.emptySortedMap())
-        .forEach((instance, held) ->
-            planner.giveBack(instance, held.room().cpu(), held.room().memory()));
-    return planner.fleet();
+    return Optional.empty();
   }
 
-  private @Nullable BiConsumer<Draft, List<Task>> changes(WorkItem item, Catalog seen) {
-    String holder = item.reservation();
-    return holder == null
-        ? item.changes()
-        : item.writing((draft, _) -> draft.giveBack(seen, cluster, holder)).changes();
+  /**
+   * Each task uses up one reservation on its instance. One for a gang or a ceiling ends wherever
+   * the tasks go.
+   */
+  private static List<Reservation> used(
+      WorkItem item, List<Launch> launches, AssumedFleet assumed) {
+    Set<Reservation> own = assumed.reservations().of(item.reservation());
+    if (own.isEmpty() || launches.isEmpty()) {
+      return List.of();
+    }
+    Set<Reservation> used = new LinkedHashSet<>();
+    own.stream().filter(each -> each.slots().size() != 1).forEach(used::add);
+    for (Launch launch : launches) {
+      List<String> gpus = launch.places().getFirst().gpuIds();
+      assumed.usable(AssumedFleet.instanceOf(launch)).stream()
+          .filter(each -> !used.contains(each))
+          .min(Comparator.comparing(each -> !each.slots().getFirst().gpus().equals(gpus)))
+          .ifPresent(used::add);
+    }
+    return List.copyOf(used);
+  }
+
+  private Planned encode(
+      WorkItem item, Premises premises, List<Launch> launches, List<Reservation> used) {
+    WorkItem whole =
+        used.isEmpty()
+            ? item
+            : item.writing(
+                (draft, _) -> used.forEach(each -> ReservationRows.delete(draft, cluster, each)));
+    return new Planned(ItemWrites.of(premises, launches, whole.changes(), used), null, used);
+  }
+
+  /**
+   * What the counters of an instance will show to a launch. Reservations take nothing from them.
+   */
+  private static Free counted(Instance place, List<Launch> earlier, AssumedFleet assumed) {
+    if (!assumed.isReserved(place.id())) {
+      return place.free();
+    }
+    Instance instance = assumed.unreserved(place.id());
+    for (Launch launch : earlier) {
+      if (AssumedFleet.instanceOf(launch).equals(place.id())) {
+        instance = AssumedFleet.charged(instance, launch);
+      }
+    }
+    return instance.free();
   }
 
   /**

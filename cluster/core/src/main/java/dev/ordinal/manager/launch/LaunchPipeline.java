@@ -117,7 +117,7 @@ public final class LaunchPipeline {
       output.ended(entry.number(), planned.end());
       return true;
     }
-    writes.launches().forEach(assumed::assume);
+    assumed.assume(writes.launches(), planned.used());
     open.transaction.add(writes);
     open.entries.add(new Entry(entry.number(), entry.item(), entry.attempts() + 1));
     open.tasks += tasks;
@@ -157,7 +157,7 @@ public final class LaunchPipeline {
     if (isTooLarge(planned)) {
       throw new ItemTooLargeException(item);
     }
-    planned.writes().launches().forEach(assumed::assume);
+    assumed.assume(planned.writes().launches(), planned.used());
     return Optional.ofNullable(planned.end());
   }
 
@@ -218,7 +218,7 @@ public final class LaunchPipeline {
 
   /** The instances, with all planned tasks. */
   public Fleet fleet() {
-    return assumed.fleet();
+    return assumed.fleetFor(null);
   }
 
   /** Whether an item waits to be planned. */

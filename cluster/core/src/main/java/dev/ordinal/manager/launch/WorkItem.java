@@ -56,9 +56,10 @@ public record WorkItem(
   }
 
   /**
-   * Lets the tasks use the room that is held for {@code holder}. The commit gives back the rest.
+   * Lets the tasks use the room that is reserved for {@code owner}. The commit deletes the
+   * reservations that they use.
    */
-  public WorkItem usingReservation(String holder) {
-    return new WorkItem(name, tasks, premise, changes, holder);
+  public WorkItem usingReservation(String owner) {
+    return new WorkItem(name, tasks, premise, changes, owner);
   }
 }
